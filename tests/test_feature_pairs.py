@@ -15,7 +15,6 @@ from tests.support.handover.migration import plan_for, with_groups
 from tests.support.property_runs import example_count
 from wizard.documents.drawings.system.places import design_places
 from wizard.documents.formatting import Formatter
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.keeping import keeping_design
@@ -29,6 +28,7 @@ from wizard.flow.project.answers import with_answer
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.results.outcome import estimate_price
 from wizard.flow.self_assessment.result import assess_choices
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project, Site
 from wizard.model.results.location import MAIN_SITE
 from wizard.model.sales.bill_sections import bill_sections

@@ -10,7 +10,6 @@ from tests.support.features import SIZER
 from tests.support.handover.migration import plan_for
 from tests.support.prices.configured_servers import with_quoted_nodes
 from tests.support.prices.server_quotes import CONTENTS, quote
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.hardware_changes.fixes import find_fixes
@@ -24,6 +23,7 @@ from wizard.flow.prices.described_parts import draft_part
 from wizard.flow.prices.part_drafts import draft_of
 from wizard.flow.project.desktops import DESKTOP_LABELS, desktop_group
 from wizard.flow.results.drill import build_drill
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH

@@ -6,7 +6,6 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.handover.designs import PROJECT_DATA, cached_plan, handover_files, runbook_commands, size_and_offer
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
@@ -14,6 +13,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH

@@ -20,8 +20,8 @@ from tests.support.handover.migration import (
 )
 from wizard.cli import main
 from wizard.documents.formatting import Formatter
-from wizard.documents.handover.folder import handover_text_files
-from wizard.documents.handover.guest_list import guest_workbook
+from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.documents.guest_list import guest_workbook
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

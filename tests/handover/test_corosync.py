@@ -12,11 +12,11 @@ from tests.support.engine.projects import group
 from tests.support.handover import corosync_cluster
 from tests.support.handover.designs import size_and_offer
 from tests.support.heavy_tools import need_checkers, need_file
-from wizard.documents.handover.folder import handover_text_files
 from wizard.engine.drill.cluster_model import cable_device
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.results.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 

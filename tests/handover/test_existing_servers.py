@@ -9,12 +9,12 @@ from tests.support.engine.chosen_designs import BLOCKED
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.extensions import CASES, DELIVERED, RUNNING, WITHOUT_WORK, files_of, plan_of, project_of
 from tests.support.handover.shell import run_bash
-from wizard.documents.handover.folder import handover_text_files
 from wizard.engine.drill.guests import GuestPlacement
 from wizard.engine.drill.simulation import build_cluster_models
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language

@@ -19,12 +19,13 @@ from tests.support.handover.designs import (
 from tests.support.handover.shell import run_bash, run_command
 from tests.support.heavy_tools import need_checkers
 from tests.support.paths import DATA, SUPPORT
-from wizard.documents.handover.folder import handover_text_files
-from wizard.documents.handover.runbook import wrap_command
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.handover.plan import build_handover_plan, handover_warnings
+from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.documents.folder import handover_text_files
+from wizard.handover.documents.runbook import wrap_command
+from wizard.handover.writing import handover_warnings
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH

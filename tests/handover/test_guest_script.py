@@ -13,7 +13,7 @@ import pytest
 from tests.support.handover.designs import cached_plan
 from tests.support.handover.migration import ARCHIVE, DC1, DC2, DC3, DONGLE, ERP, OLD_COPY, WEB, imported_plan
 from tests.support.heavy_tools import need_tool
-from wizard.documents.handover.folder import handover_text_files
+from wizard.handover.documents.folder import handover_text_files
 from wizard.persistence.languages import language
 
 pytestmark = [pytest.mark.slow, pytest.mark.posix, pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")]

@@ -8,7 +8,7 @@ from contextlib import closing
 import pytest
 
 from tests.support.handover.designs import cached_plan, handover_files, runbook_commands
-from wizard.documents.handover.steps import template_lines
+from wizard.handover.documents.steps import template_lines
 
 STORAGES = """pbs: other
 \tserver 192.0.2.9

@@ -11,7 +11,7 @@ import pytest
 
 from tests.support.handover.designs import PROJECT_DATA, cached_plan, command_blocks, handover_files, runbook_commands
 from tests.support.handover.migration import ERP, SIZE, VMS, csv_rows, imported_project, plan_for
-from wizard.documents.handover.folder import handover_text_files
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.values.text import ENGLISH
 
 for_each_design = pytest.mark.parametrize("name", PROJECT_DATA)

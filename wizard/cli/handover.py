@@ -58,9 +58,9 @@ def _add_handover_parser(commands: Any, add_common: AddCommonArguments) -> None:
 
 
 def _run_handover(options: argparse.Namespace) -> int:
-    from wizard.flow.handover.plan import handover_warnings, write_handover
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
+    from wizard.handover.writing import handover_warnings, write_handover
     from wizard.model.values.faults import InputFault, sanitise_line
 
     project = open_project(options.project)
@@ -83,7 +83,7 @@ def _run_handover(options: argparse.Namespace) -> int:
 def _plan_with_overrides(project: Project, sizer: Sizer, options: argparse.Namespace, locale: Language) -> HandoverPlan:
     """Return the plan with the ``--set`` overrides applied, and save them if there are no conflicts."""
     from wizard.flow.handover.plan import with_handover_override
-    from wizard.flow.handover.sold import find_sold_offer
+    from wizard.handover.sold import find_sold_offer
     from wizard.model.values.faults import InputFault, with_fault_source
     from wizard.persistence.projects import read_project, write_project
     from wizard.persistence.versions import file_version
@@ -107,7 +107,7 @@ def _plan_with_overrides(project: Project, sizer: Sizer, options: argparse.Names
 
 
 def _run_comparison(project: Project, sizer: Sizer, options: argparse.Namespace, locale: Language) -> int:
-    from wizard.flow.handover.as_built import compare_as_built, write_acceptance_report
+    from wizard.handover.as_built import compare_as_built, write_acceptance_report
     from wizard.persistence.brands import configured_brand
 
     report = compare_as_built(project, options.built, sizer, options.on, options.site)

@@ -16,9 +16,9 @@ from tests.support.documents.verapdf import (
 )
 from tests.support.examples import EXAMPLES, assess_example
 from tests.support.handover import designs
-from wizard.flow.handover.plan import write_handover
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import Paper, file_content, project_attachment
+from wizard.handover.writing import write_handover
 from wizard.model.sales.offer import Offer
 from wizard.persistence.brands import read_brand
 from wizard.persistence.languages import language

@@ -7,7 +7,6 @@ from fractions import Fraction
 import pytest
 
 from tests.support.handover.designs import size_and_offer
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.proofs.software import storage_feature_proofs
 from wizard.engine.capacity.ceph import homogeneous_usable_bytes
 from wizard.flow.configurator.editor import HardwareEditor
@@ -16,6 +15,7 @@ from wizard.flow.configurator.rows import design_values
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.results.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH

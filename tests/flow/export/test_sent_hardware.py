@@ -24,11 +24,11 @@ from wizard.documents.offer.document import offer_document
 from wizard.engine.revisions.positions import configuration_from_positions
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.handover.sold import find_sold_offer
 from wizard.flow.offer.positions import change_position, change_terms, reset_position
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer
+from wizard.handover.sold import find_sold_offer
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents

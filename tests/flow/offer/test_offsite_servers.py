@@ -8,13 +8,13 @@ from tests.support.days import DAY
 from tests.support.engine.projects import make_context
 from tests.support.features import SIZER, project_data
 from tests.support.flow.cached_offers import offer_for
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.backup import backup_server_facts
 from wizard.documents.offer.document import offer_source
 from wizard.engine.bill_edits.quantity import set_quantity
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer import positions
 from wizard.flow.results.drill import build_drill
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.results.line_keys import base_key

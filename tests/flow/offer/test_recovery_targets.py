@@ -9,13 +9,13 @@ from tests.support.engine.promises import check_promises
 from tests.support.features import SIZER, project_data
 from tests.support.findings.backup import NO_ROOM_FOR_FREQUENT_BACKUPS
 from tests.support.flow.cached_offers import offer_for
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.offer.document import offer_document
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer import positions
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.results.outcome import describe_choice
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH

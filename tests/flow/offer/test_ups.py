@@ -12,7 +12,6 @@ from tests.support.features import SIZER, project_with
 from wizard.documents.drawings.rack import build_rack_elevations
 from wizard.documents.drill_labels import drill_notices
 from wizard.documents.formatting import Formatter
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.pdf import pdf
 from wizard.engine.bill.ups import UpsLedger, cheapest_ups, record_need, runtime_formula
 from wizard.engine.calculation.ledger import Ledger
@@ -24,6 +23,7 @@ from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.scenarios.remedies import find_remedies, with_remedies
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.ups import UpsUnits

@@ -10,7 +10,6 @@ import pytest
 from tests.support.days import DAY
 from tests.support.prices.configured_servers import SIZER, configured, offer_of, recognise, with_quoted_nodes
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote
-from wizard.documents.handover.folder import handover_text_files
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.pipeline.inputs import evaluation_context
@@ -20,6 +19,7 @@ from wizard.flow.handover.plan import build_handover_plan
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.prices.configured_server import draft_content, node_group
 from wizard.flow.prices.supplier_quote import stored_blocks
+from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Platform
 from wizard.model.parts.node_group import with_added

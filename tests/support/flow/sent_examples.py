@@ -6,13 +6,13 @@ from functools import cache
 
 from tests.support.days import DAY
 from tests.support.paths import DATA, DEALS
-from wizard.documents.handover.folder import handover_files
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.handover.plan import build_handover_plan
-from wizard.flow.handover.sold import find_sold_offer
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.documents.folder import handover_files
+from wizard.handover.sold import find_sold_offer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import project_text, read_project

@@ -4,8 +4,8 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from wizard.flow.handover.sold import find_sold_offer
 from wizard.flow.sizing import bundled_sizer
+from wizard.handover.sold import find_sold_offer
 from wizard.persistence.projects import read_project
 
 DAY = date(2026, 12, 1)

@@ -10,7 +10,7 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.handover.as_built import compare_as_built
+from wizard.handover.as_built import compare_as_built
 from wizard.model.delivery.as_built import (
     HEALTH_COMMAND,
     OSDS_COMMAND,

@@ -1,0 +1,481 @@
+"""Runbook steps for Backup Server: datastores and jobs, an account per writer, and further copies."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from wizard.handover.documents.drives import zpool_commands
+from wizard.handover.documents.steps import (
+    RunbookStep,
+    ShellCommands,
+    StepAction,
+    StepWarning,
+    interval_schedule,
+    join_machine_names,
+    prompt_command,
+    run_on,
+    standby_list_path,
+)
+from wizard.handover.documents.storage import BLOCK_PROTOCOLS
+from wizard.model.delivery.handover import Failover, HandoverPlan, Installation, Machine, Target
+from wizard.model.parts.node_group import PoolLayout
+from wizard.model.results.backup import BackupDesign, ObjectCopy, RemovableCopy, TapeCopy
+from wizard.model.values.text import Text
+from wizard.model.values.units import HOURS_PER_DAY, MINUTES_PER_HOUR
+
+PBS_MANAGER = "proxmox-backup-manager"
+_BACKUP_START_HOUR = 21
+"""Hour at which the daily backup begins."""
+_HOURLY = "--schedule hourly"
+_CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", secret=True))
+_CREDENTIAL_OPTIONS = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
+_JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
+_UNKNOWN_VALUE = re.compile(r"\$\{?(BACKUP\d*_(?:ADDRESS|DATASTORE)|NAMESPACE|STORAGE)\b")
+_UNKNOWN_VALUES_NOTE = Text(
+    "The variables ending in _ADDRESS and _DATASTORE are those of the existing backup server with that number. STORAGE "
+    "and NAMESPACE are those under which the running cluster backs up to it, as listed in /etc/pve/storage.cfg."
+)
+
+
+class _Datastore(NamedTuple):
+    """The shell words for a target's backups on one server; variables where a running server is not known."""
+
+    address: str
+    store: str
+    namespace: str
+    acl_path: str
+
+    @property
+    def storage_options(self) -> str:
+        return f"--server {self.address} --datastore {self.store} --namespace {self.namespace}"
+
+
+def _datastore(server: Machine, target: Target) -> _Datastore:
+    if not server.running:
+        return _Datastore(
+            server.address, target.store, target.namespace, f"/datastore/{target.store}/{target.namespace}"
+        )
+    stem = server.device.upper().replace("-", "")
+    address = f'"${stem}_ADDRESS"'
+    store = f'"${stem}_DATASTORE"'
+    if target.exists:  # its namespace may be the root, which has no name
+        return _Datastore(address, store, '"$NAMESPACE"', f"/datastore/{store}${{NAMESPACE:+/$NAMESPACE}}")
+    return _Datastore(address, store, target.namespace, f"/datastore/{store}/{target.namespace}")
+
+
+def _run_with_prompts(machine: Machine, *lines: str) -> ShellCommands:
+    """Return commands that first prompt for what they need to know about a running backup server."""
+    return run_on(machine, *map(prompt_command, dict.fromkeys(_UNKNOWN_VALUE.findall(" ".join(lines)))), *lines)
+
+
+def with_variables_explained(actions: Sequence[StepAction]) -> list[StepAction]:
+    """Return a step's actions, preceded by a note if they prompt for values of a running backup server."""
+    lines = (line for action in actions if isinstance(action, ShellCommands) for line in action.lines)
+    return [*[_UNKNOWN_VALUES_NOTE] * any(map(_UNKNOWN_VALUE.search, lines)), *actions]
+
+
+def backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -> Iterator[RunbookStep]:
+    """Yield the steps of all backup servers, and those that connect these clusters to them."""
+    design = plan.offer.design.backup
+    servers = plan.having("backup")
+    if design is None or not servers:
+        return
+    stores = [f"store{domain}" for domain in range(1, design.domains + 1)]
+    if plan.to_install("backup"):
+        yield _datastores_step(plan, design, stores)
+    yield from (*_existing_server_steps(plan), *cluster_backup_steps(plan, clusters))
+    if not (local_servers := tuple(server for server in servers[: design.side_by_side] if not server.running)):
+        return
+    if design.offsite == "hosted":
+        namespaces = sorted({target.namespace for cluster in plan.installations for target in cluster.targets})
+        yield _hosted_copy_step(local_servers, stores, namespaces, design)
+    if design.tape is not None:
+        yield _tape_step(local_servers, stores, design.tape)
+    if design.removable is not None:
+        yield _removable_disk_step(local_servers, stores, design.removable, plan)
+    if design.object_store is not None:
+        yield _object_store_step(local_servers, stores, design.object_store, design, plan)
+
+
+def cluster_backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -> Iterator[RunbookStep]:
+    """Yield the steps that create the backup jobs of these clusters and copy their backups to the other server."""
+    if (design := plan.offer.design.backup) is None:
+        return
+    yield from (_backup_jobs_step(cluster, design, plan) for cluster in clusters if _new_targets(cluster))
+    names = {cluster.name for cluster in clusters}
+    copies = list[StepAction]()
+    targets = ((cluster, target) for cluster in plan.installations for target in cluster.targets)
+    for number, (cluster, target) in enumerate(targets, 1):
+        if cluster.name in names and target.copy and _needs_sync_job(cluster, target, plan):
+            # A running server may have numbered jobs already.
+            is_new = not (target.server.running or target.copy.running)
+            job = f"copy{number}" if is_new else f"copy{number}-{target.namespace}"
+            copies += _sync_job_actions(job, cluster, target, design, plan)
+    if copies and design.offsite_copy is not None and design.offsite_copy.ship:
+        copies.append(Text("The initial copy would take too long over the link: seed it with a removable datastore."))
+    if copies:
+        yield RunbookStep(Text("Copy to the other server"), with_variables_explained(copies), _JOBS_SUCCEED)
+
+
+def _new_targets(cluster: Installation) -> list[Target]:
+    return [target for target in cluster.targets if not target.exists]
+
+
+def _existing_server_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
+    if not (servers := [server for server in plan.having("backup") if server.running]):
+        return
+    instructions = Text(
+        "The datastores and jobs on {names} stay in place. Check that every node of a running cluster has the backup "
+        "storage and that each of its VMs is in a backup job. Add any new media of the offer to the copy jobs.",
+        names=join_machine_names(servers, ", "),
+    )
+    text = Text("For the site RPO, set the backup jobs of the replicated VMs on {name} to the schedule {schedule}.")
+    if plan.offer.design.standby is None:
+        text = Text("For the site RPO, set the backup jobs on {name} to the schedule {schedule}, and sync every hour.")
+    schedules = (
+        text.filled(name=cluster.name, schedule=interval_schedule(minutes).strip("'"))
+        for cluster in plan.installations
+        if any(target.exists for target in cluster.targets) and (minutes := _site_rpo_interval(cluster, plan))
+    )
+    yield RunbookStep(Text("Check the existing backup"), [instructions, *schedules], _JOBS_SUCCEED)
+
+
+def _follow_up_schedule(design: BackupDesign) -> str:
+    """Return the schedule option for jobs that copy each backup after it has run."""
+    if design.interval_minutes is not None:
+        return _HOURLY
+    return (
+        f"--schedule "
+        f"{(_BACKUP_START_HOUR + 1 + design.backup_window_minutes // MINUTES_PER_HOUR) % HOURS_PER_DAY:02}:00"
+    )
+
+
+def _site_rpo_interval(cluster: Installation, plan: HandoverPlan) -> int | None:
+    """Return the minutes between a cluster's backups, if the site RPO needs them more often than daily."""
+    standby = plan.offer.design.standby
+    backup = plan.offer.design.backup
+    if standby is None:
+        return backup.interval_minutes if backup else None
+    if standby.method != "backup-sync" or _failover_of(cluster, plan) is None:
+        return None
+    return standby.interval_minutes if standby.interval_minutes < HOURS_PER_DAY * MINUTES_PER_HOUR else None
+
+
+def _failover_of(cluster: Installation, plan: HandoverPlan) -> Failover | None:
+    return next((failover for failover in plan.failovers if failover.source is cluster), None)
+
+
+def _needs_sync_job(cluster: Installation, target: Target, plan: HandoverPlan) -> bool:
+    if target.exists and target.copy is not None and target.copy.running:
+        return False
+    return not plan.syncs_standby_only or cluster.is_standby or _failover_of(cluster, plan) is not None
+
+
+def read_only_storage_actions(
+    prefix: str, reader: Installation, target: Target, server: Machine, plan: HandoverPlan
+) -> Iterator[StepAction]:
+    """Yield the actions that let a cluster restore another's backups from a server, as storage PREFIX.TARGET."""
+    user = f"{prefix}-{target.name}-{reader.name}"
+    datastore = _datastore(server, target)
+    storage = f'{prefix}."$STORAGE"' if target.exists else f"{prefix}.{target.name}"
+    add = f"pvesm add pbs {storage} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
+    yield _run_with_prompts(server, *api_token_commands(user, datastore.acl_path, "DatastoreReader"))
+    if (backup := plan.offer.design.backup) is not None and backup.encrypted:
+        path = f"/etc/pve/priv/storage/{'STORAGE' if target.exists else target.name}.enc"
+        yield Text("KEY_FILE is a copy of {path} from the other cluster. Delete the copy afterwards.", path=path)
+        add = f'{add} --encryption-key "$KEY_FILE"'
+    key_prompt = [prompt_command("KEY_FILE")] * ("KEY_FILE" in add)
+    yield _run_with_prompts(reader.first_node, *_CREDENTIAL_PROMPTS, *key_prompt, add)
+
+
+def _prune_job_command(store: str, plan: HandoverPlan) -> str:
+    keep = " ".join(f"--keep-{period} {number}" for period, number in plan.keep if number)
+    return f"{PBS_MANAGER} prune-job create prune-{store} --store {store} --schedule 12:00 {keep}"
+
+
+def _create_datastore_command(store: str, plan: HandoverPlan) -> str:
+    weekly = plan.rules("backup.gc_days") >= plan.rules("backup.days_per_week")
+    return f"{PBS_MANAGER} datastore create {store} /backup/{store} --gc-schedule '{'sat ' * weekly}13:00'"
+
+
+def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]) -> RunbookStep:
+    servers = plan.to_install("backup")
+    lines = list[str]()
+    by_pool: dict[PoolLayout, list[Machine]] = {}
+    for server in servers:
+        assert server.group is not None
+        by_pool.setdefault(server.group.pools[0], []).append(server)
+    reverify = f"--ignore-verified true --outdated-after {int(plan.rules('backup.verify_days'))}"
+    for store in stores:
+        lines += [
+            f"zfs create backup/{store} && {_create_datastore_command(store, plan)}",
+            _prune_job_command(store, plan),
+        ]
+        lines.append(f"{PBS_MANAGER} verify-job create verify-{store} --store {store} --schedule 07:00 {reverify}")
+    expected = Text("The pool is ONLINE as {layout}; each datastore has a prune job and a verify job.")
+    layouts = {server.name: design.layout for server in plan.having("backup")[: design.side_by_side]}
+    second = design.offsite_servers.layout if design.offsite_servers else design.layout
+    installed = list(dict.fromkeys(layouts.get(server.name, second) for server in servers))
+    layout = Text("{main}, off site {second}", main=design.layout, second=second) if installed[1:] else installed[0]
+    commands = (run_on(same, *zpool_commands("backup", pool, plan), *lines) for pool, same in by_pool.items())
+    check = run_on(servers, "zpool status backup", f"{PBS_MANAGER} prune-job list", f"{PBS_MANAGER} verify-job list")
+    preparation = [Text("Take out the removable disks first.")] if design.removable else []
+    return RunbookStep(
+        Text("Create the datastores"), [*preparation, *commands], expected.filled(layout=layout), [check]
+    )
+
+
+def _create_namespace_command(datastore: _Datastore) -> str:
+    path = f"/admin/datastore/{datastore.store}/namespace"
+    return f"proxmox-backup-debug api create {path} --name {datastore.namespace} --output-format json"
+
+
+def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
+    """Yield the commands for a passwordless user and its token, whose rights cannot exceed the user's."""
+    yield from (f"{PBS_MANAGER} user create {user}@pbs", f"{PBS_MANAGER} user generate-token {user}@pbs api")
+    yield from (f"{PBS_MANAGER} acl update {path} {role} --auth-id '{user}@pbs{suffix}'" for suffix in ("", "!api"))
+    yield f"{PBS_MANAGER} cert info | grep Fingerprint"
+
+
+def uses_backup_pools(cluster: Installation) -> bool:
+    """Return whether each backup job covers a resource pool instead of all guests."""
+    return len(cluster.targets) > 1
+
+
+def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
+    first = cluster.first_node
+    uses_pools = uses_backup_pools(cluster)
+    minutes = MINUTES_PER_HOUR if plan.keep.hourly else int(plan.rules("recovery.backup_interval_minutes"))
+    minutes = min(minutes, _site_rpo_interval(cluster, plan) or minutes)
+    schedule = f"{_BACKUP_START_HOUR}:00" if minutes >= HOURS_PER_DAY * MINUTES_PER_HOUR else interval_schedule(minutes)
+    actions: list[StepAction] = [
+        *_encryption_warnings(design),
+        Text(
+            "The token can back up and restore, but not delete. Its secret is shown only once, as “value”; the node "
+            "prompts for it and for the fingerprint."
+        ),
+    ]
+    fleecing = ""
+    if (cache := _fleecing_storage(cluster)) is not None:
+        fleecing = f" --fleecing enabled=1,storage={cache}"
+        actions.append(
+            Text("Fleecing buffers old data on “{pool}”, so a slow backup does not slow the VMs.", pool=cache)
+        )
+    for target in _new_targets(cluster):
+        user = f"{target.namespace}-{target.store}"
+        datastore = _datastore(target.server, target)
+        add = (
+            f"pvesm add pbs {target.name} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
+        )
+        job = (
+            f"pvesh create /cluster/backup --id {target.name} --storage "
+            f"{target.name} --mode snapshot --schedule {schedule}{fleecing}"
+        )
+        jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if uses_pools else [f"{job} --all 1"]
+        add += " --encryption-key autogen" * design.encrypted
+        token = api_token_commands(user, datastore.acl_path, "DatastoreBackup")
+        actions.append(_run_with_prompts(target.server, _create_namespace_command(datastore), *token))
+        actions.append(_run_with_prompts(first, *_CREDENTIAL_PROMPTS, add, *jobs))
+    actions += _after_job_creation_actions(cluster, design, uses_pools=uses_pools)
+    expected = Text(
+        "Active on every node: {names}. A size of 0 is correct: the token has rights only on its namespace.",
+        names=", ".join(target.name for target in _new_targets(cluster)),
+    )
+    title = Text("{name}: set up backups", name=cluster.name)
+    check = run_on(cluster.nodes, "pvesm status")
+    return RunbookStep(title, with_variables_explained(actions), expected, [check])
+
+
+def _fleecing_storage(cluster: Installation) -> str | None:
+    """Return a thin-provisioned storage with a known name. On thick LVM, fleecing would reserve each whole disk."""
+    if cluster.keeps_storage or not cluster.pools or cluster.design.storage.layout in BLOCK_PROTOCOLS:
+        return None
+    return cluster.pools[0].name
+
+
+def _encryption_warnings(design: BackupDesign) -> Iterator[StepWarning]:
+    """Warn of readable copies outside the customer's servers, while encryption can still be set up from the start."""
+    if not design.encrypted and (design.offsite == "hosted" or design.object_store or design.tape or design.removable):
+        yield StepWarning(
+            Text(
+                "The backups are not encrypted: whoever holds a copy, at a provider or on removable media, can read "
+                "all VM data. Unless the customer accepts this, have encryption turned on in Rackwright and the "
+                "folder regenerated before you continue."
+            )
+        )
+
+
+def _after_job_creation_actions(
+    cluster: Installation, design: BackupDesign, *, uses_pools: bool
+) -> Iterator[StepAction]:
+    """Yield the notes on earlier jobs and resource pools, and the commands that print the encryption keys."""
+    if cluster.running is not None:
+        yield Text("Keep the existing backup jobs until a restore from the new server has been tested.")
+    if uses_pools and cluster.running is not None:
+        yield Text("Each job backs up the resource pool of the same name: add its VMs to that pool.")
+    elif uses_pools:
+        yield Text(
+            "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "
+            "belongs in another datastore. Every VM created later must be added to a pool."
+        )
+    if design.encrypted:
+        yield Text("No backup can be read without its key. Store the key in the safe and print it:")
+        yield run_on(
+            cluster.first_node,
+            *(
+                f"proxmox-backup-client key paperkey /etc/pve/priv/storage/{target.name}.enc --output-format text"
+                for target in _new_targets(cluster)
+            ),
+        )
+
+
+def _sync_job_actions(
+    job: str, cluster: Installation, target: Target, design: BackupDesign, plan: HandoverPlan
+) -> Iterator[StepAction]:
+    """Yield the actions that sync one namespace. Backups deleted at the source are kept on the replica."""
+    replica = target.copy
+    failover = _failover_of(cluster, plan)
+    assert replica is not None
+    direction = "pull" if design.offsite_copy is None else design.offsite_copy.sync
+    ends = [(replica, "DatastoreBackup"), (target.server, "DatastoreReader")]
+    (initiator, initiator_role), (remote, remote_role) = ends if direction == "pull" else ends[::-1]
+    here = _datastore(initiator, target)
+    there = _datastore(remote, target)
+    options = _HOURLY if _site_rpo_interval(cluster, plan) else _follow_up_schedule(design)
+    options += " --max-depth 0" * target.exists  # the root namespace would include those of the other clusters
+    read_ids = []
+    if plan.syncs_standby_only and failover is not None and failover.is_partial:
+        yield Text("This job copies only the VMs in standby.txt. Extend its group filter whenever you add one.")
+        read_ids = [f"IDS=$(cut -d' ' -f1 {standby_list_path(cluster)} | paste -sd'|')"]
+        if cluster.running is not None or initiator.running:
+            yield Text("IDS are the IDs of the replicated VMs, separated by “|”.")
+            read_ids = [prompt_command("IDS")]
+        options += ' --group-filter "regex:^(vm|ct)/($IDS)\\$"'
+    operator = "RemoteSyncOperator" if direction == "pull" else "RemoteSyncPushOperator"
+    endpoints = f"--store {here.store} --ns {here.namespace} --remote {job}"
+    endpoints += f" --remote-store {there.store} --remote-ns {there.namespace}"
+    sharing = (
+        one
+        for one in cluster.targets
+        if (one.copy, one.store, one.namespace) == (replica, target.store, target.namespace)
+    )
+    if next(sharing) is target:  # several servers may copy into one namespace
+        yield _run_with_prompts(replica, _create_namespace_command(_datastore(replica, target)))
+    yield _run_with_prompts(remote, *api_token_commands(job, there.acl_path, remote_role))
+    yield _run_with_prompts(
+        initiator,
+        *_CREDENTIAL_PROMPTS,
+        f"{PBS_MANAGER} remote create {job} --host {there.address} --auth-id '{job}@pbs!api' {_CREDENTIAL_OPTIONS}",
+        f"{PBS_MANAGER} user create {job}@pbs",
+        f"{PBS_MANAGER} acl update {here.acl_path} {initiator_role} --auth-id {job}@pbs",
+        f"{PBS_MANAGER} acl update /remote/{job}/{there.store} {operator} --auth-id {job}@pbs",
+        *read_ids,
+        f"{PBS_MANAGER} sync-job create {job} {endpoints} --owner {job}@pbs --sync-direction {direction} {options}",
+    )
+
+
+def _hosted_copy_step(
+    servers: tuple[Machine, ...], stores: list[str], namespaces: list[str], design: BackupDesign
+) -> RunbookStep:
+    instructions = Text(
+        "The provider supplies the host, account and datastore. Ask for the same retention there, and for an account "
+        "that cannot delete. Such an account cannot create namespaces either, so request these: {names}.",
+        names=", ".join(namespaces),
+    )
+    lines = [*map(prompt_command, ("SERVER", "LOGIN", "DATASTORE")), *_CREDENTIAL_PROMPTS]
+    lines.append(f'{PBS_MANAGER} remote create provider --host "$SERVER" --auth-id "$LOGIN" {_CREDENTIAL_OPTIONS}')
+    remote_options = (
+        f'--remote provider --remote-store "$DATASTORE" --sync-direction push {_follow_up_schedule(design)}'
+    )
+    lines += (f"{PBS_MANAGER} sync-job create provider-{store} --store {store} {remote_options}" for store in stores)
+    return RunbookStep(Text("Copy to the provider"), [instructions, run_on(servers, *lines)], _JOBS_SUCCEED)
+
+
+def _tape_step(servers: tuple[Machine, ...], stores: list[str], tape: TapeCopy) -> RunbookStep:
+    instructions = Text(
+        "Connect the {name:part}. Weekly sets: {sets}, with {n:cartridge|cartridges} each. Under Tape Backup, label "
+        "the cartridges for the pool “weekly”, and store written sets off site. Leave CHANGER_PATH empty if the scan "
+        "finds no changer.",
+        name=tape.device_text,
+        sets=tape.sets,
+        n=tape.per_set,
+    )
+    lines = ["proxmox-tape changer scan", prompt_command("CHANGER_PATH")]
+    lines += [
+        '[ -z "$CHANGER_PATH" ] || proxmox-tape changer create library --path "$CHANGER_PATH"',
+        "proxmox-tape drive scan",
+    ]
+    for number in range(tape.drives):
+        changer = f"${{CHANGER_PATH:+--changer library --changer-drivenum {number}}}"
+        lines += [
+            prompt_command("DRIVE_PATH"),
+            f'proxmox-tape drive create drive{number} --path "$DRIVE_PATH" {changer}',
+        ]
+    # A set is protected from the start of the next one and must be free on the day before it is reused.
+    retention = f"{(tape.sets - 1) * 7 - 1}d" if tape.sets > 1 else "overwrite"
+    lines.append(f"proxmox-tape pool create weekly --allocation sat --retention {retention}")
+    job = "--pool weekly --drive drive0"
+    for store in stores:
+        # Only the last job exports: a job that finds the set's cartridge gone starts a new set.
+        when = "'sat 09:00' --export-media-set true" if store == stores[-1] else "'sat 08:00'"
+        lines.append(f"proxmox-tape backup-job create tape-{store} --store {store} {job} --schedule {when}")
+    offline = Text(
+        "The job tape-{store} ejects the cartridge or moves the set to the changer’s import/export slots. Remove the "
+        "whole set every week, including cartridges in other slots: an attacker can erase any cartridge left in a "
+        "changer.",
+        store=stores[-1],
+    )
+    spare = [Text("Jobs write to drive0 only; the other drives are free for restores.")] if tape.drives > 1 else []
+    return RunbookStep(Text("Copy to tape"), [instructions, run_on(servers, *lines), offline, *spare], _JOBS_SUCCEED)
+
+
+def _removable_disk_step(
+    servers: tuple[Machine, ...], stores: list[str], disks: RemovableCopy, plan: HandoverPlan
+) -> RunbookStep:
+    instructions = Text(
+        "Under Storage / Disks > Directory, set up each removable disk as a removable ext4 datastore: disk1, disk2 "
+        "and so on. Run the commands for each NUMBER. Sets: {sets}, with {n:disk|disks} each; if a set has several "
+        "disks, split the VMs between them using the jobs’ group filters.",
+        sets=disks.sets,
+        n=disks.per_set,
+    )
+    disk = "disk$NUMBER"
+    lines = [
+        prompt_command("NUMBER"),
+        f"{PBS_MANAGER} datastore update {disk} --gc-on-unmount true",
+        _prune_job_command(disk, plan),
+    ]
+    lines += (
+        f"{PBS_MANAGER} sync-job create {disk}-{store} --store {disk} --remote-store {store} "
+        "--run-on-mount true --unmount-on-done true"
+        for store in stores
+    )
+    prune = Text("A disk is pruned only while mounted: run its prune job before it fills up.")
+    return RunbookStep(Text("Copy to removable disks"), [instructions, run_on(servers, *lines), prune], _JOBS_SUCCEED)
+
+
+def _object_store_step(
+    servers: tuple[Machine, ...], stores: list[str], copy: ObjectCopy, design: BackupDesign, plan: HandoverPlan
+) -> RunbookStep:
+    instructions = Text(
+        "Each server needs its own empty bucket, with no object lock and no dot in its name. ENDPOINT is the host "
+        "name only, without https://. Add --port to the command if the port is not 443, and --fingerprint for a "
+        "self-signed certificate."
+    )
+    access = '--endpoint "$ENDPOINT" --region "$REGION" --access-key "$ACCESS_KEY" --secret-key "$SECRET"'
+    lines = [
+        *map(prompt_command, ("ENDPOINT", "REGION", "BUCKET", "ACCESS_KEY")),
+        prompt_command("SECRET", secret=True),
+        f"{PBS_MANAGER} s3 endpoint create objects {access} --path-style true",
+        f"zfs create -o quota={copy.cache_bytes} backup/objects",
+        f'{_create_datastore_command("objects", plan)} --backend "type=s3,client=objects,bucket=$BUCKET"',
+        _prune_job_command("objects", plan),
+        *(
+            f"{PBS_MANAGER} sync-job create objects-"
+            f"{store} --store objects --remote-store {store} {_follow_up_schedule(design)}"
+            for store in stores
+        ),
+    ]
+    return RunbookStep(Text("Copy to the object store"), [instructions, run_on(servers, *lines)], _JOBS_SUCCEED)
