@@ -21,8 +21,8 @@ from wizard.flow.configurator.keeping import keeping_design
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import design_values
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.handover.plan import build_handover_plan
-from wizard.flow.handover.schedule import estimate_schedule
+from wizard.flow.installation.plan import build_handover_plan
+from wizard.flow.installation.schedule import estimate_schedule
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import with_answer
 from wizard.flow.results.drill import build_drill, offer_with_drill_results

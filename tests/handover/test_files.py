@@ -21,7 +21,7 @@ from tests.support.heavy_tools import need_checkers
 from tests.support.paths import DATA, SUPPORT
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.documents.runbook import wrap_command

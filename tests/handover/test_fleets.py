@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import HOST, SIZER, project_data
-from wizard.flow.handover.plan import MAX_BRANCHES, build_handover_plan
+from wizard.flow.installation.plan import MAX_BRANCHES, build_handover_plan
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import build_drill
 from wizard.handover.documents.folder import handover_text_files

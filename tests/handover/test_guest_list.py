@@ -29,7 +29,7 @@ from tests.support.handover.migration import (
 from wizard.cli import main
 from wizard.documents.formatting import Formatter
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.handover.plan import with_handover_override
+from wizard.flow.installation.plan import with_handover_override
 from wizard.handover.documents.folder import handover_text_files
 from wizard.handover.documents.guest_list import OBSTACLE_TASKS, guest_workbook
 from wizard.model.inputs.stored_inventory import VmObstacle

@@ -18,7 +18,7 @@ from tests.support.handover.designs import (
 from wizard.cli import main
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.handover.plan import build_handover_plan, with_handover_override
+from wizard.flow.installation.plan import build_handover_plan, with_handover_override
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.sizing import bundled_sizer

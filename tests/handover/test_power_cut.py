@@ -11,7 +11,7 @@ from tests.support.engine.projects import group
 from tests.support.handover.designs import size_and_offer
 from tests.support.heavy_tools import need_tool
 from tests.support.paths import ROOT
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project

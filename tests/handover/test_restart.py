@@ -14,7 +14,7 @@ from tests.support.handover.ha_model import Host, after_repair, problems_after, 
 from tests.support.property_runs import example_count
 from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.proofs.hardware import tolerated_failures
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.results.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from wizard.engine.revisions.positions import sold_parts
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer
 from wizard.model.delivery.as_built import DeliveredItem

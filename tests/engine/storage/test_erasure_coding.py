@@ -12,7 +12,7 @@ from wizard.engine.capacity.ceph import homogeneous_usable_bytes
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import design_values
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.results.drill import build_drill
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files

@@ -17,7 +17,7 @@ from wizard.engine.bill.ups import UpsLedger, cheapest_ups, record_need, runtime
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.pipeline.inputs import evaluation_context
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offer.positions import change_position
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer

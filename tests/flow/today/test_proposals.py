@@ -9,7 +9,7 @@ from tests.support.estates import LEFTOVERS, WINDOWS, example_estate, inventory_
 from tests.support.features import SIZER
 from tests.support.importers.imported_projects import draft_project
 from wizard.cli import main
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.inventory.regrouping import with_choices, with_vm_choices
 from wizard.flow.inventory.roles import totals_by_role
 from wizard.flow.offers import make_offer

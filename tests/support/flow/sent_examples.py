@@ -7,7 +7,7 @@ from functools import cache
 from tests.support.days import DAY
 from tests.support.paths import DATA, DEALS
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer

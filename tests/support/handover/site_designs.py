@@ -4,7 +4,7 @@ from functools import cache
 
 from tests.support.engine import sites
 from tests.support.handover.designs import HOSTILE_NAME, size_and_offer
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.values.text import ENGLISH

@@ -7,7 +7,7 @@ from datetime import date
 
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs, runs_out_within
 from wizard.flow.export.bill_changes import with_changes_since_revision
-from wizard.flow.handover.schedule import estimate_schedule
+from wizard.flow.installation.schedule import estimate_schedule
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offers import make_offer
 from wizard.flow.results.comparison import compare_options, has_comparison

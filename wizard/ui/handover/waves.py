@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.handover.plan import with_handover_override
+from wizard.flow.installation.plan import with_handover_override
 from wizard.flow.inventory.vm_search import VmSearch
 from wizard.handover.documents.guest_list import GUEST_COLUMNS, copy_time_note
 from wizard.model.delivery.handover import Guest, HandoverPlan

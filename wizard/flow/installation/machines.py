@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from wizard.engine.requirements.answers import Answers
-from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator
+from wizard.flow.installation.addresses import GENERAL_GROUP, AddressAllocator
 from wizard.model.delivery.handover import (
     ClusterInstance,
     Installation,

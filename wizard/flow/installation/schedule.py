@@ -10,7 +10,7 @@ from fractions import Fraction
 from math import ceil
 from typing import Final
 
-from wizard.flow.handover.plan import build_handover_plan
+from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offer.services import estimate_service_days, sells_migration
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.delivery.handover import HandoverPlan

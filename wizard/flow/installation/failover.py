@@ -9,8 +9,8 @@ from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.requests import as_taken_over
 from wizard.engine.requirements.sites import replicated_guests, takeover_sites
-from wizard.flow.handover.addresses import AddressAllocator
-from wizard.flow.handover.guests import place_guests
+from wizard.flow.installation.addresses import AddressAllocator
+from wizard.flow.installation.guests import place_guests
 from wizard.model.delivery.handover import Failover, Guest, Installation, Route, Subnet
 from wizard.model.results.design import Design
 

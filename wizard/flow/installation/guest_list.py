@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from wizard.documents.files import ascii_name
 from wizard.engine.drill.cluster_model import ClusterModel
-from wizard.flow.handover.guest_changes import LocatedGuest, follow_sold_guests
+from wizard.flow.installation.guest_changes import LocatedGuest, follow_sold_guests
 from wizard.model.delivery.handover import Guest, Installation
 from wizard.model.delivery.vm_changes import VmChange
 from wizard.model.imported.vm_proposals import open_proposal_obstacles

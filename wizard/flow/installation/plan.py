@@ -1,4 +1,4 @@
-"""Build the handover plan (names and addresses for an offer) and write the installation files."""
+"""Build the installation plan of an offer: the names, addresses and guests of its machines."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ from wizard.engine.fleet.replication import syncs_standby_only
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.requests import answers_for
-from wizard.flow.handover.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
-from wizard.flow.handover.current_vms import check_fit, find_current_vms
-from wizard.flow.handover.failover import plan_failovers, plan_mirror_routes, with_mirror_names
-from wizard.flow.handover.guest_list import GuestLists, list_guests
-from wizard.flow.handover.guests import (
+from wizard.flow.installation.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
+from wizard.flow.installation.current_vms import check_fit, find_current_vms
+from wizard.flow.installation.failover import plan_failovers, plan_mirror_routes, with_mirror_names
+from wizard.flow.installation.guest_list import GuestLists, list_guests
+from wizard.flow.installation.guests import (
     place_guests,
     place_manager,
     plan_backup_targets,
     plan_pools,
     with_storage_settings,
 )
-from wizard.flow.handover.machines import MachinePlanner
-from wizard.flow.handover.waves import assign_waves
+from wizard.flow.installation.machines import MachinePlanner
+from wizard.flow.installation.waves import assign_waves
 from wizard.flow.offer.defaults import usual_country
 from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.flow.sizing import Sizer

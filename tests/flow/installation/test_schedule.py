@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 
 from tests.support.documents.signed import example_offer
-from wizard.flow.handover.plan import build_handover_plan
-from wizard.flow.handover.schedule import estimate_schedule
+from wizard.flow.installation.plan import build_handover_plan
+from wizard.flow.installation.schedule import estimate_schedule
 from wizard.flow.sizing import bundled_sizer
 
 MIGRATION = {"id": "move", "text": "Installation and migration", "unit_net": 4800}

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from wizard.flow.handover.addresses import AddressAllocator
+from wizard.flow.installation.addresses import AddressAllocator
 from wizard.model.delivery.handover import Guest
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
