@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.paths import DEALS
 from tests.support.ui.person import Person
-from wizard.ui.offer.review import ReviewTab
+from wizard.ui.offer.review.tab import ReviewTab
 from wizard.ui.pages.offer import REVIEW, OfferPage
 
 EXAMPLE = DEALS / "branch-shop.json"

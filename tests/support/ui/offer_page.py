@@ -8,8 +8,8 @@ from tests.support.ui.at_offer import click_tab, current_offer_page
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.project import Project
-from wizard.ui.offer.grid_model import COLUMN_NUMBERS
-from wizard.ui.offer.items import ItemsTab
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
+from wizard.ui.offer.items.tab import ItemsTab
 
 
 def show_offer_page(person: Person, project: Project) -> None:

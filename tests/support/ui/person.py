@@ -16,7 +16,7 @@ from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import StepId, shown_step
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.list_dialog import ImportReviewDialog
-from wizard.ui.offer.sending import SendCard
+from wizard.ui.offer.review.sending import SendCard
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton

@@ -12,7 +12,7 @@ from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_i
 from tests.support.ui.offer_totals import open_totals
 from wizard.flow.sizing import own_sizer
 from wizard.model.inputs.answers import with_answers
-from wizard.ui.offer.grid_model import COLUMN_NUMBERS
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
 pytestmark = pytest.mark.slow
 

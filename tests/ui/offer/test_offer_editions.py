@@ -8,7 +8,7 @@ from tests.support.ui.person import Person
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.export_options import DEFAULT_ORDER
-from wizard.ui.offer.files import FilesCard
+from wizard.ui.offer.review.files import FilesCard
 
 
 @pytest.mark.slow

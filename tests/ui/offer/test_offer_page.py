@@ -40,8 +40,8 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Language, Text
-from wizard.ui.offer.grid_model import COLUMN_NUMBERS, GRID_COLUMNS
-from wizard.ui.offer.remarks import RemarkList
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, GRID_COLUMNS
+from wizard.ui.offer.review.remarks import RemarkList
 
 OpenWindow = Callable[..., Person]
 

@@ -7,7 +7,7 @@ from tests.support.ui.at_offer import EXAMPLE, current_offer_page
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.persistence.projects import read_project
-from wizard.ui.offer.review import ReviewTab
+from wizard.ui.offer.review.tab import ReviewTab
 
 pytestmark = pytest.mark.slow
 

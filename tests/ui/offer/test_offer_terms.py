@@ -32,7 +32,7 @@ from wizard.flow.project.answers import validated_copy
 from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
-from wizard.ui.offer.grid_model import COLUMN_NUMBERS
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 from wizard.ui.widgets.tables.sums import TotalsList
 
 pytestmark = pytest.mark.slow

@@ -14,7 +14,7 @@ from wizard.flow.offer import positions
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
-from wizard.ui.offer.remarks import RemarkList
+from wizard.ui.offer.review.remarks import RemarkList
 from wizard.ui.shell.rail import StepButton
 
 pytestmark = pytest.mark.slow

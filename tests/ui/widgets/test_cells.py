@@ -20,7 +20,7 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offer.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
 from wizard.ui.state.services import Services
 from wizard.ui.state.session import Session
 from wizard.ui.theme import Theme

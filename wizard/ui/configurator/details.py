@@ -33,7 +33,7 @@ from wizard.model.values.text import Text
 from wizard.ui.configurator.topologies import TopologyComparison
 from wizard.ui.models.grid import RECORD_ROLE
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offer.warnings import WarningRow
+from wizard.ui.offer.review.warnings import WarningRow
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session

@@ -1,1 +1,1 @@
-"""Components of the offer page: one module per tab, and their cards."""
+"""The Offer step: one package for each tab, and what the tabs share."""

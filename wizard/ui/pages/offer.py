@@ -13,12 +13,12 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.export.status import OFFER_STATE_LABELS, offer_state
 from wizard.model.sales.offer import Offer, default_solution
 from wizard.model.values.text import Text
+from wizard.ui.offer.business_case.tab import RunningCostsTab
 from wizard.ui.offer.footer import OfferFooter
-from wizard.ui.offer.items import ItemsTab
-from wizard.ui.offer.review import ReviewTab
-from wizard.ui.offer.running_costs import RunningCostsTab
+from wizard.ui.offer.items.tab import ItemsTab
+from wizard.ui.offer.review.tab import ReviewTab
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
-from wizard.ui.offer.terms import TermsTab
+from wizard.ui.offer.terms.tab import TermsTab
 from wizard.ui.pages.page import PAGE_MARGIN, Page
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps, build_in_background, discard_widget

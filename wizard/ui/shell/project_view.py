@@ -12,7 +12,7 @@ from wizard.flow.guided.questions import SurveyQuestion
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep, shown_step, shown_steps
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.exports import ExportController
-from wizard.ui.offer.review import ReviewTab
+from wizard.ui.offer.review.tab import ReviewTab
 from wizard.ui.pages.availability import AvailabilityPage
 from wizard.ui.pages.budget import BudgetPage
 from wizard.ui.pages.hand_over import HandOverPage

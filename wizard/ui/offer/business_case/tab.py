@@ -21,7 +21,7 @@ from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.models.records import RecordColumn
-from wizard.ui.offer.cost_inputs import (
+from wizard.ui.offer.business_case.inputs import (
     CostField,
     create_confirmation_field,
     create_edition_field,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.sales.offer import OfferView
-from wizard.ui.offer.sections_model import OfferSectionsModel
 from wizard.ui.offer.tab import DisplayedOffer
+from wizard.ui.offer.terms.sections_model import OfferSectionsModel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.collapsible import CollapsibleSection

@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QWidget
 from wizard.flow.offer.defaults import offer_defaults
 from wizard.flow.offer.remarks import describe_expired_prices
 from wizard.model.values.text import Text
-from wizard.ui.offer.currency import CurrencyField
-from wizard.ui.offer.customer import CustomerCard
-from wizard.ui.offer.pricing import PricingCard
-from wizard.ui.offer.section_terms import SectionTermsPanel
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
+from wizard.ui.offer.terms.currency import CurrencyField
+from wizard.ui.offer.terms.customer import CustomerCard
+from wizard.ui.offer.terms.pricing import PricingCard
+from wizard.ui.offer.terms.section_terms import SectionTermsPanel
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines

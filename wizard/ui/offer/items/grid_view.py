@@ -18,7 +18,7 @@ from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.models.clipboard import parse_clipboard_cells
 from wizard.ui.models.grid import AnyModelIndex
-from wizard.ui.offer.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text.i18n import tr

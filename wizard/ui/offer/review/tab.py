@@ -10,12 +10,12 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.model.values.text import Text
-from wizard.ui.offer.files import FilesCard
-from wizard.ui.offer.preview import OfferPreview
-from wizard.ui.offer.revisions import RevisionsCard
-from wizard.ui.offer.sending import SendCard
+from wizard.ui.offer.review.files import FilesCard
+from wizard.ui.offer.review.preview import OfferPreview
+from wizard.ui.offer.review.revisions import RevisionsCard
+from wizard.ui.offer.review.sending import SendCard
+from wizard.ui.offer.review.warnings import WarningsCard
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
-from wizard.ui.offer.warnings import WarningsCard
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import CARD_GAP, create_button

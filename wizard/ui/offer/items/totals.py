@@ -18,7 +18,7 @@ from wizard.model.labels.names import SHORT_POSITION_KIND_LABELS
 from wizard.model.sales.bill_sections import bill_sections, section_net, spanning_headings
 from wizard.model.sales.offer import Costing, Offer
 from wizard.model.values.money import ZERO
-from wizard.ui.offer.locations import LocationsCard
+from wizard.ui.offer.items.locations import LocationsCard
 from wizard.ui.offer.tab import DisplayedOffer
 from wizard.ui.text.i18n import current_language, tr
 from wizard.ui.widgets.base import create_label

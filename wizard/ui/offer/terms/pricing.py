@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.project import Project
-from wizard.ui.offer.section_terms import SectionTermsPanel
+from wizard.ui.offer.terms.section_terms import SectionTermsPanel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card

@@ -24,7 +24,7 @@ from wizard.model.labels.names import POSITION_KIND_LABELS
 from wizard.model.parts.article import ACCESSORIES
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
-from wizard.ui.offer.hardware import HardwareActions
+from wizard.ui.offer.items.hardware import HardwareActions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 

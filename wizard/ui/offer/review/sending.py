@@ -17,8 +17,8 @@ from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
-from wizard.ui.offer.questions import MissingFields, QuickAnswers
-from wizard.ui.offer.remarks import RemarkList
+from wizard.ui.offer.review.questions import MissingFields, QuickAnswers
+from wizard.ui.offer.review.remarks import RemarkList
 from wizard.ui.offer.tab import DisplayedOffer
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state import step_status

@@ -13,13 +13,13 @@ from wizard.flow.offer.grid import GridRow
 from wizard.flow.prices.typed_prices import has_prices_to_keep, with_typed_fields
 from wizard.model.values.text import Text
 from wizard.ui.offer.catalogue_change import save_catalogue_change
-from wizard.ui.offer.grid_model import OfferGridModel
-from wizard.ui.offer.grid_view import OfferGrid
-from wizard.ui.offer.item_details import OfferItemDetails
-from wizard.ui.offer.item_menus import AddItemMenu, EditItemMenu
-from wizard.ui.offer.services import ServiceProposalPanel
+from wizard.ui.offer.items.grid_model import OfferGridModel
+from wizard.ui.offer.items.grid_view import OfferGrid
+from wizard.ui.offer.items.item_details import OfferItemDetails
+from wizard.ui.offer.items.item_menus import AddItemMenu, EditItemMenu
+from wizard.ui.offer.items.services import ServiceProposalPanel
+from wizard.ui.offer.items.totals import OfferTotals
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
-from wizard.ui.offer.totals import OfferTotals
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr

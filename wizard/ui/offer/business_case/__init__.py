@@ -1,0 +1,1 @@
+"""The Business case tab."""

@@ -1,0 +1,1 @@
+"""The Items tab: the grid in which the offer is priced."""

@@ -1,0 +1,1 @@
+"""The tab that reviews and sends the offer."""

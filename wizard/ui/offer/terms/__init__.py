@@ -1,0 +1,1 @@
+"""The tab for the customer and the terms of the offer."""
