@@ -12,7 +12,7 @@ def test_no_modules_import_each_other_even_for_their_types():
     graph = grimp.build_graph("wizard", cache_dir=None)
     imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
     # A cycle raises an error that lists its modules.
-    assert "wizard.engine.cluster" in list(TopologicalSorter(imports).static_order())
+    assert "wizard.engine.cluster.resolved" in list(TopologicalSorter(imports).static_order())
 
 
 def imported_names(path):

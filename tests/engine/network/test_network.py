@@ -10,11 +10,11 @@ from tests.support.engine.designs import design_for, design_from_catalogue, desi
 from tests.support.engine.handful import minimal_catalogue
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.assess import assess
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Ports
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Level, Verdict

@@ -14,11 +14,11 @@ from tests.support.solver.by_hand import HostReserve, after_kernel, card_slots, 
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
 from tests.support.solver.enumeration import guests_fit, with_price
 from wizard.engine.capacity import zfs
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.network.port_speeds import with_fast_ceph_ports
 from wizard.engine.part_search.cheapest import find_cheapest_design, qdevice_cents
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.topology import Topology
 from wizard.model.values.units import TB, TIB
 from wizard.persistence.catalogues import bundled_catalogue

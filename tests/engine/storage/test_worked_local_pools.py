@@ -2,9 +2,9 @@
 
 from tests.support.engine.designs import design_for
 from tests.support.engine.projects import group, make_context, make_project
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import vdev_sizes
 from wizard.engine.evaluation.evaluate import evaluate
-from wizard.engine.topologies.spec import StorageKind
 
 
 def test_a_single_drive_also_holds_the_system(rules):

@@ -9,7 +9,7 @@ from fractions import Fraction
 from math import ceil, floor
 
 from wizard.engine.capacity.crush import placement_group_count
-from wizard.engine.topologies.spec import StorageKind
+from wizard.engine.cluster.shape import StorageKind
 from wizard.model.values.units import GIB, MIB, TB, TIB
 
 

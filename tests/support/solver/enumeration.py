@@ -15,12 +15,12 @@ from tests.support.solver.by_hand import (
     expected_ceph_usable_bytes,
     expected_host_reserve,
 )
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.memory import platform_memory_sets
 from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
 from wizard.engine.network.port_speeds import with_fast_ceph_ports
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.topologies.spec import StorageKind
 from wizard.persistence.catalogues import bundled_catalogue
 
 PRICES = st.integers(100, 9000)

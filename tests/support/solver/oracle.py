@@ -32,13 +32,13 @@ from tests.support.solver.by_hand import (
     required_node_resources,
 )
 from wizard.engine.capacity import zfs
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_ceph_ports
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.design_standard import NO_LIMITS
 from wizard.engine.storage.options import required_storage_bytes
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.values.units import GIB
 
 INFINITY = highspy.kHighsInf

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-from wizard.engine.backup.media import BackupMedia
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.backup_storage import BackupMedia
 from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import join_with_and
 from wizard.model.parts.configuration import Configuration

@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity import zfs
+from wizard.engine.cluster.backup_storage import Datastore
 from wizard.engine.compute.chassis import BayKind
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Drive
-from wizard.model.parts.node_group import Drives, PoolLayout, total_count
+from wizard.model.parts.node_group import PoolLayout, total_count
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div, ceil_exact, find_smallest
 
@@ -22,52 +22,6 @@ SPECIAL_DEVICE_FORMULA = Formula("domains * base + ceil(pool * share)")
 USABLE_BYTES_FORMULA = Formula("floor(pool * fill_limit)")
 POOL_SIZE_FORMULA = Formula("ceil(stored / fill_limit)")
 """Inverse of the usable size: the smallest pool that holds the stored bytes."""
-
-
-@dataclass(frozen=True, slots=True)
-class Datastore:
-    """A ZFS pool of identical drive groups. ``special`` drives hold the metadata of a hard disk pool."""
-
-    drive: Drive
-    layout: str
-    width: int
-    groups: int
-    pool_bytes: int
-    """Size of the empty pool as ``zfs list`` shows it [bytes]."""
-    special: Drive | None
-    special_count: int
-
-    @property
-    def drive_count(self) -> int:
-        """Number of data drives, excluding metadata drives."""
-        return self.width * self.groups
-
-    @property
-    def layout_name(self) -> str:
-        """The groups with their layout and width, such as ``2 × raidz2 (8)``."""
-        return f"{self.groups} × {self.layout} ({self.width})"
-
-    @property
-    def drive_quantities(self) -> tuple[tuple[Drive, int], ...]:
-        """Each drive model with its quantity, including metadata drives."""
-        data_drives = (self.drive, self.drive_count)
-        return (data_drives,) if self.special is None else (data_drives, (self.special, self.special_count))
-
-    def as_layout(self) -> PoolLayout:
-        """Return the datastore as a configuration stores it."""
-        fields = {
-            "medium": "disk" if self.drive.kind == "hdd" else "flash",
-            "layout": self.layout,
-            "width": self.width,
-            "drives": (Drives(part=self.drive, count=self.drive_count),),
-            "special": () if self.special is None else (Drives(part=self.special, count=self.special_count),),
-        }
-        return PoolLayout.model_validate(fields)
-
-    @property
-    def cents(self) -> int:
-        """Price of all drives [cents]."""
-        return sum(number * drive.cents for drive, number in self.drive_quantities)
 
 
 def datastore_of(pool: PoolLayout, rules: Rulebook) -> Datastore:

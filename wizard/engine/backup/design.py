@@ -11,12 +11,12 @@ from wizard.engine.backup.datastore import chunk_rate_rule, datastore_usable_byt
 from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy
-from wizard.engine.backup.plan import COPIED_BYTES_FORMULA, BackupPlan, BackupServer
 from wizard.engine.backup.planning import required_hosted_units
 from wizard.engine.backup.restore import restore_rate_rule
 from wizard.engine.backup.server import backup_server_cores, backup_server_memory
 from wizard.engine.calculation.formula import BoundFormula, compile_formula
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import COPIED_BYTES_FORMULA, BackupPlan, BackupServer
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.model.labels.names import describe_retention, short_part_name

@@ -6,15 +6,15 @@ from collections.abc import Iterator
 
 from wizard.engine.backup.datastore import datastore_of, required_pool_bytes, required_special_bytes
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
-from wizard.engine.backup.plan import copied_bytes
 from wizard.engine.backup.planning import required_hosted_units, stored_backups
 from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server import backup_server_memory
+from wizard.engine.cluster.backup_plan import copied_bytes
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import with_controller
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.configuration import BackupConfiguration, BackupServers
 from wizard.model.parts.node_group import NodeGroup, total_count, with_added, with_total
 from wizard.model.values.units import ceil_div

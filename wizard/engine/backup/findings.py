@@ -8,7 +8,6 @@ from fractions import Fraction
 from wizard.engine.availability.site_recovery import sync_window_hours
 from wizard.engine.backup.copy_rule import check_copy_rule
 from wizard.engine.backup.customer_product import check_backup_product
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.restore import flash_restore_hours
 from wizard.engine.backup.schedule import (
     data_loss_by_interval,
@@ -17,7 +16,8 @@ from wizard.engine.backup.schedule import (
     planned_interval,
     site_rpo_for_backups,
 )
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.model.results.backup import BackupDesign, OffsiteCopy

@@ -2,95 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from fractions import Fraction
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.cluster.backup_storage import BackupMedia, RemovableChoice, TapeChoice
 from wizard.engine.requirements.context import Context
-from wizard.model.parts.catalogue import Adapter, Drive, TapeDrive, TapeMedia
+from wizard.model.parts.catalogue import TapeDrive, TapeMedia
 from wizard.model.values.units import MB, SECONDS_PER_HOUR, ceil_div
 
 CARTRIDGES_FORMULA = Formula("ceil(stored / (native * fill))")
 REMOVABLE_DISKS_FORMULA = Formula("ceil(stored / (disk * fill))")
 REMOVABLE_CAPACITY_FORMULA = Formula("floor(per_set * disk * fill)")
 """Capacity of a removable set: the inverse of :data:`REMOVABLE_DISKS_FORMULA`."""
-
-
-@dataclass(frozen=True, slots=True)
-class TapeChoice:
-    """A tape device with its cartridges and host adapter."""
-
-    device: TapeDrive
-    media: TapeMedia
-    cleaning: TapeMedia | None
-    adapter: Adapter
-    adapter_count: int
-    per_set: int
-    sets: int
-
-    @property
-    def cartridge_count(self) -> int:
-        """Number of cartridges in all sets."""
-        return self.per_set * self.sets
-
-    @property
-    def needs_manual_change(self) -> bool:
-        """Whether a set has more cartridges than the device has data slots."""
-        return self.per_set > tape_data_slots(self.device)
-
-    @property
-    def cents(self) -> int:
-        """Total price of the device, adapters and cartridges [cents]."""
-        cleaning = 0 if self.cleaning is None else self.cleaning.cents
-        return (
-            self.device.cents
-            + self.adapter_count * self.adapter.cents
-            + self.cartridge_count * self.media.cents
-            + cleaning
-        )
-
-
-@dataclass(frozen=True, slots=True)
-class RemovableChoice:
-    """Rotating sets of removable disks, used in free bays of the backup server."""
-
-    drive: Drive
-    per_set: int
-    sets: int
-
-    @property
-    def cents(self) -> int:
-        """Price of all sets [cents]."""
-        return self.drive.cents * self.per_set * self.sets
-
-
-@dataclass(frozen=True, slots=True)
-class BackupMedia:
-    """Media of a backup server in addition to its datastore. ``cache`` is for an object store [bytes]."""
-
-    tape: TapeChoice | None = None
-    removable: RemovableChoice | None = None
-    cache: int = 0
-
-    @property
-    def tape_feed_rate(self) -> int:
-        """Read rate that the datastore must sustain to keep the tape streaming [bytes/s]."""
-        return 0 if self.tape is None else self.tape.device.mb_s * MB
-
-    @property
-    def adapter_slots(self) -> int:
-        """Number of server slots used by tape adapters."""
-        return 0 if self.tape is None else self.tape.adapter_count
-
-    def occupied_bays(self, drive: Drive) -> int:
-        """Return the number of bays of this drive's form factor that removable disks occupy."""
-        choice = self.removable
-        return choice.per_set if choice is not None and choice.drive.form == drive.form else 0
-
-    @property
-    def cents(self) -> int:
-        """Price of all media [cents]."""
-        return sum(choice.cents for choice in (self.tape, self.removable) if choice is not None)
 
 
 def choose_backup_media(stored_bytes: int, context: Context) -> BackupMedia:
@@ -109,11 +32,6 @@ def choose_backup_media(stored_bytes: int, context: Context) -> BackupMedia:
         choose_removable_disks(stored_bytes, context) if backup.removable else None,
         context.rules.whole("s3.cache") if backup.s3 else 0,
     )
-
-
-def tape_data_slots(device: TapeDrive) -> int:
-    """Return the number of data slots; a device with several slots reserves one for cleaning."""
-    return max(1, device.slots - 1)
 
 
 def cartridges_per_set(stored_bytes: int, native_bytes: int) -> BoundFormula:

@@ -10,11 +10,10 @@ from itertools import product
 from typing import NamedTuple
 
 from wizard.engine.availability.recovery import RestoreSource
-from wizard.engine.backup.datastore import Datastore, chunk_rate_rule, datastore_of, datastore_usable_bytes
+from wizard.engine.backup.datastore import chunk_rate_rule, datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
-from wizard.engine.backup.media import BackupMedia, RemovableChoice, TapeChoice, choose_backup_media
+from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import offsite_link_mbps
-from wizard.engine.backup.plan import BackupPlan, BackupServer
 from wizard.engine.backup.restore import required_restore_rate, restore_rate_rule
 from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server import (
@@ -26,6 +25,9 @@ from wizard.engine.backup.server import (
 )
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan, BackupServer
+from wizard.engine.cluster.backup_storage import BackupMedia, Datastore, RemovableChoice, TapeChoice
+from wizard.engine.cluster.shape import NetworkNeed, Shape
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
@@ -40,7 +42,6 @@ from wizard.engine.requirements.design_standard import (
 from wizard.engine.requirements.horizon import Demand
 from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.spec import NetworkNeed, Shape
 from wizard.model.parts.catalogue import HostedBackup
 from wizard.model.parts.configuration import (
     BackupConfiguration,

@@ -10,19 +10,20 @@ from functools import cached_property
 from typing import NamedTuple
 
 from wizard.engine.backup.datastore import (
-    Datastore,
     build_datastore,
     datastore_layouts,
     datastore_usable_bytes,
     min_drive_groups,
     required_pool_bytes,
 )
-from wizard.engine.backup.media import BackupMedia
-from wizard.engine.backup.plan import BackupServer
 from wizard.engine.backup.restore import restore_rate_rule
 from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.cluster.backup_plan import BackupServer
+from wizard.engine.cluster.backup_storage import BackupMedia, Datastore
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape, StorageKind
 from wizard.engine.network.cabling import CablingPlanner
-from wizard.engine.network.switching import PortClass, cheapest_cable
+from wizard.engine.network.switching import cheapest_cable
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
@@ -30,7 +31,6 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller, fits_onboard_ports
 from wizard.engine.storage.pools import zfs_data_drives
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape, StorageKind
 from wizard.model.parts.catalogue import Cpu, Drive, Platform
 from wizard.model.parts.node_group import BootDevices, Connection, Controllers
 from wizard.model.parts.topology import Topology

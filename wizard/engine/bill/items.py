@@ -8,20 +8,20 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, Literal, NamedTuple
 
-from wizard.engine.backup.media import BackupMedia
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill_item import BillItem
-from wizard.engine.cluster import ClusterPool, NodeKind, ResolvedCluster
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.backup_storage import BackupMedia
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.resolved import ClusterPool, NodeKind, ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.accessories import ServerNeeds, accessories_for
 from wizard.engine.compute.chassis import group_power_draw, occupied_bays
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.gpu.installed import fullest_nodes, installed_cards
 from wizard.engine.network.patching import cluster_links, cluster_site_names, find_cable
-from wizard.engine.network.switching import PortClass
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.pool_capacity import pool_usable_bytes, replicable_node_bytes
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import NETWORK_LABELS, join_labels, short_part_name
 from wizard.model.parts.article import ACCESSORY_LABELS
 from wizard.model.parts.catalogue import Part, Platform

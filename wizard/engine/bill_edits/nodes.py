@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.pools import as_zfs_pool
 from wizard.engine.bill_edits.wiring import connect_cluster
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.options import with_fitting_options
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
@@ -20,7 +21,6 @@ from wizard.engine.requirements.requests import requests_of
 from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.quorum import has_qdevice_vote
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.engine.violations.cluster import needs_third_vote
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, allows_node_count

@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from wizard.engine.backup.plan import BackupPlan
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import NetworkNeed
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.network.patching import cluster_links, find_cable
-from wizard.engine.network.switching import PortClass, SwitchPlanner, cheapest_cable, stack_request
+from wizard.engine.network.switching import SwitchPlanner, cheapest_cable, stack_request
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import NetworkNeed
 from wizard.engine.violations.network import lacks_fast_switches, missing_ports
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.configuration import ClusterConfiguration, SwitchSet

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
 

@@ -7,10 +7,10 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.calculation.formula import BoundFormula, Formula, compile_formula
-from wizard.engine.cluster import Resources
+from wizard.engine.cluster.resolved import Resources
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import Demand
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div, ceil_exact

@@ -8,7 +8,8 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ComputeResource, ResolvedCluster, Resources
+from wizard.engine.cluster.resolved import ComputeResource, ResolvedCluster, Resources
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA, GUEST_CORES_FORMULA
 from wizard.engine.compute.guest_placement import PlacementFailure
 from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, kernel_memory
@@ -16,7 +17,6 @@ from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import Demand
-from wizard.engine.topologies.spec import Shape
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.design import Compute

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.requirements.context import Context

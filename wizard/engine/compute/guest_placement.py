@@ -6,7 +6,8 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from wizard.engine.cluster import ResolvedCluster, Resources
+from wizard.engine.cluster.resolved import ResolvedCluster, Resources
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.placement import GuestSet, NodeSize, PlacementCache, UnplacedGuest, place_on_unequal_nodes
 from wizard.engine.compute.restart.cluster import Node, Replication
 from wizard.engine.compute.restart.planning import FailedRestart
@@ -16,7 +17,6 @@ from wizard.engine.gpu.installed import InstalledCards, gpu_violations, installe
 from wizard.engine.gpu.quotas import GpuQuota
 from wizard.engine.gpu.sizing import CardPlan
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.node_group import STORAGE_MEDIA, NodeGroup, StorageMedium
 
 

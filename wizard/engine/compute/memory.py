@@ -9,8 +9,8 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import chassis_limits
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Catalogue, MemoryModule, Platform
 from wizard.model.parts.node_group import NodeGroup, total_count
 from wizard.model.parts.server_options import options_for

@@ -7,11 +7,11 @@ from typing import NamedTuple
 
 from wizard.engine.calculation.formula import BoundFormula
 from wizard.engine.capacity import lvm, zfs
-from wizard.engine.cluster import Resources
+from wizard.engine.cluster.resolved import Resources
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import guest_memory, reserved_memory
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.node_group import NodeGroup, PoolLayout
 from wizard.model.values.rulebook import Rulebook
 

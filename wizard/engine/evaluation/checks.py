@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 
 from wizard.engine.backup import findings as backup
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute import findings as compute
 from wizard.engine.evaluation import part_findings
 from wizard.engine.evaluation.missed_pins import check_pins

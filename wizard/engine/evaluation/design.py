@@ -13,7 +13,6 @@ from wizard.engine.backup.copy_rule import check_backup_room
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.outside import OutsideBackupPlan, plan_outside_backup
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import restore_source
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
 from wizard.engine.bill.items import auxiliary_items, cluster_items
@@ -24,7 +23,9 @@ from wizard.engine.bill.unbilled import assumed_support_share, assumed_switch_it
 from wizard.engine.bill.ups import UpsPlan, check_missing_ups, plan_ups
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import NetworkNeed
 from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.chassis import group_power_draw
 from wizard.engine.compute.figures import build_compute_figures, describe_unplaced
@@ -57,7 +58,6 @@ from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.networks import REDUNDANCY_TEXTS
 from wizard.engine.topologies.quorum import calculate_quorum
 from wizard.engine.topologies.requirements import collect_reasons
-from wizard.engine.topologies.spec import NetworkNeed
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.cluster import violations
 from wizard.engine.violations.network import quorum_cable_violations

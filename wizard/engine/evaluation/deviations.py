@@ -8,7 +8,8 @@ from fractions import Fraction
 from itertools import starmap
 
 from wizard.engine.backup.deviations import missed_backup_limits
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import occupied_bays
 from wizard.engine.network.planning import BONDED_NETWORKS
 from wizard.engine.network.port_findings import single_card_networks
@@ -17,7 +18,6 @@ from wizard.engine.requirements.design_standard import Limits, enforced_limits, 
 from wizard.engine.storage.arrays import has_preview_snapshots, missed_array_limits
 from wizard.engine.storage.bays import missed_drive_sizes
 from wizard.engine.topologies.limits import missed_node_limits
-from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.engine.violations.assembly import part_text
 from wizard.model.inputs.standard import (
     NOTHING_LOWERED,

@@ -7,9 +7,9 @@ from dataclasses import fields, replace
 from typing import NamedTuple, TypeVar, cast
 
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.compute.figures import ALL_PLACED, HA_PLACED
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.evaluation.design import ClusterFigures, build_design, complete_design

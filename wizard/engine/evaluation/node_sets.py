@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Literal
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.network.patching import cluster_site_names
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.figures import drive_groups, drive_sets
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup

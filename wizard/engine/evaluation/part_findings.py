@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import NVME_LANES_RULE, chassis_limits, free_bays, group_power_draw, used_lanes
 from wizard.engine.compute.memory import is_supported_population, larger_memory_sets, rated_mts
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, enforced_limits
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import ConfiguredPlatform, Platform
 from wizard.model.parts.node_group import Cpus, NodeGroup, total_count

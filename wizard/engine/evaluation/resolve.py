@@ -5,18 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.capacity.external import BLOCK_KINDS
-from wizard.engine.cluster import NodeKind, ResolvedCluster
+from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
+from wizard.engine.cluster.network import ClusterNetwork, PortClass
+from wizard.engine.cluster.resolved import NodeKind, ResolvedCluster
+from wizard.engine.cluster.shape import NetworkNeed, Shape, StorageKind
 from wizard.engine.compute.node_capacity import node_capacity
 from wizard.engine.network.layout import resolve_network, with_installed_links
 from wizard.engine.network.port_speeds import with_ceph_port_speed
-from wizard.engine.network.switching import ClusterNetwork, PortClass
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, networks
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.requirements import best_existing_storage
-from wizard.engine.topologies.spec import NetworkNeed, Shape, StorageKind, across_rooms
+from wizard.engine.topologies.spec import across_rooms
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.erasure import Chunks, chunks_of

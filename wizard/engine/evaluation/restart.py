@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.compute.restart.planning import FailedRestart, Harm
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.pool_capacity import pool_capacities
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 

@@ -11,7 +11,7 @@ from fractions import Fraction
 from typing import get_args
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ComputeResource, ResolvedCluster, Resources
+from wizard.engine.cluster.resolved import ComputeResource, ResolvedCluster, Resources
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import MONTHS_LEFT_FORMULA, project_demand

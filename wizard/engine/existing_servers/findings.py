@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.existing_servers.conditions import check_host_datastores, verdict_conditions
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.inventory import server_of_group
 from wizard.engine.upgrade_search.memory import DEFAULT_MEMORY_TYPE, has_supported_memory, own_module_count
 from wizard.engine.upgrade_search.plan import ExtensionPlan, has_added_memory, has_additions

@@ -8,10 +8,10 @@ from datetime import date
 from itertools import islice
 
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.existing_servers.conditions import check_host_datastores, datastore_condition
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.requirements.horizon import project_demand
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.rebuild import rebuild_reason
 from wizard.engine.upgrade_search.search import ExtensionSearch

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from wizard.engine.backup.expansion import expanded_backups, with_second_location
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.existing_servers.unfit import is_unfit
 from wizard.engine.part_search.search_cache import SearchCache

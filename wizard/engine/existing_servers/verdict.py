@@ -8,6 +8,7 @@ from decimal import Decimal
 from itertools import chain
 
 from wizard.engine.backup.planning import plan_backup
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import last_fitting_month
@@ -34,7 +35,6 @@ from wizard.engine.search.given_hardware import size_closest
 from wizard.engine.search.layout import Layout, SizedLayout, size_clusters
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.propose import extension_search
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.rebuild import is_rebuild
 from wizard.engine.upgrade_search.search import ExtensionSearch

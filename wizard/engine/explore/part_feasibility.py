@@ -9,10 +9,10 @@ from typing import Final, Literal
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.assess import assess
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.bill.pricing import catalogue_at_selling_prices
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.part_search.search_cache import SearchCache

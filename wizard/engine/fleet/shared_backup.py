@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.backup.offsite import offsite_link_mbps
-from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.requests import ClusterRequest

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from typing import Any, TypeVar
 
-from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context

@@ -8,12 +8,12 @@ from math import inf
 from typing import Any, NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.gpu.installed import InstalledCards, installed_cards
 from wizard.engine.gpu.quotas import GpuQuota, quotas_of
 from wizard.engine.gpu.sizing import CARDS_FORMULA, CardPlan, GpuProfile
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape
 from wizard.model.results.gpu import GpuFigures, GpuUse, describe_gpu
 from wizard.model.results.runway import ResourceRunway
 from wizard.model.values.calculation import FormulaInputs

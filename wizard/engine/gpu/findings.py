@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.requirements.context import Context
 from wizard.model.results.findings import Finding

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.gpu.refusals import GPU_RULE, unmet_need_reason
 from wizard.engine.gpu.sizing import CardPlan, plan_cards, spread, suits
 from wizard.engine.requirements.context import Context

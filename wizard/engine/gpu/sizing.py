@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import GpuGuests
-from wizard.engine.topologies.spec import Shape
 from wizard.model.inputs.workload import GpuNeed
 from wizard.model.parts.catalogue import Gpu
 from wizard.model.values.rulebook import Rulebook

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 from wizard.engine.backup.planning import plan_backup, resolve_backup
 from wizard.engine.bill_edits.quantity import with_backup
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.options import backup_with_fitting_options, with_fitting_options
 from wizard.engine.hardware_changes.cluster_edit import Reasons
 from wizard.engine.hardware_changes.machines import with_dependent_parts
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.assembly import machine_faults, part_text
 from wizard.engine.violations.backup import backup_violations
 from wizard.model.inputs.pins import BACKUP_PINS

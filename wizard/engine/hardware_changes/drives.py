@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.bill_edits.pools import resize_pool
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.labels.pin_table import DRIVE_KIND_LABELS, data_pools

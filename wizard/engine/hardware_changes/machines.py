@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.memory import exact_memory_set, larger_memory_sets, platform_memory_sets
 from wizard.engine.compute.options import with_fitting_options
 from wizard.engine.gpu.installed import with_dedicated_cards
@@ -12,7 +13,6 @@ from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import cheapest_controller, count_sata_drives, with_controller
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.assembly import machine_faults
 from wizard.model.parts.catalogue import ConfiguredPlatform, Cpu, Platform
 from wizard.model.parts.node_group import (

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from itertools import combinations
 
-from wizard.engine.backup.plan import local_server_count
 from wizard.engine.backup.planning import resolve_backup, with_ports_of
 from wizard.engine.bill_edits.wiring import connect_cluster
+from wizard.engine.cluster.backup_plan import local_server_count
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes

@@ -7,11 +7,12 @@ from collections import Counter
 from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.quantity import with_backup
 from wizard.engine.bill_edits.wiring import connect_cluster, with_missing_cards
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
-from wizard.engine.network.switching import PortClass, cheapest_cable
+from wizard.engine.network.switching import cheapest_cable
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import with_controller
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.parts.catalogue import Cable, Part, Switch
 from wizard.model.parts.configuration import BackupServers, Configuration, map_components

@@ -9,7 +9,9 @@ from dataclasses import replace
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.nodes import topology_for, with_third_vote
 from wizard.engine.bill_edits.wiring import choose_port_class, connect_cluster
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import NO_PORT_PIN, Fabric, NetworkNeed, StorageKind
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
@@ -18,12 +20,12 @@ from wizard.engine.hardware_changes.switches import switched_networks, with_plan
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
-from wizard.engine.network.switching import PortClass, SwitchPlanner, cheapest_cable, stack_request
+from wizard.engine.network.switching import SwitchPlanner, cheapest_cable, stack_request
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.requirements.context import Context
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
-from wizard.engine.topologies.spec import NO_PORT_PIN, Fabric, NetworkNeed, StorageKind, across_rooms, planned_rooms
+from wizard.engine.topologies.spec import across_rooms, planned_rooms
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.violations.network import network_violations
 from wizard.model.labels.names import TOPOLOGY_LABELS

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from wizard.engine.bill_edits.nodes import topology_for, with_node_counts, with_third_vote
 from wizard.engine.bill_edits.wiring import connect_cluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import first_fault, fit_nodes, is_built_to_order
 from wizard.engine.hardware_changes.network import has_new_network, rewired, with_backup_ports
@@ -16,7 +17,6 @@ from wizard.engine.hardware_changes.switches import switched_networks, with_plan
 from wizard.engine.search.closest_cluster import closest_cluster
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.network import network_violations
 from wizard.model.inputs.pins import NODE_PINS, PORT_PINS
 from wizard.model.labels.names import TOPOLOGY_LABELS

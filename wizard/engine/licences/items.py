@@ -10,7 +10,7 @@ from typing import NamedTuple
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.formula import BoundFormula
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.licences.calculator import (
     WINDOWS_METHODS,
     WINDOWS_PER_VM,

@@ -7,17 +7,10 @@ from dataclasses import dataclass
 from itertools import combinations_with_replacement, groupby, product
 from typing import NamedTuple, Self, get_args
 
-from wizard.engine.network.switching import (
-    ClusterNetwork,
-    NetworkPurchase,
-    PortClass,
-    SwitchPlanner,
-    SwitchStack,
-    cheapest_cable,
-    uses_existing_switches,
-)
+from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
+from wizard.engine.network.switching import NetworkPurchase, SwitchPlanner, cheapest_cable, uses_existing_switches
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.parts.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.parts.node_group import FASTER_PORT_TYPES, Cables, Cards, Connection
 from wizard.model.results.cabling import BMC_NETWORK, RedundancyScheme

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.network.cabling import UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape
 from wizard.model.labels.names import NETWORK_LABELS, TRAFFIC_LABELS, join_labels, join_texts
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.cabling import Contention

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.network import SwitchStack
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps
-from wizard.engine.network.switching import SwitchStack
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import standard_limits
 from wizard.model.labels.names import NETWORK_LABELS, short_part_name

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack, stack_layouts, stack_request
+from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
+from wizard.engine.network.switching import stack_layouts, stack_request
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 from wizard.model.parts.configuration import SwitchSet
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.values.rulebook import Rulebook

@@ -10,14 +10,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.engine.network.cabling import PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
 from wizard.engine.network.layout import POINT_TO_POINT, machine_links, planned_lan_gbps
-from wizard.engine.network.switching import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
-from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Cable
 from wizard.model.parts.configuration import BackupConfiguration, BackupMachine, Configuration

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.layout import POINT_TO_POINT
 from wizard.engine.network.port_speeds import CEPH_NETWORK, planned_ceph_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.networks import production_network
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, Shape
 
 BONDED_NETWORKS = ("production", "ceph", "replication", "storage")
 """The networks whose two ports a standard can require on different cards."""

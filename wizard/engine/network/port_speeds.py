@@ -17,9 +17,9 @@ from dataclasses import replace
 from fractions import Fraction
 from functools import lru_cache
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.rebuild import link_recovery_rate, required_rebuild_rate
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import BITS_PER_BYTE, GB, ceil_div, ceil_exact

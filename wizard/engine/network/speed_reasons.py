@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import NetworkNeed
 from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps, needs_fast_ceph_ports, rebuild_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
-from wizard.engine.topologies.spec import NetworkNeed
 from wizard.model.labels.names import NETWORK_LABELS, join_texts
 from wizard.model.results.design import Traffic
 from wizard.model.values.text import Text

@@ -7,7 +7,8 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.network.port_speeds import CEPH_NETWORK
 from wizard.engine.requirements.context import Context
@@ -15,7 +16,6 @@ from wizard.engine.requirements.horizon import total_guest_memory
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, StorageKind
 from wizard.model.labels.names import short_part_name
 from wizard.model.results.design import Traffic
 from wizard.model.results.findings import Finding

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.gpu.servers import with_cards
 from wizard.engine.network.cabling import Cabling
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.options import StorageOption
-from wizard.engine.topologies.spec import Shape
 from wizard.model.parts.catalogue import Catalogue, Cpu
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.node_group import BootDevices, Controllers, NodeGroup

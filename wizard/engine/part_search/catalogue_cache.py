@@ -8,12 +8,12 @@ from decimal import Decimal
 from functools import cached_property, lru_cache, partial
 from typing import Any
 
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.chassis import bay_kind_of
 from wizard.engine.network.cabling import CablingPlanner, CardSetCache
 from wizard.engine.network.switching import SwitchPlanner
 from wizard.engine.part_search.dominance import drop_dominated_parts
 from wizard.engine.part_search.platforms import PlatformFilter, PlatformVariant, platform_variants
-from wizard.engine.topologies.spec import Shape
 from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, Drive, Part, Platform
 from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.results.conversion import UNRATED_FACTOR

@@ -15,7 +15,8 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.cluster import Resources
+from wizard.engine.cluster.resolved import Resources
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import node_requirement, with_headroom
 from wizard.engine.compute.memory import MemorySet, installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
@@ -31,7 +32,6 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
 from wizard.engine.storage.options import StorageOption, find_storage_options, replica_factor
 from wizard.engine.storage.pools import max_platform_bays
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Cpu
 from wizard.model.values.units import ceil_exact, floor_exact
 

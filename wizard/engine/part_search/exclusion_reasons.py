@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.cores import node_requirement
 from wizard.engine.compute.memory import guest_memory
 from wizard.engine.part_search.cheapest import SearchResult
@@ -14,7 +15,6 @@ from wizard.engine.storage.options import find_storage_options, required_storage
 from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.storage.rebuild import rebuild_time_reason
 from wizard.engine.topologies.restart import restart_minutes
-from wizard.engine.topologies.spec import Shape
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text, VmNames
 from wizard.model.values.units import ceil_exact, floor_exact

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate
 
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.chassis import card_load
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.gpu.servers import most_cards
 from wizard.engine.gpu.sizing import CardPlan, plan_cards, suitable_cards
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.node_group import Gpus
 from wizard.model.parts.server_options import is_option_for

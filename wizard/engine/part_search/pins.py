@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from operator import itemgetter
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
@@ -18,7 +19,7 @@ from wizard.engine.storage.options import (
 from wizard.engine.storage.pools import DrivePool, max_platform_bays
 from wizard.engine.topologies import erasure
 from wizard.engine.topologies.requirements import collect_reasons
-from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.labels.pin_table import describe_pinned_properties
 from wizard.model.parts.catalogue import Cpu, Drive, Platform
 from wizard.model.parts.topology import Topology

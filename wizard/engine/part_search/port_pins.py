@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, PortPin, Shape
 from wizard.model.parts.catalogue import Switch
 
 _STORAGE_NETWORKS = (*NODE_STORAGE_NETWORKS, "storage")

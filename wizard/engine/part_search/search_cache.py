@@ -10,6 +10,7 @@ from functools import cached_property, reduce
 from operator import or_
 from typing import Any
 
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.chassis import BayKind
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.compute.guest_placement import GuestPlacements
@@ -22,7 +23,6 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits, array_support_share
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
 from wizard.engine.storage.options import pinned_drive_kind
-from wizard.engine.topologies.spec import Shape
 from wizard.model.parts.catalogue import Drive, Platform
 from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.values.units import floor_exact

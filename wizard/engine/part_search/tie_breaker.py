@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.network.cabling import qdevice_cable
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import cheapest_boot_mirror
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.configuration import Configuration, QuorumHosts
 from wizard.model.parts.node_group import BootDevices, Cables, NodeGroup
 from wizard.model.parts.topology import Topology

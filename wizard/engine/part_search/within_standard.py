@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import cache, reduce
 from itertools import accumulate
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
@@ -20,7 +21,6 @@ from wizard.engine.requirements.design_standard import (
 )
 from wizard.engine.storage.options import is_allowed_by_pins
 from wizard.engine.topologies.limits import missed_node_limits
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.inputs.standard import STANDARD_RULES, DesignStandard, StandardRule
 
 _OTHER_RULES: tuple[StandardRule, ...] = ("subscription", "restore", "zfs")

@@ -16,8 +16,9 @@ from typing import NamedTuple
 from pydantic import ValidationError
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.shape import Fabric
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
@@ -32,7 +33,6 @@ from wizard.engine.revisions.positions import (
     with_network_from_parts,
 )
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
-from wizard.engine.topologies.spec import Fabric
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.cluster import violations
 from wizard.model.inputs.project import Revision

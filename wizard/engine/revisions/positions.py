@@ -13,20 +13,20 @@ from typing import Any, TypeVar
 from pydantic import ValidationError
 
 from wizard.engine.backup.datastore import datastore_layouts, datastore_of
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import resolve_backup, separate_networks
 from wizard.engine.backup.server import backup_server_shape
 from wizard.engine.bill_edits.wiring import with_cables
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.cabling import connection_for
-from wizard.engine.network.switching import PortClass
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.arrays import ARRAY_SHAPE
 from wizard.engine.storage.pools import PoolRequest, raid_layouts, vdev_layouts
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import tie_breaker_networks
-from wizard.engine.topologies.spec import Fabric, NetworkNeed, StorageKind
 from wizard.model.inputs.offer_terms import SentPosition
 from wizard.model.inputs.project import Revision
 from wizard.model.parts.catalogue import (

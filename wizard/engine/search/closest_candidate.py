@@ -13,6 +13,7 @@ from operator import itemgetter
 from typing import NamedTuple, TypeVar
 
 from wizard.checkpoint import with_checkpoints
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import node_requirement
 from wizard.engine.network.cabling import Cabling
 from wizard.engine.network.port_speeds import with_ceph_port_speed
@@ -27,7 +28,6 @@ from wizard.engine.requirements.horizon import StorageDemand
 from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.options import StorageOption, find_storage_options, pinned_drive_kind
 from wizard.engine.storage.pools import max_platform_bays
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.engine.violations.assembly import assembly_violations
 from wizard.model.parts.node_group import Gpus
 from wizard.model.values.units import GIB, floor_exact

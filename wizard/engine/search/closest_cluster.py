@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.backup.planning import with_separate_networks
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.wiring import with_cables
+from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design
@@ -23,7 +24,7 @@ from wizard.engine.storage.arrays import PopulatedArray, attach_external_storage
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.replicated import assumed_rpo_reason
-from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec, across_rooms, planned_rooms
+from wizard.engine.topologies.spec import TopologySpec, across_rooms, planned_rooms
 from wizard.model.parts.catalogue import Switch
 from wizard.model.parts.configuration import MAX_NODES, ClusterConfiguration, Switches, allows_node_count
 from wizard.model.parts.topology import Topology

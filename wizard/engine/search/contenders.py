@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.omissions import block_omissions
 from wizard.engine.part_search.catalogue_cache import CatalogueCache, catalogue_cache_for
 from wizard.engine.part_search.search_cache import SearchCache

@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from wizard.engine.availability.site_recovery import check_site_targets
 from wizard.engine.backup.expansion import with_second_location
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import cheapest_hosted_backup, plan_backup, resolve_backup
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.fleet.replication import (
     COMPATIBLE_TOPOLOGIES,

@@ -7,8 +7,9 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from wizard.engine.availability.recovery import meets_rto
-from wizard.engine.backup.plan import BackupPlan, local_server_count
 from wizard.engine.backup.planning import with_separate_networks
+from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.gpu.refusals import unmet_need_reason
 from wizard.engine.network.planning import with_planned_networks
@@ -33,7 +34,7 @@ from wizard.engine.storage.arrays import attach_external_storage, no_external_st
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
 from wizard.engine.topologies.replicated import assumed_rpo_reason
-from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.catalogue import Array
 from wizard.model.results.design_reasons import DesignReason
 from wizard.model.results.findings import Reason

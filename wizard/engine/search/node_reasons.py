@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from wizard.engine.availability.recovery import meets_rto
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import Demand
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks
-from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.results.design_reasons import DesignReason, ReasonCause
 from wizard.model.values.text import Text
 

@@ -6,10 +6,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import backup_configuration, on_existing_switches, with_ports_of
 from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.bill_edits.nodes import with_third_vote
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context

@@ -9,8 +9,8 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple
 
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import backup_configuration, plan_backup
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.fleet_design import evaluate_site
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key

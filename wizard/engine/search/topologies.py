@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.sites import joinable_rooms, with_joined_rooms

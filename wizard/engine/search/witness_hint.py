@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.bill.pricing import OfferPrices
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.sites import joinable_rooms

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.design_standard import Limits
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import BootDevice, Catalogue, Controller, Drive
 from wizard.model.parts.node_group import Controllers, NodeGroup
 from wizard.model.parts.server_options import options_for

@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.capacity import external, lvm, zfs
-from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
+from wizard.engine.cluster.resolved import ClusterPool, PoolMember, ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.compute.node_capacity import raid_set_bytes
 from wizard.engine.requirements.context import Context
@@ -23,7 +24,6 @@ from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import coded_share_on, pool_contexts
 from wizard.engine.storage.zfs_figures import TOO_FEW_DRIVES, record_raw_bytes, zfs_figures
 from wizard.engine.topologies.requirements import existing_capacity
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Array, BootDevice, Drive
 from wizard.model.parts.configuration import StorageArray

@@ -7,7 +7,8 @@ from fractions import Fraction
 
 from wizard.engine.capacity import external
 from wizard.engine.capacity.external import BLOCK_KINDS
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import find_bay_shortage, occupied_bays
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import coded_groups
@@ -23,7 +24,6 @@ from wizard.engine.topologies.requirements import (
     missed_fill_limit,
     unused_storage_reason,
 )
-from wizard.engine.topologies.spec import Fabric, StorageKind
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.labels.names import abbreviate_vm_groups, short_part_name
 from wizard.model.parts.configuration import Configuration

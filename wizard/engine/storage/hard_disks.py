@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.capacity import lvm, zfs
-from wizard.engine.cluster import ClusterPool
+from wizard.engine.cluster.resolved import ClusterPool
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import PoolLayout
 from wizard.model.results.findings import Finding

@@ -7,9 +7,9 @@ from functools import lru_cache
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity import lvm
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape
 from wizard.model.parts.catalogue import Drive
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_exact, floor_exact

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.capacity import ceph
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.chassis import NVME_LANES_RULE, BayKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import HostMemoryReserve, guest_memory, host_memory_reserve
@@ -25,7 +26,6 @@ from wizard.engine.storage.bays import (
     needs_controller,
 )
 from wizard.engine.storage.pools import DrivePool, PoolRequest, smallest_pools
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import BootDevice, Controller, Cpu, Drive
 from wizard.model.parts.node_group import StorageMedium
 from wizard.model.values.units import ceil_div, ceil_exact

@@ -5,13 +5,13 @@ from __future__ import annotations
 from fractions import Fraction
 
 from wizard.engine.calculation.formula import BoundFormula, compile_formula
-from wizard.engine.cluster import ClusterPool, ResolvedCluster
+from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import raid_set_bytes
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io, raid_effective_writers
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.storage.pools import zfs_data_drives
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.values.units import MB, floor_exact
 
 

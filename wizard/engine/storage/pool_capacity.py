@@ -8,14 +8,14 @@ from typing import NamedTuple
 
 from wizard.engine.capacity import ceph, external
 from wizard.engine.capacity.shared_drives import mixed_capacity
-from wizard.engine.cluster import ClusterPool, ResolvedCluster
+from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size, raid_set_bytes
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import NOTHING_CODED, CodedShare
 from wizard.engine.requirements.horizon import Demand
 from wizard.engine.storage.options import context_for_medium, demand_by_medium, replica_factor
 from wizard.engine.topologies.requirements import existing_usable_bytes
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.erasure import Chunks
 from wizard.model.parts.node_group import PoolLayout, StorageMedium
 from wizard.model.results.layout import CephCapacity, CephHost, CephLayout, ErasurePool, ReplicatedPool

@@ -10,6 +10,7 @@ from functools import lru_cache, partial
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.capacity import ceph, lvm, zfs
 from wizard.engine.capacity.shared_drives import mixed_capacity
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.chassis import BayKind, bay_kind_of
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
@@ -22,7 +23,6 @@ from wizard.engine.storage.iops import (
     raid_effective_writers,
 )
 from wizard.engine.storage.rebuild import min_osds_for_rebuild
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Catalogue, Drive
 from wizard.model.parts.node_group import Drives, PoolLayout, StorageMedium
 from wizard.model.values.rulebook import Rulebook

@@ -5,9 +5,9 @@ from __future__ import annotations
 from fractions import Fraction
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.catalogue import Drive
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text

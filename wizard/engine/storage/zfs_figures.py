@@ -9,13 +9,13 @@ from typing import Any
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.capacity import zfs
-from wizard.engine.cluster import ClusterPool, PoolMember, ResolvedCluster
+from wizard.engine.cluster.resolved import ClusterPool, PoolMember, ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import vdev_sizes
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.options import replica_factor
 from wizard.engine.storage.pool_capacity import replicable_node_bytes
 from wizard.engine.storage.pools import zfs_data_drives
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.results.findings import Finding
 from wizard.model.results.layout import ZfsCapacity, ZfsLayout
 from wizard.model.results.pools import Storage

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.topologies.quorum import new_membership_seconds, required_monitors
 from wizard.engine.topologies.site_pairs import all_site_pairs, data_site_pairs
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

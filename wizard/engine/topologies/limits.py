@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div

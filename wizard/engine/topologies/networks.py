@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import is_tie_breaker_distant
-from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.labels.names import STORAGE_LABELS
 from wizard.model.parts.catalogue import Array, Connector, Medium

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.topologies.spec import Shape, StorageKind
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Quorum

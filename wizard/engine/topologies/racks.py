@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.requirements import best_existing_storage
-from wizard.engine.topologies.spec import Shape, StorageKind
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
 

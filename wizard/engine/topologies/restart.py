@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Shape
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div
 
 GUEST_STARTS_FORMULA = Formula("start * ceil(ceil(ceil(guests * failures / nodes) / survivors) / workers)")

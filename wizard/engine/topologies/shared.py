@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from wizard.engine.cluster.shape import Fabric, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
@@ -12,7 +13,7 @@ from wizard.engine.topologies.requirements import (
     collect_reasons,
 )
 from wizard.engine.topologies.rooms import max_cluster_nodes, site_exclusions
-from wizard.engine.topologies.spec import Fabric, Shape, StorageKind, TopologySpec, planned_rooms
+from wizard.engine.topologies.spec import TopologySpec, planned_rooms
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Reason
 from wizard.model.values.units import ceil_div

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from wizard.engine.cluster.shape import Fabric, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import (
@@ -12,7 +13,7 @@ from wizard.engine.topologies.requirements import (
     check_single_site,
     collect_reasons,
 )
-from wizard.engine.topologies.spec import Fabric, Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Reason
 

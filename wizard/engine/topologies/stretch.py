@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from wizard.engine.cluster.shape import Fabric, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import (
@@ -17,7 +18,7 @@ from wizard.engine.topologies.rooms import (
     check_witness_site,
 )
 from wizard.engine.topologies.site_pairs import is_tie_breaker_distant, witness_site_pairs
-from wizard.engine.topologies.spec import Fabric, Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text

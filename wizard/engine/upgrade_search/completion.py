@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.backup.plan import BackupPlan
 from wizard.engine.backup.planning import separate_networks
 from wizard.engine.bill_edits.wiring import connect_cluster
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.search import has_slots_for_cards

@@ -10,6 +10,7 @@ from itertools import chain
 from operator import is_not
 
 from wizard.checkpoint import with_checkpoints
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context
@@ -19,7 +20,6 @@ from wizard.engine.storage.growth import grow_pool
 from wizard.engine.storage.options import is_allowed_by_pins, pinned_drive_kind
 from wizard.engine.storage.pool_capacity import PoolCapacities, pool_capacities, usable_bytes_upper_bound
 from wizard.engine.storage.pools import min_guest_drives
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.upgrade_search.plan import ExtensionPlan, free_slots
 from wizard.engine.violations.capacity import storage_violations

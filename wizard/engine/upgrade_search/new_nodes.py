@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from itertools import islice
 from operator import attrgetter
 
-from wizard.engine.cluster import ComputeResource
+from wizard.engine.cluster.resolved import ComputeResource
 from wizard.engine.compute.chassis import NVME_LANES_RULE, card_load, occupied_bays, used_lanes
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import installed_memory_for

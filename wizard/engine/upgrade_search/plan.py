@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import cached_property
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.compute.options import with_fitting_options
 from wizard.engine.evaluation.resolve import resolve_cluster

@@ -11,6 +11,7 @@ from wizard.checkpoint import checkpoint
 from wizard.engine.availability.recovery import meets_rto
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.wiring import connect_cluster
+from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.pins import pinned_shapes
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
@@ -24,7 +25,7 @@ from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.requirements import collect_reasons
-from wizard.engine.topologies.spec import Shape, StorageKind, TopologySpec
+from wizard.engine.topologies.spec import TopologySpec
 from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
 from wizard.engine.upgrade_search.drives import drive_upgrades, is_unconfigured, keeps_storage_headroom
 from wizard.engine.upgrade_search.inventory import group_of_server, with_disk_mirrors, without_incomplete_disk_pool

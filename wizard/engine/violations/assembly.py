@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import (
     NVME_LANES_RULE,
     chassis_limits,
@@ -18,7 +19,6 @@ from wizard.engine.compute.chassis import (
 from wizard.engine.gpu.servers import gpu_faults
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import count_sata_drives, drive_counts
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.labels.names import describe_servers_of, short_part_name
 from wizard.model.parts.catalogue import ConfiguredPlatform, Part, Platform
 from wizard.model.parts.configuration import StorageArray

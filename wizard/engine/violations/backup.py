@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
-from wizard.engine.backup.plan import BackupPlan, BackupServer
 from wizard.engine.backup.planning import required_hosted_units
 from wizard.engine.backup.server import backup_server_memory
+from wizard.engine.cluster.backup_plan import BackupPlan, BackupServer
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import StorageKind
 from wizard.engine.violations.assembly import ASSEMBLY_RULE, option_faults, part_text
 from wizard.engine.violations.cluster import standalone_violations
 from wizard.model.parts.catalogue import Drive, Part

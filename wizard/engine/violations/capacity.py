@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 
-from wizard.engine.cluster import ClusterPool, ComputeResource, ResolvedCluster, Resources
+from wizard.engine.cluster.resolved import ClusterPool, ComputeResource, ResolvedCluster, Resources
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.compute.node_capacity import local_pool_size
@@ -15,7 +16,6 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_capacities, pool_contexts
-from wizard.engine.topologies.spec import StorageKind
 from wizard.model.results.existing import Shortfall
 from wizard.model.results.findings import Reason
 from wizard.model.results.pools import with_pool_name

@@ -5,18 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_anti_affinity
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.gpu.installed import fullest_nodes
-from wizard.engine.network.switching import PortClass
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage import rebuild
 from wizard.engine.storage.figures import drive_groups
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
 from wizard.engine.topologies.racks import rack_loss_reason
 from wizard.engine.topologies.requirements import check_drive_failures, collect_reasons
-from wizard.engine.topologies.spec import StorageKind, planned_rooms
+from wizard.engine.topologies.spec import planned_rooms
 from wizard.engine.violations.assembly import array_violations, assembly_violations
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.engine.violations.network import cable_violations, network_violations

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
-from wizard.engine.cluster import ResolvedCluster
+from wizard.engine.cluster.network import PortClass
+from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.engine.network.cabling import qdevice_cable
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.network.patching import cluster_links, find_cable
 from wizard.engine.network.port_speeds import CEPH_NETWORK, rebuild_gbps
-from wizard.engine.network.switching import PortClass
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.spec import Fabric, NetworkNeed
 from wizard.engine.violations.assembly import part_text
 from wizard.model.labels.names import NETWORK_LABELS, join_labels
 from wizard.model.parts.configuration import Configuration

@@ -6,17 +6,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import cached_property
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
+from wizard.engine.cluster.backup_plan import BackupPlan
+from wizard.engine.cluster.network import ClusterNetwork
+from wizard.engine.cluster.shape import Shape
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.node_group import STORAGE_MEDIA, NodeGroup, PoolLayout, StorageMedium
-
-if TYPE_CHECKING:
-    from wizard.engine.backup.plan import BackupPlan
-    from wizard.engine.network.switching import ClusterNetwork
-    from wizard.engine.topologies.spec import Shape
 
 ComputeResource = Literal["cores", "memory"]
 

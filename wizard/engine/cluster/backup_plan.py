@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from fractions import Fraction
 
-from wizard.engine.backup.datastore import Datastore
-from wizard.engine.backup.media import BackupMedia
 from wizard.engine.calculation.formula import Formula
+from wizard.engine.cluster.backup_storage import BackupMedia, Datastore
 from wizard.model.parts.catalogue import HostedBackup
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.backup import BackupRange
