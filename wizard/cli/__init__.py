@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from wizard import __version__
-from wizard.cli import capacity, handover, inventory, pseudonyms, quote, size, trade
+from wizard.cli import capacity, handover, inventory, prices, pseudonyms, quote, size, tender
 from wizard.cli.parser import SHELLS, CommandParser, completion_script, suggestion
 from wizard.cli.terminal import (
     AddCommonArguments,
@@ -270,7 +270,8 @@ _COMMANDS = {
     **inventory.COMMANDS,
     **pseudonyms.COMMANDS,
     "capacity": capacity.COMMAND,
-    **trade.COMMANDS,
+    **prices.COMMANDS,
+    **tender.COMMANDS,
     **handover.COMMANDS,
     "schema": CliCommand(_add_schema_parser, _run_schema),
     "examples": CliCommand(_add_examples_parser, _run_examples),

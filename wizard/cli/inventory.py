@@ -8,7 +8,7 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli import trade
+from wizard.cli.arguments import parse_name_value
 from wizard.cli.import_plan import add_plan_arguments, list_plan, plan_lines, with_plan_flags
 from wizard.cli.terminal import (
     AddCommonArguments,
@@ -272,7 +272,7 @@ def _add_import_parser(commands: Any, _add_common: AddCommonArguments) -> None:
     add_plan_arguments(parser)
     parser.add_argument(
         "--map",
-        type=trade.parse_name_value,
+        type=parse_name_value,
         action="append",
         default=[],
         metavar="FIELD=HEADING",

@@ -1,0 +1,118 @@
+"""The ``tender`` command: answer a buyer’s requirement list and write the bid."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from functools import partial
+from operator import attrgetter
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, get_args
+
+from wizard.cli.arguments import parse_column_mapping, parse_name_value
+from wizard.cli.terminal import AddCommonArguments, CliCommand, report_kept_files
+
+if TYPE_CHECKING:
+    pass
+
+
+def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:
+    from wizard.model.inputs.tender import RequirementField
+
+    tender = commands.add_parser(
+        "tender",
+        help="answer a buyer's requirement list and write the bid",
+        description="Size a project, answer a buyer's requirement list from the design, and write the bid: offer, "
+        "price sheet, the buyer's file with the answers filled in (or an answer sheet), and a checklist. No files for "
+        "submission are written while an exclusion criterion is unresolved, or a manual answer was given for other "
+        "hardware.",
+    )
+    fields = ", ".join(get_args(RequirementField))
+    tender.set_defaults(subject=attrgetter("project"))
+    tender.add_argument("project", type=Path, help="project file")
+    tender.add_argument(
+        "--requirements",
+        type=Path,
+        required=True,
+        metavar="FILE",
+        help="the buyer's requirement list: workbook, CSV, Word document or text",
+    )
+    tender.add_argument("--out", type=Path, required=True, metavar="DIR", help="output folder")
+    tender.add_argument("--draft", action="store_true", help="write the files even if the bid is not ready to submit")
+    tender.add_argument("--annex", action="store_true", help="add the technical annex as a file of its own")
+    tender.add_argument(
+        "--fit",
+        action="store_true",
+        help="bid with the hardware proposed from the list's exclusion criteria; it is not saved in the project file",
+    )
+    _add_decision_arguments(tender)
+    tender.add_argument(
+        "--map",
+        type=parse_column_mapping,
+        action="append",
+        default=[],
+        metavar="FIELD=HEADING",
+        help=f"map a field to a column, or to none if HEADING is empty; fields: {fields} "
+        "(default: the mapping last used for these headings); SHEET/FIELD applies to one sheet, and SHEET/text= "
+        "leaves that sheet out",
+    )
+    add_common(tender, default_language=None, branded=True)
+
+
+def _add_decision_arguments(tender: argparse.ArgumentParser) -> None:
+    tender.add_argument(
+        "--confirm",
+        action="append",
+        default=[],
+        metavar="NUMBER",
+        help="confirm that your answer to this requirement, or all, applies to the bid's hardware; "
+        "saved in the project file; write SHEET/NUMBER if several sheets have the number",
+    )
+    tender.add_argument(
+        "--section",
+        type=parse_name_value,
+        action="append",
+        default=[],
+        metavar="SECTION=MACHINE",
+        help="say which machine an unclear section describes (node, cluster, backup, other); SECTION is its heading "
+        "or the number of one of its requirements; saved in the project file",
+    )
+    tender.add_argument(
+        "--scope",
+        type=parse_name_value,
+        action="append",
+        default=[],
+        metavar="NUMBER=SCOPE",
+        help="say whether a requirement's cores or memory are for each server or in total (each, total); "
+        "saved in the project file",
+    )
+
+
+def _run_tender(options: argparse.Namespace) -> int:
+    from wizard.cli.tender_design import prepare_project
+    from wizard.flow.export_options import Order
+    from wizard.flow.project.opening import open_project
+    from wizard.flow.sizing import bundled_sizer
+    from wizard.persistence.languages import language
+    from wizard.tender.service import TenderService, usual_particulars
+
+    project = open_project(options.project)
+    locale = language(options.language or project.customer.language)
+    order = Order(brand=options.brand, plain=options.plain)
+    sizer = bundled_sizer(options.catalogue).with_usual_terms(partial(usual_particulars, order=order))
+    service = TenderService(sizer.size)
+    opened = service.open_list(options.requirements, dict(options.map))
+    if opened.requirement_list is not None:
+        project = prepare_project(project, opened.requirement_list, sizer, options, locale)
+    bundle = service.build_bundle(project, opened, options.on, locale, order=order, with_annex=options.annex)
+    with report_kept_files(options.out, locale):
+        paths = service.write_bundle(bundle, options.out, locale, draft=options.draft)
+    service.remember_answers(project)
+    for path in paths:
+        print(path)
+    for blocker in bundle.blockers:
+        print(f"{options.project}: {blocker.render(locale)}", file=sys.stderr)
+    return 0 if bundle.releasable else 2
+
+
+COMMANDS = {"tender": CliCommand(_add_tender_parser, _run_tender)}
