@@ -443,7 +443,8 @@ class HandoverPlan:
 
     def to_install(self, *roles: MachineRole) -> tuple[Machine, ...]:
         """Return the machines that get a system and addresses: all, or those with one of the given roles."""
-        return tuple(machine for machine in (self.having(*roles) if roles else self.machines) if not machine.running)
+        machines = self.having(*roles) if roles else self.machines
+        return tuple(machine for machine in machines if not machine.running)
 
     def fqdn(self, machine: Machine) -> str:
         """Return the fully qualified domain name of a machine."""

@@ -120,12 +120,17 @@ class HostCpuLoad(NamedTuple):
 def host_cpu_load(servers: Iterable[Server]) -> HostCpuLoad | None:
     """Return the total CPU load of hosts; one without a figure is as busy as the others. None if none has one."""
     servers = tuple(servers)
-    known = [(one.count * one.cores, one.load) for one in servers if one.load and one.load.cpu_percent is not None]
+    known = []
+    for server in servers:
+        if server.load and server.load.cpu_percent is not None:
+            known.append((server.count * server.cores, server.load))
     if not known:
         return None
     busy = sum(cores * percent_to_share(load.cpu_percent or 0) for cores, load in known)
+    all_cores = sum(server.count * server.cores for server in servers)
+    measured_cores = sum(cores for cores, _ in known)
     return HostCpuLoad(
-        busy * Fraction(sum(one.count * one.cores for one in servers), sum(cores for cores, _ in known)),
+        busy * Fraction(all_cores, measured_cores),
         weakest_statistic(load.statistic for _, load in known),
         min((load.days for _, load in known if load.days is not None), default=None),
     )

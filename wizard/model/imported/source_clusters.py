@@ -30,7 +30,9 @@ TARGET_LABELS: Final[Mapping[ClusterTarget, Text]] = {
     "branch": Text("Branch"),
     "exclude": Text("Leave out"),
 }
+# Whole words in a cluster's name: "DMZ-01" and "cl_pci", but not "Scotland".
 _SEPARATE_NAME: Final = re.compile(r"(?<![a-z])(dmz|pci|ot|perimeter|extranet)(?![a-z])", re.IGNORECASE)
+# "DR-Cluster", "Notfallsystem"
 _RECOVERY_NAME: Final = re.compile(
     r"(?<![a-z])(dr|standby|recovery|failover|notfall\w*|ausweich\w*)(?![a-z])", re.IGNORECASE
 )
@@ -53,8 +55,9 @@ def summarise_clusters(inventory: StoredInventory) -> tuple[SourceCluster, ...]:
     by_location: dict[Location, list[SourceVm]] = {}
     for vm in inventory.vms:
         by_location.setdefault(vm.location, []).append(vm)
-    for hosts in inventory.hosts if by_location else ():
-        by_location.setdefault(hosts.location, [])
+    if by_location:
+        for hosts in inventory.hosts:
+            by_location.setdefault(hosts.location, [])
     targets = chosen_targets(inventory.choices)
     clusters = [
         SourceCluster(
@@ -114,14 +117,14 @@ def summarise_groups(groups: Iterable[GuestGroup]) -> tuple[GuestGroup, ...]:
 def _averaged(by_kind: Mapping[_Kind, Sequence[_Figures]]) -> tuple[GuestGroup, ...]:
     groups = []
     for (vcpus, is_off, software), members in sorted(by_kind.items()):
-        count = sum(one.number for one in members)
+        count = sum(member.number for member in members)
         groups.append(
             GuestGroup.model_construct(
                 count=count,
                 vcpus=vcpus,
-                memory=ceil_div(sum(one.number * one.memory for one in members), count),
-                disk=ceil_div(sum(one.number * one.disk for one in members), count),
-                disk_used=ceil_div(sum(one.number * one.used for one in members), count),
+                memory=ceil_div(sum(member.number * member.memory for member in members), count),
+                disk=ceil_div(sum(member.number * member.disk for member in members), count),
+                disk_used=ceil_div(sum(member.number * member.used for member in members), count),
                 disks_only=is_off,
                 software=software,
             )
@@ -157,11 +160,13 @@ def propose_targets(inventory: StoredInventory) -> list[TargetProposal]:
     clusters = source_clusters(inventory)
     if len(clusters) < 2:
         return []
-    main = next((one for one in clusters if not _SEPARATE_NAME.search(one.cluster)), clusters[0])
+    main = next((cluster for cluster in clusters if not _SEPARATE_NAME.search(cluster.cluster)), clusters[0])
     databases = Counter[Location]()
     for vm in inventory.vms:
         databases[vm.location] += vm.likely_sql is not None
-    return [TargetProposal(one, *_propose_target(one, main, databases[one.location])) for one in clusters]
+    return [
+        TargetProposal(cluster, *_propose_target(cluster, main, databases[cluster.location])) for cluster in clusters
+    ]
 
 
 def _propose_target(cluster: SourceCluster, main: SourceCluster, databases: int) -> tuple[ClusterTarget, Text]:

@@ -150,14 +150,16 @@ def list_proposals(inventory: StoredInventory) -> list[VmProposal]:
     answers = {subject: getattr(choices, subject) for subject in vms}
     if choices.powered_off == "size" and not choices.powered_off_confirmed:
         answers["powered_off"] = None
-    return [VmProposal(subject, tuple(own), answers[subject]) for subject, own in vms.items() if own]
+    return [VmProposal(subject, tuple(affected), answers[subject]) for subject, affected in vms.items() if affected]
 
 
 def open_proposal_obstacles(inventory: StoredInventory) -> dict[str, tuple[OpenProposal, ...]]:
     """Return the unanswered proposals about each VM, by its name."""
     obstacles: dict[str, tuple[OpenProposal, ...]] = {}
     for proposal in list_proposals(inventory):
-        for vm in proposal.followers if proposal.answer is None else ():
+        if proposal.answer is not None:
+            continue
+        for vm in proposal.followers:
             obstacles[vm.name] = (*obstacles.get(vm.name, ()), _OBSTACLES[proposal.subject])
     return obstacles
 

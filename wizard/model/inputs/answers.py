@@ -64,7 +64,7 @@ def answer_types(path: str) -> set[Any]:
     """Return the types that the field at ``path`` accepts, including that of None if it is optional."""
     types: set[Any] = {Project}
     for name in path.split("."):
-        model = next(one for one in types if one is not type(None))
+        model = next(member for member in types if member is not type(None))
         types = set(_plain_types(model.model_fields[name].annotation))
     return types
 
@@ -73,7 +73,9 @@ def _plain_types(annotation: Any) -> Iterator[Any]:
     members = get_args(annotation)
     if not members:
         yield annotation
-    for member in members[:1] if get_origin(annotation) is Annotated else members:
+    if get_origin(annotation) is Annotated:
+        members = members[:1]  # the others are metadata
+    for member in members:
         yield from _plain_types(member)
 
 

@@ -45,7 +45,7 @@ def open_licence_questions(project: Project) -> list[Product]:
 
 def licensed_today(project: Project) -> tuple[LicensedToday, ...]:
     """Return the editions whose licences move."""
-    moving = (one for one in _software_in_use(project) if licence_move(project, product_of(one)) != "no")
+    moving = (used for used in _software_in_use(project) if licence_move(project, product_of(used)) != "no")
     return tuple(LicensedToday(software, _hosts_running(project, software)) for software in moving)
 
 

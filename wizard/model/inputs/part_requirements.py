@@ -104,7 +104,7 @@ def _site_vms(groups: list[GuestGroup]) -> _SiteVms:
         groups_by_cluster.setdefault(group.cluster, []).append(group)
     by_cluster = dict.fromkeys(groups_by_cluster, sized)
     if len(groups_by_cluster) > 1:
-        by_cluster = {name: _counted(own, _VM_FIELDS) for name, own in groups_by_cluster.items()}
+        by_cluster = {name: _counted(members, _VM_FIELDS) for name, members in groups_by_cluster.items()}
     return _SiteVms(sized, _counted(groups, _BACKED_UP_FIELDS), by_cluster)
 
 
@@ -135,11 +135,16 @@ def _server_requirements(
     links = (link for link in project.site_links if set(link.between) <= set(names))
     is_standby = site.role == "standby"
     # Adding a standby site also answers whether a site may be lost, which asks nothing new of the other clusters.
-    unrelated = set() if is_standby else _SITE_TARGETS | (set() if len(served) > 1 else {"survive_site_loss"})
+    unrelated: set[str] = set()
+    if not is_standby:
+        unrelated |= _SITE_TARGETS
+        if len(served) <= 1:
+            unrelated.add("survive_site_loss")
     served = [site if other.name == site.name else other for other in served]
-    sized = {
-        name: one.sized if is_standby else one.by_cluster.get(cluster, "") for name, one in vms.items() if name in names
-    }
+    sized = {}
+    for name, site_vms in vms.items():
+        if name in names:
+            sized[name] = site_vms.sized if is_standby else site_vms.by_cluster.get(cluster, "")
     return {
         "sites": [[_site_settings(other), sized.get(other.name, "")] for other in served],
         "links": [_stated(link, exclude={"between"}) for link in links],
@@ -175,8 +180,8 @@ def _existing_at(project: Project, sites: list[str], cluster: str | None, *, is_
 
 def _with_storage_at(existing: Existing, sites: list[str], cluster: str | None) -> Existing:
     """Return the existing equipment without the storage systems that name another cluster's place."""
-    own = (one for one in existing.storage if one.site in (None, *sites) and one.cluster == cluster)
-    storage = tuple(one.model_copy(update={"site": None, "cluster": None}) for one in own)
+    systems = (system for system in existing.storage if system.site in (None, *sites) and system.cluster == cluster)
+    storage = tuple(system.model_copy(update={"site": None, "cluster": None}) for system in systems)
     return existing.model_copy(update={"storage": storage})
 
 

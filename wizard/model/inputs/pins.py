@@ -94,9 +94,9 @@ class Pins(InputModel):
 
     def pinned(self, names: tuple[str, ...] | None = None) -> tuple[str, ...]:
         """Return the names of the pins that are set; by default of those that fix hardware."""
-        return tuple(
-            name for name in (HARDWARE_PINS if names is None else names) if getattr(self, name, None) is not None
-        )
+        if names is None:
+            names = HARDWARE_PINS
+        return tuple(name for name in names if getattr(self, name, None) is not None)
 
     def only(self, names: Iterable[str]) -> Pins:
         """Return these pins alone."""

@@ -554,11 +554,15 @@ class Project(InputModel):
         revisions = data.get("revisions") if isinstance(data, dict) else None
         if not (isinstance(data, dict) and isinstance(revisions, list | tuple) and revisions):
             return data
-        own = {"own_mail_gateway_hosts": True}
-        updated = [
-            {**one, "asked": one["asked"] | own} if _predates_mail_gateway_vms(one) else one for one in revisions
-        ]
-        return {**data, **(own if _predates_mail_gateway_vms(revisions[-1]) else {}), "revisions": updated}
+        earlier_answer = {"own_mail_gateway_hosts": True}
+        updated = []
+        for revision in revisions:
+            if _predates_mail_gateway_vms(revision):
+                revision = {**revision, "asked": revision["asked"] | earlier_answer}
+            updated.append(revision)
+        if _predates_mail_gateway_vms(revisions[-1]):
+            data = {**data, **earlier_answer}
+        return {**data, "revisions": updated}
 
     @property
     def can_be_sized(self) -> bool:
@@ -605,7 +609,9 @@ class Project(InputModel):
     def pins_by_path(self) -> dict[str, Pins]:
         """The pins of the project, and of each site or further cluster that has any, by their field path."""
         sites = {f"sites.{number}.preferences": site.preferences for number, site in enumerate(self.sites)}
-        further = {f"clusters.{number}.preferences": one.preferences for number, one in enumerate(self.clusters)}
+        further = {
+            f"clusters.{number}.preferences": cluster.preferences for number, cluster in enumerate(self.clusters)
+        }
         own = {path: pins for path, pins in (sites | further).items() if pins != NO_PINS}
         return {"preferences": self.preferences} | own
 

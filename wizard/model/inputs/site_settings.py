@@ -34,7 +34,7 @@ def default_site_name(project: Project) -> str | None:
 
 def branch_count(project: Project, site: str | None) -> int:
     """Return the number of identical branches that a site's name stands for."""
-    return next((one.count for one in project.sites if one.name == site), 1)
+    return next((candidate.count for candidate in project.sites if candidate.name == site), 1)
 
 
 def with_main_clusters(project: Project) -> Project:
@@ -62,7 +62,7 @@ def further_clusters(project: Project) -> tuple[FurtherCluster, ...]:
     places = [(group.site or default_site, group.cluster) for group in groups if group.cluster]
     for hardware in filter(None, (project.configuration, project.existing.configuration)):
         places += [(cluster.site or default_site, cluster.name) for cluster in hardware.clusters if cluster.name]
-    settings = {(one.site or default_site, one.name): one for one in project.clusters}
+    settings = {(cluster.site or default_site, cluster.name): cluster for cluster in project.clusters}
     return tuple(
         settings.get((site, name), FurtherCluster(name=name)).model_copy(update={"site": site})
         for site, name in dict.fromkeys(places)

@@ -78,7 +78,9 @@ class LoweredRules(NamedTuple):
 
     def level_of(self, rule: StandardRule) -> DesignStandard | None:
         """Return the standard to which a rule is lowered, if it is."""
-        return "economy" if rule in self.to_economy else "standard" if rule in self.to_standard else None
+        if rule in self.to_economy:
+            return "economy"
+        return "standard" if rule in self.to_standard else None
 
 
 NOTHING_LOWERED = LoweredRules()

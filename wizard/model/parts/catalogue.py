@@ -380,8 +380,13 @@ class ConfiguredPlatform(Platform):
     @cached_property
     def article(self) -> Article:
         """The ordering data with the contents."""
-        contents = tuple(f"{row.count} × {row.text}" + f" ({row.number})" * bool(row.number) for row in self.contents)
-        return replace(super().article, contents=contents)
+        contents = []
+        for row in self.contents:
+            line = f"{row.count} × {row.text}"
+            if row.number:
+                line += f" ({row.number})"
+            contents.append(line)
+        return replace(super().article, contents=tuple(contents))
 
 
 class Cpu(Part):
@@ -457,7 +462,9 @@ class Drive(Part):
     @property
     def interface(self) -> Interface:
         """The bay interface that the drive needs."""
-        return "nvme" if self.kind == "nvme" else "sas" if self.sas else "sata"
+        if self.kind == "nvme":
+            return "nvme"
+        return "sas" if self.sas else "sata"
 
 
 class Array(Part):

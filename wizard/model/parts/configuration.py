@@ -236,8 +236,11 @@ def storage_family(topology: Topology) -> str:
 
 def allows_node_count(topology: Topology, nodes: int) -> bool:
     """Return whether a cluster of a topology can be formed from this many nodes, whatever the requirements."""
-    fixed = 1 if topology.startswith("single") else 2 if topology.startswith("two-node") else None
-    return nodes == fixed if fixed else nodes > 1
+    if topology.startswith("single"):
+        return nodes == 1
+    if topology.startswith("two-node"):
+        return nodes == 2
+    return nodes > 1
 
 
 def _require_layouts(pools: tuple[PoolLayout, ...], storage: str) -> None:

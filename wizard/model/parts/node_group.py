@@ -280,12 +280,16 @@ class NodeGroup(InputModel):
     @property
     def sockets(self) -> int | None:
         """Number of processors, if known."""
-        return self.server.sockets if self.server else self.cpus.count if self.cpus else 0
+        if self.server:
+            return self.server.sockets
+        return self.cpus.count if self.cpus else 0
 
     @property
     def cores(self) -> int:
         """Physical cores of one machine."""
-        return self.server.cores if self.server else self.cpus.count * self.cpus.part.cores if self.cpus else 0
+        if self.server:
+            return self.server.cores
+        return self.cpus.count * self.cpus.part.cores if self.cpus else 0
 
     @property
     def threads(self) -> int:
@@ -297,12 +301,16 @@ class NodeGroup(InputModel):
     @property
     def core_share(self) -> int | Fraction:
         """Throughput of one core relative to a core with two threads."""
-        return (self.server.core_share or 1) if self.server else self.cpus.part.core_share if self.cpus else 1
+        if self.server:
+            return self.server.core_share or 1
+        return self.cpus.part.core_share if self.cpus else 1
 
     @property
     def cpu_name(self) -> str:
         """The processor model; empty if unknown."""
-        return (self.server.cpu or "") if self.server else self.cpus.part.name if self.cpus else ""
+        if self.server:
+            return self.server.cpu or ""
+        return self.cpus.part.name if self.cpus else ""
 
     @property
     def memory_bytes(self) -> int:
@@ -320,7 +328,8 @@ class NodeGroup(InputModel):
         included = Counter[str]()
         if self.chassis is not None and isinstance(self.chassis.part, ConfiguredPlatform):
             for row in self.chassis.part.contents:
-                included[row.part] += row.count * row.pieces * bool(row.part)
+                if row.part:
+                    included[row.part] += row.count * row.pieces
         return +included
 
     def pool(self, medium: StorageMedium) -> PoolLayout | None:

@@ -181,7 +181,8 @@ def without_servers(servers: Iterable[Server], removed: Iterable[Server]) -> tup
         key = server.name, server.cores, server.memory
         taken = min(server.count, counts[key])
         counts[key] -= taken
-        left += [server.model_copy(update={"count": server.count - taken})] * (taken < server.count)
+        if taken < server.count:
+            left.append(server.model_copy(update={"count": server.count - taken}))
     return tuple(left)
 
 

@@ -13,17 +13,22 @@ _NUMBER_WORDS = {
     for words in ("one two three four five six seven", "ein zwei drei vier fünf sechs sieben")
     for number, word in enumerate(words.split(), start=1)
 }
+# "3 years", "36-month", "fünf jahre"; not the 5 of "2.5 years".
 _PERIOD = re.compile(
     rf"(?<![\w.])(?<!\d,)(?P<count>\d{{1,3}}|{'|'.join(_NUMBER_WORDS)})[ -]?"
     r"(?:(?P<years>years?|yrs?|y|jahr(?:en?|es)?|j)|months?|monat(?:en?)?|mo)\b"
 )
 _SERVICES = {
     "on site": re.compile(r"vor[- ]ort|on[- ]?site"),
+    # "next business day", "nächster werktag"
     "next day": re.compile(r"nächste[nr] (?:arbeits|werk)tag|next[- ]business[- ]day|nbd"),
+    # "4h", "24x7x4", "same-day"
     "same day": re.compile(r"(?:(?<!\w)|(?<=7x))[246] ?-?(?:h|hrs?|hours?|std|stunden)\b|same[- ]day|(?<=7x)4\b"),
     "24/7": re.compile(r"24 ?[x×/] ?7|7 ?[x×] ?24"),
 }
+# "bring-in", "return to depot"
 _CARRY_IN = re.compile(r"(?:bring|carry|send)[- ]in|return|depot|parts only|pick[- ]?up")
+# Words and signs that do not change the service, as in "warranty with …".
 _NEUTRAL = re.compile(r"\b(?:warranty|garantie|gewährleistung|service|response|reaktion(?:szeit)?|am|mit|with)\b|[\W_]")
 
 

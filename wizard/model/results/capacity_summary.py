@@ -58,7 +58,9 @@ def backup_row(design: Design) -> CapacityRow | None:
     if runway is None:
         return None
     label = Text("Off-site backup, TiB") if _is_limited_off_site(design, runway) else Text("Backup, TiB")
-    today, required, available = (Fraction(size, TIB) for size in (runway.today, runway.needed, runway.available))
+    today = Fraction(runway.today, TIB)
+    required = Fraction(runway.needed, TIB)
+    available = Fraction(runway.available, TIB)
     return CapacityRow(label, today, required, available, used_share(runway.needed, runway.available), 2)
 
 
@@ -110,7 +112,7 @@ def _name_limit(design: Design, runway: ResourceRunway) -> Text:
     if runway.resource == "backup":
         return Text("Off-site backup") if _is_limited_off_site(design, runway) else runway_label(runway)
     for site in design.per_site:
-        pools = (pool for own in site.design.runway for pool in own.stated_pools)
+        pools = (pool for site_runway in site.design.runway for pool in site_runway.stated_pools)
         if any((pool.resource, pool.until) == (runway.resource, runway.until) for pool in pools):
             return Text("{what} ({site})", what=runway_label(runway), site=cluster_label(site))
     return runway_label(runway)

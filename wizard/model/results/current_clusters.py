@@ -94,7 +94,11 @@ def _typed_clusters(project: Project) -> tuple[CurrentCluster, ...]:
     roles = {site.name: site.role for site in project.sites}
     clusters = []
     for site, name in (key for key in servers | groups if servers.get(key) or groups.get(key)):
-        target: ClusterTarget = "own" if name else "main" if site == main else "branch"
+        target: ClusterTarget = "branch"
+        if name:
+            target = "own"
+        elif site == main:
+            target = "main"
         hosts = tuple(servers.get((site, name), ()))
         vms = summarise_groups(groups.get((site, name), ()))
         if roles.get(site) != "witness":
@@ -144,14 +148,18 @@ def plan_changes(clusters: Sequence[CurrentCluster], design: Design) -> PlanChan
     has_failover = design.standby is not None or design.recovery.site_loss_survived
     given_up = _given_up_sites(planned, design, has_failover=has_failover)
     together: dict[tuple[str, str], list[str]] = {}
-    for cluster in (cluster for cluster in planned if cluster.target != "own" and cluster.groups):
-        together.setdefault((cluster.target, cluster.site if cluster.target == "branch" else ""), []).append(
-            _distinct_label(cluster, clusters)
-        )
+    for cluster in planned:
+        if cluster.target != "own" and cluster.groups:
+            branch = cluster.site if cluster.target == "branch" else ""
+            labels = together.setdefault((cluster.target, branch), [])
+            if label := _distinct_label(cluster, clusters):
+                labels.append(label)
+    merged = tuple(tuple(labels) for labels in together.values() if len(labels) > 1)
+    excluded = [cluster for cluster in clusters if cluster.target == "exclude" and cluster.groups]
     return PlanChanges(
-        tuple(tuple(filter(None, names)) for names in together.values() if len(list(filter(None, names))) > 1),
+        merged,
         given_up,
-        tuple(_distinct_label(one, clusters) or "–" for one in clusters if one.target == "exclude" and one.groups),
+        tuple(_distinct_label(cluster, clusters) or "–" for cluster in excluded),
         loses_recovery=not has_failover and any(cluster.is_recovery for cluster in clusters),
     )
 
@@ -165,7 +173,7 @@ def _given_up_sites(clusters: Sequence[CurrentCluster], design: Design, *, has_f
     """Return as many sites as the design has fewer than today. It may have other names for those that remain."""
     counts = {cluster.site: cluster.count for cluster in clusters if cluster.site}
     main = next((cluster.site for cluster in clusters if cluster.target == "main"), "")
-    remaining = {room for one in design.clusters for room in one.rooms or (one.site,)}
+    remaining = {room for cluster in design.clusters for room in cluster.rooms or (cluster.site,)}
     lacking = sum(counts.values()) - design.active_site_count - bool(design.standby_nodes)
     kept = {cluster.site for cluster in clusters if cluster.target in ("branch", "standby")}
     recovery = {cluster.site for cluster in clusters if cluster.is_recovery and not has_failover}

@@ -349,7 +349,9 @@ class Design:
     def needs_customers_qdevice(self) -> bool:
         """Whether a cluster in one room has a QDevice for which the hardware includes no machine."""
         quorums = (cluster.design.quorum for cluster in self.clusters if not cluster.rooms)
-        return self.configuration.quorum_host is None and any(one.qdevice and not one.tie_breaker for one in quorums)
+        return self.configuration.quorum_host is None and any(
+            quorum.qdevice and not quorum.tie_breaker for quorum in quorums
+        )
 
     @property
     def is_fleet(self) -> bool:
@@ -409,12 +411,19 @@ class Design:
     def uses_owned_storage(self) -> bool:
         """Whether the VM disks of a cluster are on a storage system that the customer has."""
         clusters = self.configuration.clusters
-        return any(one.topology in SHARED_FAMILY and one.array is None and one.storage_specified for one in clusters)
+        return any(
+            cluster.topology in SHARED_FAMILY and cluster.array is None and cluster.storage_specified
+            for cluster in clusters
+        )
 
     @property
     def ranking_net(self) -> Decimal:
         """The amount by which new designs are ranked: all get switches for the VMs and the support that they need."""
-        return self.comparison_net - self.ups_net + sum(one.count * one.design.unbilled_net for one in self.clusters)
+        return (
+            self.comparison_net
+            - self.ups_net
+            + sum(cluster.count * cluster.design.unbilled_net for cluster in self.clusters)
+        )
 
     @property
     def ups_net(self) -> Decimal:
@@ -433,7 +442,7 @@ class Design:
     @property
     def unbilled_needs(self) -> list[Text]:
         """What the design needs beside its bill, and other topologies include or do without."""
-        designs = [one.design for one in self.clusters]
+        designs = [cluster.design for cluster in self.clusters]
         needs = {
             Text("switches for the VMs"): any(design.assumed_switches for design in designs),
             Text("a support contract for the storage system"): any(design.array_support_share for design in designs),

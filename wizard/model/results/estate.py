@@ -60,10 +60,18 @@ def sum_estate(servers: Iterable[Server], datastores: Iterable[Datastore], group
     datastores = tuple(datastores)
     groups = tuple(groups)
     running = [group for group in groups if not (group.stopped or group.disks_only)]
-    cores, memory = (sum(one.count * getattr(one, name) for one in servers) for name in ("cores", "memory"))
+    cores = sum(server.count * server.cores for server in servers)
+    memory = sum(server.count * server.memory for server in servers)
     load = host_cpu_load(servers)
     use = total_measured_use(running)
-    busy = load.busy_cores if load else use.vcpus_busy if use and use.vcpus else None
+    busy = None
+    measurement = None
+    if load:
+        busy = load.busy_cores
+        measurement = describe_measurement(load.statistic, load.days)
+    elif use:
+        busy = use.vcpus_busy if use.vcpus else None
+        measurement = use.period
     vm_share = used_share(use.memory_used_bytes, memory) if use and use.memory_bytes else None
     return Estate(
         servers=servers,
@@ -76,15 +84,16 @@ def sum_estate(servers: Iterable[Server], datastores: Iterable[Datastore], group
         cpu_share=None if busy is None else used_share(busy, cores),
         memory_share=_host_memory_share(servers) or vm_share,
         used_bytes=_used_bytes(datastores, groups),
-        measurement=describe_measurement(load.statistic, load.days) if load else use.period if use else None,
+        measurement=measurement,
         data_bytes=_used_bytes((), groups),
     )
 
 
 def _host_memory_share(servers: Iterable[Server]) -> Fraction | None:
-    known = [
-        (one.count * one.memory, one.load.memory_percent) for one in servers if one.load and one.load.memory_percent
-    ]
+    known = []
+    for server in servers:
+        if server.load and server.load.memory_percent:
+            known.append((server.count * server.memory, server.load.memory_percent))
     return used_share(sum(size * percent_to_share(percent) for size, percent in known), sum(size for size, _ in known))
 
 
@@ -100,9 +109,12 @@ def project_estate(project: Project) -> Estate:
     """Return the totals of all sites, with every identical branch. The VMs of a branch load no other site's hosts."""
     existing = project.existing
     servers = (
-        one.model_copy(update={"count": one.count * branch_count(project, one.site)}) for one in existing.servers
+        server.model_copy(update={"count": server.count * branch_count(project, server.site)})
+        for server in existing.servers
     )
-    datastores = [one for one in existing.datastores for _ in range(branch_count(project, one.site))]
+    datastores = []
+    for datastore in existing.datastores:
+        datastores += [datastore] * branch_count(project, datastore.site)
     arrays = (Datastore(kind="shared", capacity=system.usable) for system in existing.storage)
     branches = {site.name for site in project.sites if site.role == "branch" and existing.servers}
     unequipped = branches - {server.site or default_site_name(project) for server in existing.servers}
@@ -137,12 +149,12 @@ def counts_storage_of_one_site(design: Design) -> bool:
 def _with_proposal(today: Iterable[Text | None], design: Design, vcpus: int) -> Iterator[ComparedFigure]:
     """Yield servers, cores, memory and storage. Standby servers add no capacity."""
     nodes = design.active_nodes
-    standby = sum(one.count for one in design.standby_nodes)
-    count = Text("{n:node|nodes} with Proxmox VE", n=sum(one.count for one in nodes))
+    standby = sum(node_set.count for node_set in design.standby_nodes)
+    count = Text("{n:node|nodes} with Proxmox VE", n=sum(node_set.count for node_set in nodes))
     proposed = (
         (Text("Servers"), join_texts((count, Text("plus {n} on standby", n=standby))) if standby else count),
-        (Text("Cores"), _describe_cores(sum(one.count * one.cores for one in nodes), vcpus)),
-        (Text("Memory"), Text("{size:size}", size=sum(one.count * one.memory_bytes for one in nodes))),
+        (Text("Cores"), _describe_cores(sum(node_set.count * node_set.cores for node_set in nodes), vcpus)),
+        (Text("Memory"), Text("{size:size}", size=sum(node_set.count * node_set.memory_bytes for node_set in nodes))),
         (Text("Storage"), _describe_usable(design)),
     )
     return (ComparedFigure(label, before, after) for before, (label, after) in zip(today, proposed, strict=True))

@@ -163,14 +163,16 @@ class BasisOption:
 
     def rows(self, currency: str) -> list[tuple[Text, Text, Text]]:
         """Return the label, figure and reason of each row."""
-        licences = Text("{amount:+estimate} {currency}", amount=self.licence_cost_net, currency=currency)
-        return [
+        rows = [
             (Text("Cores"), Text("{n:number}", n=self.cores), self.cores_reason),
             (Text("Memory"), Text("{size:size}", size=self.memory_bytes), self.memory_reason),
             (Text("Storage"), Text("{size:size}", size=self.disk_bytes), self.disk_reason),
             (Text("Risk"), Text("low") if self.risk == "low" else Text("medium"), self.risk_reason),
-            *[(Text("Licences"), licences, Text("Microsoft, not in the price"))] * bool(self.licence_cost_net),
         ]
+        if self.licence_cost_net:
+            licences = Text("{amount:+estimate} {currency}", amount=self.licence_cost_net, currency=currency)
+            rows.append((Text("Licences"), licences, Text("Microsoft, not in the price")))
+        return rows
 
 
 @dataclass(frozen=True, slots=True)

@@ -52,7 +52,8 @@ def pool_loads(design: Design) -> tuple[Load, ...]:
     for number, site in enumerate(design.active_sites, start=1):
         for pool in pool_sizes(site.design.storage):
             medium = pool.medium if design.storage.pools else ""
-            needed, usable = (with_site_prefix(size, number) for size in (pool.needed_bytes, pool.usable_bytes))
+            needed = with_site_prefix(pool.needed_bytes, number)
+            usable = with_site_prefix(pool.usable_bytes, number)
             by_medium[medium].append(Load(needed, usable, medium=medium))
     return tuple(max(loads, key=_utilisation) for loads in by_medium.values())
 

@@ -156,8 +156,8 @@ def describe_room(storage: Storage) -> Text:
         "bulk-erasure": Text("{size:sold} on erasure-coded flash for files"),
         "existing": Text("{size:sold} on the existing storage"),
     }
-    *others, last = (templates[pool.medium].filled(size=pool.usable_bytes) for pool in stated_pools(storage))
-    return Text("{others} and {last}", others=join_texts(others), last=last)
+    rooms = [templates[pool.medium].filled(size=pool.usable_bytes) for pool in stated_pools(storage)]
+    return Text("{others} and {last}", others=join_texts(rooms[:-1]), last=rooms[-1])
 
 
 def pool_sizes(storage: Storage) -> tuple[PoolSize, ...]:
@@ -165,7 +165,11 @@ def pool_sizes(storage: Storage) -> tuple[PoolSize, ...]:
     if len(storage.pools) > 1:
         return tuple(PoolSize(pool.medium, pool.usable_bytes, pool.needed_bytes) for pool in stated_pools(storage))
     on_hard_disks = any(drive_medium(stated_medium(pool)) == "disk" for pool in storage.pools)
-    medium: PoolMedium = "existing" if storage.existing else "disk" if on_hard_disks else "flash"
+    medium: PoolMedium = "flash"
+    if storage.existing:
+        medium = "existing"
+    elif on_hard_disks:
+        medium = "disk"
     return (PoolSize(_CODED_MEDIA[medium] if storage.erasure else medium, storage.usable_bytes, storage.needed_bytes),)
 
 
@@ -173,7 +177,8 @@ def pool_changes(before: Sequence[PoolSize], after: Sequence[PoolSize]) -> tuple
     """Return the change in each pool; empty if neither design has several pools."""
     if len(before) <= 1 and len(after) <= 1:
         return ()
-    old, new = ({pool.medium: pool for pool in pools} for pools in (before, after))
+    old = {pool.medium: pool for pool in before}
+    new = {pool.medium: pool for pool in after}
     absent = PoolSize("", 0, 0)
     return tuple(
         PoolSize(

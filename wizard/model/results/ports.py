@@ -107,13 +107,15 @@ def _describe_cards(group: NodeGroup, numbers: Sequence[int]) -> Text:
     by_model: dict[str, list[str]] = {}
     for number in numbers:
         by_model.setdefault(short_part_name(cards[number - 1]), []).append(str(number))
-    texts = [
-        (
-            Text("{name:part} (card\u00a0{numbers})") if len(own) == 1 else Text("{name:part} (cards\u00a0{numbers})")
-        ).filled(name=name, numbers=",\u00a0".join(own))
-        for name, own in by_model.items()
-    ]
-    return join_texts(texts, "; ") if texts else Text("existing") if group.server else _UNKNOWN
+    texts = []
+    for name, positions in by_model.items():
+        text = Text("{name:part} (card\u00a0{numbers})")
+        if len(positions) > 1:
+            text = Text("{name:part} (cards\u00a0{numbers})")
+        texts.append(text.filled(name=name, numbers=",\u00a0".join(positions)))
+    if texts:
+        return join_texts(texts, "; ")
+    return Text("existing") if group.server else _UNKNOWN
 
 
 def _bmc_port(design: Design, group: NodeGroup, device: str) -> NetworkPorts:

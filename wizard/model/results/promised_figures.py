@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
@@ -51,7 +52,11 @@ def with_promised_figures(design: Design, promised: Mapping[str, str]) -> Design
     """Return a design with the promised values in place of its own."""
     for path in differing_figures(design, promised):
         value = Fraction(promised[path])
-        number = to_cents(value) if path == LICENCE_COST_PATH else value if path.endswith("rpo_minutes") else int(value)
+        number: Decimal | Fraction | int = int(value)
+        if path == LICENCE_COST_PATH:
+            number = to_cents(value)
+        elif path.endswith("rpo_minutes"):
+            number = value
         design = _write(design, path.split("."), number)
         if path.startswith("power.") and not design.has_several_locations:
             design = _write(design, ["locations", "0", *path.split(".")], number)

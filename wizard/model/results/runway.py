@@ -89,7 +89,9 @@ def first_limit(runways: Iterable[ResourceRunway]) -> ResourceRunway | None:
     """Return the runway that ends first; among those already short, the one with the largest shortfall."""
 
     def sort_key(runway: ResourceRunway) -> tuple[float, float]:
-        months = -1 if runway.short_today else inf if runway.months is None else runway.months
+        months = inf if runway.months is None else runway.months
+        if runway.short_today:
+            months = -1
         return months, runway.available / max(runway.today, 1)
 
     return min(runways, key=sort_key, default=None)

@@ -100,12 +100,12 @@ def without_budget_relaxation(project: Project, baseline: Design | None) -> Proj
     if project.budget.net is None:
         return project
     changes: dict[str, object] = {"budget.net": None}
+    deviations = baseline.deviations if baseline else ()
     for name, level in (("waived", "economy"), ("reduced", "standard")):
-        relaxed = (missed.rule for missed in (baseline.deviations if baseline else ()) if missed.lowered_to == level)
+        relaxed = (missed.rule for missed in deviations if missed.lowered_to == level)
         changes[f"preferences.{name}"] = tuple(dict.fromkeys((*getattr(project.preferences, name), *relaxed)))
-    replicated = (
-        one.design for one in (baseline.clusters if baseline else ()) if one.topology in REPLICATED_TOPOLOGIES
-    )
+    clusters = baseline.clusters if baseline else ()
+    replicated = (cluster.design for cluster in clusters if cluster.topology in REPLICATED_TOPOLOGIES)
     loss = max((design.recovery.rpo_minutes or 0 for design in replicated), default=0)
     has_site_rpo = any(site.rpo_minutes is not None for site in project.sites)
     if loss and not has_site_rpo and get_answer(project, "availability.rpo_minutes") is None:

@@ -56,7 +56,8 @@ def _workload_facts(assessment: Assessment, design: Design, assumed: set[str]) -
     period = Text("{n:year|years}, to {day:month}", n=years, day=start.replace(year=start.year + years, day=1))
     yield BasisFact(Text("Planning period"), period, "workload.years" in assumed)
     if ratios := sorted(set(_vcpu_ratios(design))):
-        ratio = join_texts(Text("{n:vCPU|vCPUs} per core", n=one) for one in dict.fromkeys((ratios[0], ratios[-1])))
+        extremes = dict.fromkeys((ratios[0], ratios[-1]))
+        ratio = join_texts(Text("{n:vCPU|vCPUs} per core", n=vcpus) for vcpus in extremes)
         if any(calculation.key == "demand.counted_vcpus" for calculation in assessment.calculations):
             ratio = Text("{ratio}; some VMs have their own", ratio=ratio)
         yield BasisFact(Text("vCPU ratio"), ratio, "workload.vcpus_per_core" in assumed)

@@ -110,7 +110,7 @@ def _compute_columns(cluster: Design, growth: _Growth) -> Iterator[SizingColumn]
 
     available = _Amounts(compute.cores_available, compute.cores_after_failure)
     needed = _Amounts(compute.cores_needed, compute.cores_needed_after_failure)
-    steps = _available_steps([_node_cores(one, calculations, has_ceph=has_ceph) for one in cores], available, cluster)
+    steps = _available_steps([_node_cores(node, calculations, has_ceph=has_ceph) for node in cores], available, cluster)
     if compute.cores_needed:
         _add_required_cores(steps, needed, cluster, growth)
         _add_loads(steps, needed, available, cluster)
@@ -118,7 +118,7 @@ def _compute_columns(cluster: Design, growth: _Growth) -> Iterator[SizingColumn]
 
     available = _Amounts(compute.memory_available_bytes, compute.memory_after_failure_bytes)
     needed = _Amounts(compute.memory_needed_bytes, compute.memory_needed_after_failure_bytes)
-    steps = _available_steps([_node_memory(one, calculations) for one in memory], available, cluster)
+    steps = _available_steps([_node_memory(node, calculations) for node in memory], available, cluster)
     if compute.memory_needed_bytes:
         _add_required_memory(steps, needed, cluster, growth)
         _add_loads(steps, needed, available, cluster)
@@ -126,7 +126,7 @@ def _compute_columns(cluster: Design, growth: _Growth) -> Iterator[SizingColumn]
 
 
 def _terms(amounts: Iterator[Fraction]) -> list[Term]:
-    return [Term(number, each) for each, number in Counter(amounts).items() if each]
+    return [Term(number, amount) for amount, number in Counter(amounts).items() if amount]
 
 
 def _available_steps(nodes: Sequence[_NodeAmounts], available: _Amounts, cluster: Design) -> StepList:
@@ -211,9 +211,9 @@ def _storage_columns(cluster: Design, growth: _Growth) -> Iterator[SizingColumn]
 
 def _drive_sizes(cluster: Design, pool: Storage) -> Iterator[int]:
     for hardware in cluster.configuration.clusters:
-        machines = (
-            [(1, hardware.array.pools)] if hardware.array else [(one.count, one.pools) for one in hardware.groups]
-        )
+        machines = [(group.count, group.pools) for group in hardware.groups]
+        if hardware.array:
+            machines = [(1, hardware.array.pools)]
         for count, layouts in machines:
             for layout in layouts:
                 if layout.medium == pool.medium:

@@ -155,7 +155,7 @@ class SizingTable:
         """The rows in which any column has a step."""
         by_key = [{step.key: step for step in column.steps} for column in self.columns]
         for key in get_args(RowKey):
-            steps = tuple(own.get(key) for own in by_key)
+            steps = tuple(column_steps.get(key) for column_steps in by_key)
             if first := next(filter(None, steps), None):
                 yield SizingRow(key, first.label, steps)
 

@@ -85,7 +85,7 @@ def pool_steps(pool: Storage, drive_sizes: Iterable[int], calculations: Sequence
     # Two Ceph pools on the same drives are each calculated as if they were alone, and then get their share.
     if f"{prefix}alone_usable_bytes" in by_key:
         prefix += "alone_"
-    figures = {key.removeprefix(prefix): one for key, one in by_key.items() if key.startswith(prefix)}
+    figures = {key.removeprefix(prefix): calculation for key, calculation in by_key.items() if key.startswith(prefix)}
     raw = figures["raw_bytes"].figure if "raw_bytes" in figures else pool.raw_bytes
     steps = _installed(raw, drive_sizes)
     if pool.raw_bytes != raw:
@@ -160,7 +160,7 @@ def _ceph_deductions(usable: Mapping[str, Any], nominal: Mapping[str, Any]) -> _
 def _zfs_deductions(pool: Storage, figures: Mapping[str, Calculation], plain: _Deductions) -> _Deductions:
     usable = figures["usable_bytes"].inputs
     vdev = figures["nominal_bytes"].inputs
-    fills = (_fill_limit(one.inputs) for key, one in figures.items() if key.endswith(".usable"))
+    fills = (_fill_limit(calculation.inputs) for key, calculation in figures.items() if key.endswith(".usable"))
     parity = _Factor("parity", _PARITY, Fraction(vdev["data"]), vdev["width"])
     return _Deductions(
         Text("ZFS and unequal nodes") if "pools" in usable else plain.software,

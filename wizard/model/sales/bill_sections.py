@@ -60,11 +60,11 @@ class BillSection:
         """The number as it is printed: a range or a list if identical locations are listed together."""
         numbers = tuple(dict.fromkeys((self.number, *self.blocks[0].lines[0].merged_sections)))
         is_range = len(numbers) > 1 and int(numbers[-1]) - int(numbers[0]) == len(numbers) - 1
-        return (
-            f"{numbers[0]}–{numbers[-1]}"
-            if is_range
-            else ", ".join(numbers[:_MAX_LISTED]) + " …" * (len(numbers) > _MAX_LISTED)
-        )
+        if is_range:
+            return f"{numbers[0]}–{numbers[-1]}"
+        if len(numbers) > _MAX_LISTED:
+            return ", ".join(numbers[:_MAX_LISTED]) + " …"
+        return ", ".join(numbers)
 
     def names(self, block: BillBlock) -> bool:
         """Return whether the section's title says all about one of its blocks, which then needs none."""
@@ -92,7 +92,8 @@ def own_headings(section: BillSection, offer: Offer) -> tuple[BillGroup, ...]:
 def section_net(section: BillSection, offer: Offer, per: str) -> Decimal:
     """Return the subtotal of a section, one-off or yearly, after the discounts that belong in it."""
     discounts = (discount for group in own_headings(section, offer) for discount in group.discounts)
-    return section.net(per) - sum((one.once_net if per == "once" else one.per_year_net for one in discounts), ZERO)
+    amounts = (discount.once_net if per == "once" else discount.per_year_net for discount in discounts)
+    return section.net(per) - sum(amounts, ZERO)
 
 
 def spanning_headings(sections: Iterable[BillSection], offer: Offer) -> tuple[BillGroup, ...]:

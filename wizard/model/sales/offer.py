@@ -476,7 +476,8 @@ class Offer:
     @property
     def _unresolved_findings(self) -> tuple[Finding, ...]:
         has_services = any(line.counted and line.group == "services" for line in self.lines)
-        return tuple(one for one in self.sized.findings if not (has_services and one.is_resolved_by_services))
+        findings = self.sized.findings
+        return tuple(finding for finding in findings if not (has_services and finding.is_resolved_by_services))
 
     def shows(self, finding: Finding) -> bool:
         """Return whether the files of this view may show a finding."""

@@ -56,7 +56,9 @@ RECURRING_COST_HEADINGS: Mapping[CostKey, tuple[str, ...]] = {
 def weakest_basis(bases: Iterable[CostBasis]) -> CostBasis:
     """Return the basis of a sum."""
     found = set(bases)
-    return "missing" if "missing" in found else "estimated" if "estimated" in found else "quoted"
+    if "missing" in found:
+        return "missing"
+    return "estimated" if "estimated" in found else "quoted"
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,10 +189,8 @@ class YearlyCosts:
     @property
     def remaining_values(self) -> tuple[Decimal, Decimal]:
         """What the hardware is still worth at the end, with staying and with moving."""
-        staying, moving = (
-            -sum((row.total for row in rows if row.key == "remaining"), Decimal("0.00"))
-            for rows in (self.today, self.rows)
-        )
+        staying = -sum((row.total for row in self.today if row.key == "remaining"), Decimal("0.00"))
+        moving = -sum((row.total for row in self.rows if row.key == "remaining"), Decimal("0.00"))
         return staying, moving
 
     def in_year(self, rows: tuple[CostRow, ...], year: int) -> Decimal:

@@ -120,7 +120,8 @@ def _shares_by_common_key(bill: Sequence[BillLine]) -> Iterator[tuple[str, dict[
     for base, shares in shares_by_base(bill).items():
         for common_key in dict.fromkeys(without_server_number(key) for key in shares if is_server_share(key)):
             if common_key != base:
-                yield common_key, {key: one for key, one in shares.items() if without_server_number(key) == common_key}
+                matching = {key: share for key, share in shares.items() if without_server_number(key) == common_key}
+                yield common_key, matching
         yield base, shares
 
 
@@ -288,7 +289,8 @@ def with_renamed_location(terms: OfferTerms, old: str, new: str) -> OfferTerms:
     """Return the terms with every key of one location under its new name."""
 
     def renamed_key(key: str) -> str:
-        before, after = (share_key(key, name).removesuffix(SPARES_SUFFIX) for name in (old, new))
+        before = share_key(key, old).removesuffix(SPARES_SUFFIX)
+        after = share_key(key, new).removesuffix(SPARES_SUFFIX)
         return after + key.removeprefix(before) if without_server_number(key) == share_key(key, old) else key
 
     def renamed(position: _Terms, *fields: str) -> _Terms:
@@ -298,6 +300,6 @@ def with_renamed_location(terms: OfferTerms, old: str, new: str) -> OfferTerms:
     edits = {edit.key: edit for edit in (renamed(edit, "key", "base") for edit in terms.edits)}
     lists = {
         "edits": tuple(edits.values()),
-        "positions": tuple(renamed(own, "after", "base") for own in terms.positions),
+        "positions": tuple(renamed(position, "after", "base") for position in terms.positions),
     }
     return terms.model_copy(update={name: items for name, items in lists.items() if items != getattr(terms, name)})

@@ -39,6 +39,7 @@ _MAX_VALUES_PER_BYTE: Final = 10
 """Limit on the values if every reference were written out; a few nested references could exceed any memory."""
 _MAX_DEPTH: Final = 100
 _MAX_DECODER_BYTES: Final = 80 * MB
+# An integer, a decimal or a fraction: "12", "-0.50", "1E+3", "2/3".
 _NUMBER: Final = re.compile(r"-?\d{1,2000}(?:[./]\d{1,2000})?(?:E[+-]\d\d?)?")
 _NODES_PER_CHECKPOINT: Final = 1000
 _COLLECTIONS: Final[Mapping[str, Callable[[Any], Any]]] = {"tuple": tuple, "list": list, "frozenset": frozenset}

@@ -32,7 +32,8 @@ def integer_cents(amount: Decimal) -> int:
 def _reject_ambiguous_number(value: Any) -> Any:
     """Reject a text that could mean thousands or a fraction, so that 150,000 is never read as 150."""
     if isinstance(value, str) and len(numbers := parse_numbers(value)) > 1:
-        first, second = (f"{float(number):.2f}" for number in numbers)
+        first = f"{float(numbers[0]):.2f}"
+        second = f"{float(numbers[1]):.2f}"
         raise ValueError(f'"{value[:40]}" could mean {first} or {second}: enter one of them')
     return value
 

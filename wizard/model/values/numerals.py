@@ -18,9 +18,12 @@ _ASCII_EQUIVALENTS = {
     for char in chars
 }
 _SUFFIX_FACTORS = {"k": 10**3, "tsd": 10**3, "tausend": 10**3, "thousand": 10**3, "mio": 10**6, "million": 10**6}
+# "80k", "1,2 Mio."
 _SUFFIXED_NUMBER = re.compile(rf"(.*\d)\s*({'|'.join(_SUFFIX_FACTORS)})(?:en|s|\.)?", re.IGNORECASE | re.ASCII)
+# "1,234,567.8" or "1'234": one separator for all thousands, and another for the decimals.
 _GROUPED_NUMBER = re.compile(r"[+-]?[1-9]\d{0,2}([ '.,])\d{3}(?:\1\d{3})*(?:(?!\1)[.,]\d+)?", re.ASCII)
 _PLAIN_NUMBER = re.compile(r"[+-]?(?:\d+[.,]?\d*|[.,]\d+)", re.ASCII)
+# "1,5E+12"
 _SCIENTIFIC_NUMBER = re.compile(r"([+-]?\d(?:[.,]\d+)?)[Ee]([+-]\d{1,2})", re.ASCII)
 """Scientific notation, as spreadsheets write large numbers."""
 _DASH_FOR_CENTS = re.compile(r"(.*\d)[.,]-{1,2}", re.ASCII)

@@ -49,6 +49,7 @@ SIZE_UNITS = {
     "TiB": TIB,
     "PiB": 2**50,
 }
+# "3,84 TB"; the number is checked later.
 _SIZE_PATTERN = re.compile(r"\s*([.,]?\d(?:.*\d)?)\s*([a-zA-Z]*)\s*", re.ASCII)
 _UNIT_PATTERN = re.compile(r"(?!k$)(?:([kmgtp])(?:ilo|ega|iga|era|eta)?(i?))?(?:b|o|bytes?)?", re.IGNORECASE)
 """Informal units: ``G``, ``GB``, ``GByte`` and French ``Go`` are the same. A lone ``k`` is a thousand."""
@@ -120,7 +121,9 @@ def parse_size_input(text: str, *, binary: bool = False, default_unit: str = "")
         return ()
     numbers = parse_numbers(match[1])
     # Thousandths of a gigabyte are implausible, but for terabytes both readings are realistic.
-    return tuple(ceil_exact(number * factor) for number in (numbers if factor >= TB else numbers[:1]))
+    if factor < TB:
+        numbers = numbers[:1]
+    return tuple(ceil_exact(number * factor) for number in numbers)
 
 
 def ceil_exact(amount: int | Fraction | Decimal) -> int:
