@@ -195,7 +195,8 @@ class FindingsView(DetailView):
                 self._warning_rows.addWidget(row)
         for row in self.warnings:
             row.refresh(())
-        deviations = "\n".join(localise(deviation.text) for deviation in (design.deviations if design else ()))
+        missed = design.deviations if design else ()
+        deviations = "\n".join(localise(deviation.text) for deviation in missed)
         self._deviations.set_message("advice", tr("Deviations from the design standard"), deviations)
         self._deviations.setVisible(bool(deviations))
         others = [

@@ -133,7 +133,11 @@ class RowChoiceField(ChoiceField):
         ):
             return False
         current = self.combo.currentIndex()
-        for value in self._values[current + 1 :] if direction > 0 else reversed(self._values[: max(current, 0)]):
+        if direction > 0:
+            further_values = self._values[current + 1 :]
+        else:
+            further_values = self._values[: max(current, 0)][::-1]
+        for value in further_values:
             if self._editing.choose(self._pin, value, self.name):
                 self.refresh()
                 break

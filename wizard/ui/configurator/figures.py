@@ -46,7 +46,10 @@ class LoadButton(FigureButton):
 
     def show_load(self, load: Load, growth: Fraction, limit: Fraction, format_value: Callable[[int], str]) -> None:
         """Show a load at the horizon, which is ``growth`` times today's."""
-        share = used_share(load.needed, load.there) or Fraction(2 * bool(load.needed))
+        share = used_share(load.needed, load.there)
+        if not share:
+            # Demand without any capacity is drawn as an overload.
+            share = Fraction(2 if load.needed else 0)
         self.bar.shares = (share / growth, share, limit)
         self.bar.update()
         needed = format_value(load.needed)
@@ -54,7 +57,12 @@ class LoadButton(FigureButton):
         unit = available.lstrip("0123456789.,’'")
         amounts = tr("{needed} of {available}", needed=needed.removesuffix(unit), available=available)
         self.show_figure(amounts, tr("{share:percent}", share=Fraction(round(100 * share), 100)) if load.there else "")
-        set_style_property(self.remark, "level", "blocker" if share > 1 else "warning" if share > limit else "")
+        level = ""
+        if share > 1:
+            level = "blocker"
+        elif share > limit:
+            level = "warning"
+        set_style_property(self.remark, "level", level)
 
 
 class LoadCard(Card):

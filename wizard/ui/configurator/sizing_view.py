@@ -64,9 +64,10 @@ class SizingTableView(QWidget):
             name, *cells = table.format_row(row, current_language())
             label = create_label(name, "heading" if row.is_result else "")
             grid.addWidget(label, line, 0)
+            value_role = "amount" if row.is_result else ""
             for position, text in enumerate(cells, start=1):
                 is_operation = position % 2 == 1
-                cell = create_label(text, "caption" if is_operation else "amount" if row.is_result else "")
+                cell = create_label(text, "caption" if is_operation else value_role)
                 cell.setContentsMargins(_OPERATION_GAP if is_operation else 0, 0, 0, 0)
                 cell.setBuddy(self)  # Screen readers read the row as the first label's name.
                 grid.addWidget(cell, line, position, _RIGHT)
@@ -117,8 +118,8 @@ class SizingView(DetailView):
         clear_layout(self._facts)
         networks = dict.fromkeys(ports for kind in node_ports(cluster) for ports in kind.networks)
         ports = [
-            (localise(NETWORK_LABELS[one.network]), f"{localise(one.text)}. {localise(one.reason)}".strip())
-            for one in networks
+            (localise(NETWORK_LABELS[link.network]), f"{localise(link.text)}. {localise(link.reason)}".strip())
+            for link in networks
         ]
         facts = [(localise(fact.label), localise(fact.text)) for fact in basis]
         line = 0

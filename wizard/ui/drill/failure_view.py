@@ -112,14 +112,12 @@ class FailureView(QSplitter):
         """Show a design whose failures have been simulated."""
         self._design = design
         self._devices = devices
-        labels = [
-            localise(
-                standby_site_label(one.name)
-                if design.is_standby_site(one.site)
-                else simulated_site_label(one.name, one.count)
-            )
-            for one in design.clusters
-        ]
+        labels = []
+        for cluster in design.clusters:
+            if design.is_standby_site(cluster.site):
+                labels.append(localise(standby_site_label(cluster.name)))
+            else:
+                labels.append(localise(simulated_site_label(cluster.name, cluster.count)))
         with QSignalBlocker(self.site_combo):
             shown = self.site_combo.currentText()
             self.site_combo.clear()

@@ -146,7 +146,8 @@ def _build_answer_grid(buttons: Sequence[QAbstractButton], *, is_narrow: bool) -
     for option_button in known:
         option_button.ensurePolished()
     widest = max(option_button.sizeHint().width() for option_button in known)
-    columns = 2 if widest <= (_MAX_NARROW_COLUMN_WIDTH if is_narrow else _MAX_TWO_COLUMN_WIDTH) else 1
+    max_width = _MAX_NARROW_COLUMN_WIDTH if is_narrow else _MAX_TWO_COLUMN_WIDTH
+    columns = 2 if widest <= max_width else 1
     rows = ceil_div(len(known), columns)
     for number, option_button in enumerate(known):
         grid.addWidget(option_button, number % rows, number // rows)

@@ -57,7 +57,9 @@ class HandoverEntriesModel(EditableRecordsModel[Entry]):
         """Return the colour role that marks an invalid or overridden value; the note states both as text."""
         if record.fault is not None:
             return "red"
-        return "quiet" if column.key != "value" else "accent" if record.own else None
+        if column.key != "value":
+            return "quiet"
+        return "accent" if record.own else None
 
     def display_text(self, record: Entry, column: EditableColumn) -> str:
         """Return a cell's display text."""

@@ -25,7 +25,9 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 _WIDTHS: Final = {"id": 64, "name": 170, "wave": 72, "node": 96, "power": 116, "copy": 200, "obstacles": 190}
 _NUMERIC: Final = ("id", "wave", "copy")
-_NAME_COLUMN, WAVE_COLUMN, _OBSTACLES_COLUMN = (list(_WIDTHS).index(key) for key in ("name", "wave", "obstacles"))
+_NAME_COLUMN = list(_WIDTHS).index("name")
+WAVE_COLUMN = list(_WIDTHS).index("wave")
+_OBSTACLES_COLUMN = list(_WIDTHS).index("obstacles")
 
 
 class WavesModel(EditableRecordsModel[Guest]):
@@ -79,7 +81,9 @@ class WavesModel(EditableRecordsModel[Guest]):
         if column.key != "wave":
             return "quiet"
         entry = self.plan.waves.get(record.wave_key) if self.plan else None
-        return None if entry is None or not entry.own else "red" if entry.fault else "accent"
+        if entry is None or not entry.own:
+            return None
+        return "red" if entry.fault else "accent"
 
 
 class WavesPage(QWidget):

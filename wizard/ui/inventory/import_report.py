@@ -95,7 +95,8 @@ class ImportReport(QWidget):
         rest = notes[first:]
         self.notes.set_title(tr("{n:note|notes}", n=len(rest)))
         self.notes.setVisible(bool(rest))
-        for layout, shown in ((self._doubts, notes[:first]), (self.notes.body, rest[:_MAX_NOTES] * self.notes.is_open)):
+        unfolded = rest[:_MAX_NOTES] if self.notes.is_open else []
+        for layout, shown in ((self._doubts, notes[:first]), (self.notes.body, unfolded)):
             clear_layout(layout)
             for note in shown:
                 layout.addLayout(self._build_note(note))
@@ -104,7 +105,10 @@ class ImportReport(QWidget):
         text = localise(note.message(with_names=True))
         files = self._shown.files if self._shown else ()
         place = note.where.removeprefix(files[0]).removeprefix(", ") if len(files) == 1 else note.where
-        label = create_label(text[:1].upper() + text[1:] + f" ({place})" * bool(place), wrap=True)
+        sentence = text[:1].upper() + text[1:]
+        if place:
+            sentence += f" ({place})"
+        label = create_label(sentence, wrap=True)
         label.setProperty("level", "warning" if note.is_doubt else "advice")
         row = QHBoxLayout()
         row.addWidget(label, 1)

@@ -36,7 +36,7 @@ class PresetMenu(QMenu):
     def _on_chosen(self, action: QAction) -> None:
         preset, _, size = action.data().partition("/")
         if size:
-            application = next(one for one in load_questionnaire().applications if one.id == preset)
+            application = next(known for known in load_questionnaire().applications if known.id == preset)
             group = application_group(application, size, localise(application.text))
         else:
             self.notice.show()

@@ -159,7 +159,9 @@ class PlainResultPage(ResultPage):
     def _show_verdict(self, result: SelfAssessment) -> None:
         estimate = result.selected.estimate
         self.budget_verdict.setText(localise(estimate.verdict))
-        level = "" if estimate.budget_net is None else "good" if estimate.fits else "warning"
+        level = ""
+        if estimate.budget_net is not None:
+            level = "good" if estimate.fits else "warning"
         set_style_property(self.budget_verdict, "level", level)
         set_style_property(self.budget_verdict, "role", "label" if estimate.budget_net is None else "price")
         self._explanation.setText(localise(result.explanation))

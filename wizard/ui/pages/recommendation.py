@@ -383,7 +383,8 @@ def _sentences(texts: Iterable[Text | None]) -> str:
 def _texts_with_terms(assessment: Assessment, design: Design | None, findings: MainFindings) -> Iterator[Text]:
     """Yield the texts on the first screen whose terms the glossary button explains."""
     yield _design_title(assessment, design)
-    yield from (NETWORK_LABELS[network.name] for network in (design.networks if design else ()))
+    if design:
+        yield from (NETWORK_LABELS[network.name] for network in design.networks)
     yield from (finding.text for finding in findings.shown)
     yield from (row.label for row in HARDWARE_ROWS)
 

@@ -124,7 +124,9 @@ class TodayPage(Page):
         project = pricer.project
         clusters = reusable_clusters(project)
         shown = self.ways.cluster if self.is_built else None
-        cluster = next((one for one in clusters if shown and one.place == shown.place), next(iter(clusters), None))
+        cluster = next(iter(clusters), None)
+        if shown:
+            cluster = next((candidate for candidate in clusters if candidate.place == shown.place), cluster)
         return today_prices(project, pricer.size, pricer.on, current_language(), cluster)
 
     def _on_cluster_selected(self) -> None:

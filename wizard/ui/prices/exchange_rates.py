@@ -91,7 +91,7 @@ class ExchangeRateRows(QWidget):
     def show_rates(self, missing: tuple[MissingRate, ...]) -> None:
         """Show the catalogue's rates, and why the offer needs those that are missing."""
         catalogue = self._editor.catalogue
-        needed = {one.source: one for one in missing if one.target == catalogue.currency}
+        needed = {rate.source: rate for rate in missing if rate.target == catalogue.currency}
         sources = dict.fromkeys((*other_currencies(catalogue), *needed))
         for source in sources:
             if source not in self._rows:

@@ -139,7 +139,8 @@ class NewPartDialog(PartDialog):
         self.kind.setCurrentIndex(max(0, self.kind.findData(group)))
         self.kind.activated.connect(self._on_kind_chosen)
         source = LabelledControl(tr("Description"), self.description)
-        self.cost, self.net = (LabelledControl(name, LineEdit()) for name in (tr("Cost, net"), tr("Net selling price")))
+        self.cost = LabelledControl(tr("Cost, net"), LineEdit())
+        self.net = LabelledControl(tr("Net selling price"), LineEdit())
         details = QHBoxLayout()
         details.setSpacing(14)
         for field in (LabelledControl(tr("Part type"), self.kind), self.cost, self.net):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from types import UnionType
 from typing import Annotated, Any, Final, Literal, Union, get_args, get_origin
 
@@ -65,8 +65,8 @@ _WITH_HEIGHT: Final = (
 def form_fields(draft: PartDraft) -> list[str]:
     """Return the fields that describe a kind of part, without those that do not apply to it."""
     own = [name for name in draft.model.model_fields if name not in Part.model_fields and name != "label"]
-    height = ["rack_units"] * (draft.group in _WITH_HEIGHT)
-    power = ["typical_watts", "maximum_watts"] * (draft.group not in _WITHOUT_POWER_FIELDS)
+    height = ["rack_units"] if draft.group in _WITH_HEIGHT else []
+    power = [] if draft.group in _WITHOUT_POWER_FIELDS else ["typical_watts", "maximum_watts"]
     servers = []
     if draft.group in OPTION_LISTS:
         servers = ["server_maker", "server_models"] if draft.values.get("server_models") else ["server_maker"]
@@ -111,7 +111,9 @@ class _TextControl(ValueControl):
         self._codec = codec
         self._is_list = is_list
         self._initial = value
-        items = (value or ()) if is_list else () if value is None else (value,)
+        items: Iterable[Any] = ()
+        if value is not None:
+            items = value if is_list else (value,)
         self._initial_text = "; ".join(codec.to_text(item, i18n.current_language()) for item in items)
         self.edit = LineEdit()
         self.edit.setText(self._initial_text)
@@ -242,7 +244,9 @@ def create_control(model: type[BaseModel], name: str, value: Any, catalogue: Cat
         options = tuple(option for option in get_args(kind) if option != _TAPE_ACCESSORY) or (True, False)
         if is_list:
             return _SetControl(label, {option: _option_text(option) for option in options}, value)
-        return _ChoiceControl(label, (*[None] * (info.default is None), *options), value)
+        if info.default is None:
+            options = (None, *options)
+        return _ChoiceControl(label, options, value)
     if issubclass(kind, BaseModel):
         return _RecordsControl(label, kind, value, catalogue, is_list=is_list)
     if kind is not str:

@@ -157,9 +157,10 @@ class PriceReportTable(QWidget):
     def _apply_filter(self) -> None:
         kind = self.kind_combo.currentData() or ""
         words = self.search.text().casefold().split()
+        rows = self._rows if kind or words else self._default_rows()
         matches = [
             row
-            for row, search_text in (self._rows if kind or words else self._default_rows())
+            for row, search_text in rows
             if (not kind or row.kind == kind) and all(word in search_text for word in words)
         ]
         self.table.show_rows(matches)

@@ -248,9 +248,9 @@ class QuoteBlockEditor(QWidget):
         if row is not None and (draft := row.draft) is not None:
             technical = [name for name in form_fields(draft) if name not in ("name", "number")]
             names = [name for name in technical if self.all_data.isChecked() or name in draft.missing]
-            self.form = PartForm(
-                draft, names + ["includes"] * (draft.group in ("platforms", "switches")), self._catalogue
-            )
+            if draft.group in ("platforms", "switches"):
+                names.append("includes")
+            self.form = PartForm(draft, names, self._catalogue)
             self.form.edited.connect(self._on_data_edited)
             self._form_column.addWidget(self.form)
         self._form_column.addStretch(1)

@@ -68,7 +68,9 @@ class _BlockRow:
 
     def __init__(self, block: QuoteBlock, number: int, grid: QGridLayout) -> None:
         self.block = block
-        self.name, self.asked, self.quoted = (create_label("", wrap=True) for _ in range(3))
+        self.name = create_label("", wrap=True)
+        self.asked = create_label("", wrap=True)
+        self.quoted = create_label("", wrap=True)
         self.price = create_label("", "amount")
         self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.role = ComboBox()

@@ -91,7 +91,8 @@ class StepButton(QAbstractButton):
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the step."""
         painter = QPainter(self)
-        draw_background(painter, self, "accent-soft" if self.current else "hover" if self.underMouse() else None)
+        background = "hover" if self.underMouse() else None
+        draw_background(painter, self, "accent-soft" if self.current else background)
         self._draw_badge(painter)
         self._draw_labels(painter)
         painter.end()
@@ -108,7 +109,11 @@ class StepButton(QAbstractButton):
             self._draw_tick(painter, dot)
             return
         sign = "!" if self.state in ("question", "wrong") else str(self.number)
-        ink = theme.colour("on-accent") if filled else theme.colour("quiet") if role == "line" else tint
+        ink = tint
+        if filled:
+            ink = theme.colour("on-accent")
+        elif role == "line":
+            ink = theme.colour("quiet")
         painter.setFont(theme.font(12, QFont.Weight.DemiBold))
         painter.setPen(ink)
         painter.drawText(dot, Qt.AlignmentFlag.AlignCenter, sign)
@@ -197,7 +202,9 @@ class StepRail(QWidget):
             shows_problems = self._shows_problems(button.step)
             problems = step_status.step_problems(session, button.step) if shows_problems else []
             blocking = [problem for problem in problems if problem.blocking]
-            state = "wrong" if blocking else "question" if problems else "done"
+            state = "done"
+            if problems:
+                state = "wrong" if blocking else "question"
             subtitle = localise(self._subtitle(button.step))
             if not shows_problems or (not problems and not step_status.is_started(session, button.step)):
                 state = "open"

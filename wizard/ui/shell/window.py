@@ -399,7 +399,12 @@ class MainWindow(QMainWindow):
             self.session.cancel_sizing()
 
     def _on_help(self) -> None:
-        self._show_guide("start" if self.at_start else "plain" if self.session.plain else self.view.step)
+        if self.at_start:
+            self._show_guide("start")
+        elif self.session.plain:
+            self._show_guide("plain")
+        else:
+            self._show_guide(self.view.step)
 
     def _on_tutorial(self) -> None:
         if self.files.save_sample_files():

@@ -84,7 +84,8 @@ class SheetColumns(CollapsibleSection):
         else:
             widths = [0 if listed else len(table.columns) for table, listed in zip(opened.tables, lists, strict=True)]
             ranks = [
-                (_has_unknown_class(one), one is not None, width) for one, width in zip(lists, widths, strict=True)
+                (_has_unknown_class(listed), listed is not None, width)
+                for listed, width in zip(lists, widths, strict=True)
             ]
             self.select_sheet(ranks.index(max(ranks)))
 

@@ -17,6 +17,7 @@ _COUNT_AND_ITEM: Final = re.compile(r"(\d{1,9}) ?[x×*] ?(.+)", re.IGNORECASE)
 _DRIVE_KINDS: Final = {"ssd": "flash", "nvme": "flash", "flash": "flash", "hdd": "disk", "festplatte": "disk"}
 _DRIVE_KEYWORDS: Final = re.compile(rf"\b({'|'.join(_DRIVE_KINDS)}|sas|sata)[sn]?\b", re.IGNORECASE)
 _KIND_SUFFIXES: Final = {"flash": " SSD", "disk": " HDD", None: ""}
+# "2 cards", or "2 × 48 GB" with the memory of each.
 _WHOLE_CARDS: Final = re.compile(r"(\d{1,9}) ?(?:[x×*] ?(.*)|cards?|karten?|gpus?)", re.IGNORECASE)
 _SPEED_UNIT: Final = re.compile(r"g(bit/s|bit|b/s|bps|be|b)?$", re.IGNORECASE)
 
@@ -100,4 +101,5 @@ class GpuCodec:
             return ""
         if value.memory is None:
             return Text("{n:card|cards}", n=value.cards).render(language)
-        return f"{value.cards} × " * bool(value.cards) + GUEST_SIZE_CODEC.to_text(value.memory, language)
+        memory = GUEST_SIZE_CODEC.to_text(value.memory, language)
+        return f"{value.cards} × {memory}" if value.cards else memory

@@ -15,7 +15,9 @@ from wizard.ui.widgets.fields.form import CheckField, ValueAccessor
 
 
 def _has_own_switches(site: str | None, name: str, project: Project) -> bool:
-    return any(one.own_switches for one in further_clusters(project) if (one.site, one.name) == (site, name))
+    return any(
+        cluster.own_switches for cluster in further_clusters(project) if (cluster.site, cluster.name) == (site, name)
+    )
 
 
 def _with_own_switches(site: str | None, name: str, project: Project, value: bool) -> Project:
@@ -35,7 +37,7 @@ class ClusterSwitches(QWidget):
 
     def refresh(self) -> None:
         """Show the project's further clusters."""
-        keys = [(one.site, one.name) for one in further_clusters(self._session.project)]
+        keys = [(cluster.site, cluster.name) for cluster in further_clusters(self._session.project)]
         self.setVisible(bool(keys))
         for key in self.fields.keys() - set(keys):
             self.fields[key].hide()

@@ -149,7 +149,8 @@ class PlanTable(QWidget):
         """Show the project's source clusters, the largest first."""
         project = self._session.project
         every = source_rows(project)
-        shown = {row.location: row for row in (every if self._more.isChecked() else every[:_FIRST_ROWS])}
+        listed = every if self._more.isChecked() else every[:_FIRST_ROWS]
+        shown = {row.location: row for row in listed}
         self.setVisible(bool(shown))
         if list(shown) != list(self.rows):
             for old in self.rows.values():

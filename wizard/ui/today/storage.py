@@ -114,6 +114,6 @@ class ImportedDatastores(QWidget):
 
     def _keep(self, place: Place) -> None:
         project = self._session.project
-        keeps_servers = any(one.place == place and one.way == "keep" for one in planned_clusters(project))
+        keeps_servers = any(cluster.place == place and cluster.way == "keep" for cluster in planned_clusters(project))
         changed = with_way(project, place, "keep" if keeps_servers else "new-servers")
         self._session.apply_change(changed, Text("Existing storage"))

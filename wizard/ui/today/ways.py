@@ -133,8 +133,8 @@ class HardwareWays(QWidget):
         self._clusters = reusable_clusters(project)
         places = [cluster.place for cluster in self._clusters]
         self.selector.clear()
-        for one in self._clusters:
-            self.selector.addItem(tr("{location}: {text}", location=one.label, text=one.title(one.way)))
+        for reusable in self._clusters:
+            self.selector.addItem(tr("{location}: {text}", location=reusable.label, text=reusable.title(reusable.way)))
         self.selector.setCurrentIndex(places.index(selected.place) if selected and selected.place in places else 0)
         self.setVisible(bool(places))
         self.selector.setVisible(len(places) > 1)

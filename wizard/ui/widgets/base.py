@@ -90,7 +90,10 @@ class HeadingLabel(WrappedLabel):
 
 def create_label(text: str = "", role: str = "", *, wrap: bool = False, widget: QLabel | None = None) -> QLabel:
     """Create a plain-text label with a style sheet role, so that external text is never parsed as markup."""
-    widget = widget or (HeadingLabel() if role in _HEADING_ROLES else WrappedLabel() if wrap else QLabel())
+    if widget is None and role in _HEADING_ROLES:
+        widget = HeadingLabel()
+    if widget is None:
+        widget = WrappedLabel() if wrap else QLabel()
     widget.setText(text)
     widget.setTextFormat(Qt.TextFormat.PlainText)
     widget.setWordWrap(wrap)

@@ -35,7 +35,8 @@ class HardwareActions:
 
     def add_to(self, menu: QMenu, line: OfferLine | None) -> None:
         """Add the actions for an item to a menu."""
-        is_hardware, is_spares = (line is not None and test(line) for test in (is_hardware_line, is_spares_line))
+        is_hardware = line is not None and is_hardware_line(line)
+        is_spares = line is not None and is_spares_line(line)
         for text, is_enabled, run in (
             (tr("Add a spare"), is_hardware or is_spares, self._add_spare),
             (tr("These are installed"), is_spares, self._install_spares),

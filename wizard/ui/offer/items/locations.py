@@ -40,14 +40,11 @@ class LocationsCard(Card):
 
     def show_design(self, design: Design, formatter: Formatter) -> None:
         """Show the locations of a design."""
-        rows = [
-            (
-                equal_locations_title([one], design, formatter),
-                *describe_needs(one, formatter),
-                describe_links(one, formatter),
-            )
-            for one in (design.locations if design.has_several_locations else ())
-        ]
+        rows = []
+        if design.has_several_locations:
+            for location in design.locations:
+                title = equal_locations_title([location], design, formatter)
+                rows.append((title, *describe_needs(location, formatter), describe_links(location, formatter)))
         self.setVisible(bool(rows))
         if tuple(rows) != self.table.records.all_records():
             self.table.show_records(rows)

@@ -77,7 +77,8 @@ class ServiceProposalPanel(QWidget):
     def _default_rate(self) -> Decimal:
         """Return the saved or usual day rate; 0 if it is in another currency that no rate converts."""
         preferences = self._session.services.preferences
-        saved, currency = (preferences.get(name) or "" for name in (_DAY_RATE_PREFERENCE, _CURRENCY_PREFERENCE))
+        saved = preferences.get(_DAY_RATE_PREFERENCE) or ""
+        currency = preferences.get(_CURRENCY_PREFERENCE) or ""
         own = Decimal(saved) if re.fullmatch(DAY_RATE_PATTERN, saved) else None
         return (self._offer and default_day_rate(self._offer, own, self._rules(), currency)) or ZERO
 

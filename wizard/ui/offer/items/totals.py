@@ -81,9 +81,8 @@ def _section_totals(offer: Offer, formatter: Formatter) -> Iterator[TotalLine]:
             text = formatter.label_for(SHORT_POSITION_KIND_LABELS, priced[0].kind)
         yield TotalLine(section.heading or section.number, titles.section(section), text)
     for group in (group for group in spanning_headings(sections, offer) if group.discounts):
-        once, yearly = (
-            sum((getattr(one, name) for one in group.discounts), ZERO) for name in ("once_net", "per_year_net")
-        )
+        once = sum((discount.once_net for discount in group.discounts), ZERO)
+        yearly = sum((discount.per_year_net for discount in group.discounts), ZERO)
         name = (
             f"{titles.heading(group.key)} · {tr('Discount of {percent:number} %', percent=group.discounts[0].percent)}"
         )

@@ -124,9 +124,8 @@ class CurrencyField(FormField):
         """Say what was converted. If only the rate has changed, the amounts may be fixed in their currency."""
         before = self._origin().offer
         after = self.session.project.offer
-        old, new = (
-            terms.currency.code if terms.currency else self.session.services.currency() for terms in (before, after)
-        )
+        old = before.currency.code if before.currency else self.session.services.currency()
+        new = after.currency.code if after.currency else self.session.services.currency()
         is_converted = before.model_copy(update={"currency": after.currency}) != after
         text = Text("{n:entered amount was|entered amounts were} converted from {old} to {new}.", old=old, new=new)
         if old == new:

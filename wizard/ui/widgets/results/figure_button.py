@@ -151,5 +151,6 @@ class FigureButton(QAbstractButton):
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the background: tinted while a change is shown, lighter on hover, framed when focused."""
         painter = QPainter(self)
-        draw_background(painter, self, "accent-soft" if self.change.text() else "hover" if self.underMouse() else None)
+        background = "hover" if self.underMouse() else None
+        draw_background(painter, self, "accent-soft" if self.change.text() else background)
         painter.end()

@@ -34,7 +34,12 @@ class LoadBar(QWidget):
         top = (_MARK_HEIGHT - _BAR_HEIGHT) / 2
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(Qt.PenStyle.NoPen)
-        colour = theme.colour("red" if planned > 1 else "amber" if planned > limit else "accent")
+        role = "accent"
+        if planned > 1:
+            role = "red"
+        elif planned > limit:
+            role = "amber"
+        colour = theme.colour(role)
         for share, brush, opacity in ((1, theme.colour("copies"), 1.0), (planned, colour, 0.4), (today, colour, 1.0)):
             painter.setOpacity(opacity)
             painter.setBrush(brush)
