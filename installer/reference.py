@@ -104,7 +104,7 @@ def _glossary(locale: Language) -> str:
 def _command_sections() -> dict[str, str]:
     """Return the overview and one section per command. argparse's own layout varies by version and terminal."""
     commands = next(action for action in build_parser()._actions if isinstance(action, argparse._SubParsersAction))
-    overview = ((f"[`{each.dest}`](#{each.dest})", each.help or "") for each in commands._choices_actions)
+    overview = ((f"[`{command.dest}`](#{command.dest})", command.help or "") for command in commands._choices_actions)
     sections = {name: _command_section(name, parser) for name, parser in commands.choices.items()}
     return {"overview": _table(("Command", "Purpose"), overview), **sections}
 
@@ -120,7 +120,11 @@ def _command_section(name: str, parser: argparse.ArgumentParser) -> str:
 
 def _syntax(action: argparse.Action) -> str:
     value = str(action.metavar or "|".join(action.choices or ()) or action.dest.upper())
-    values = [] if action.nargs == 0 else [f"{value}…" if action.nargs == "+" else value]
+    values = []
+    if action.nargs == "+":
+        values.append(f"{value}…")
+    elif action.nargs != 0:
+        values.append(value)
     return " ".join((*action.option_strings, *values))
 
 
@@ -169,11 +173,13 @@ def _object_table(name: str, definitions: Mapping[str, Schema], *, is_root: bool
         return "\n\n".join((*blocks, f"A {_type_name(definition)}."))
     fields = definition["properties"]
     shared: Schema = {}
-    for other, candidate in () if is_root else definitions.items():
-        common = candidate.get("properties", {})
-        if other != name and len(common) >= max(_MIN_SHARED_FIELDS, len(shared)) and common.items() <= fields.items():
-            shared = common
-            blocks[2:] = [f"Has all fields of {_link(other)}."]
+    if not is_root:
+        for other, candidate in definitions.items():
+            common = candidate.get("properties", {})
+            is_large_enough = len(common) >= max(_MIN_SHARED_FIELDS, len(shared))
+            if other != name and is_large_enough and common.items() <= fields.items():
+                shared = common
+                blocks[2:] = [f"Has all fields of {_link(other)}."]
     rows = [
         (f"`{key}`", _type_name(field), _field_description(field, required=key in definition.get("required", ())))
         for key, field in fields.items()

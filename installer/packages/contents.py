@@ -23,6 +23,7 @@ LINUX_PLATFORMS: Final = tuple(f"manylinux_2_{minor}_x86_64" for minor in range(
 """Platform tags, descending from the glibc version of the oldest supported Debian."""
 WINDOWS_PLATFORMS: Final = ("win_amd64",)
 
+# A line such as "pydantic==2.9.2 \", with the indented hashes below it.
 _LOCK_ENTRY: Final = re.compile(r"^(?P<name>[\w.-]+)==.*\n(?:[ \t].*\n)*", re.MULTILINE)
 _HASH: Final = re.compile(r"--hash=sha256:(\w+)")
 _UNUSED_FILES: Final = re.compile(

@@ -25,7 +25,8 @@ def build_packages() -> list[Path]:
     program = stage_files()
     version = contents.program_version()
     contents.DIST_DIR.mkdir(exist_ok=True)
-    setup, portable = (contents.DIST_DIR / f"Rackwright-{version}-{kind}" for kind in ("setup.exe", "portable.zip"))
+    setup = contents.DIST_DIR / f"Rackwright-{version}-setup.exe"
+    portable = contents.DIST_DIR / f"Rackwright-{version}-portable.zip"
     size = sum(path.stat().st_size for path in program.rglob("*") if path.is_file()) // 1024
     defines = {"VERSION": version, "SOURCE": program, "OUT": setup, "SIZE": size}
     options = [f"-D{name}={value}" for name, value in defines.items()]

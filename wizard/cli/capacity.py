@@ -83,7 +83,8 @@ def _read_hardware(options: argparse.Namespace) -> StorageHardware:
     from wizard.model.values.units import parse_size_input
 
     is_zfs = options.zfs is not None
-    for name in ("drives", "drive_size") if is_zfs else ("nodes", "drives", "drive_size"):
+    required = ("drives", "drive_size") if is_zfs else ("nodes", "drives", "drive_size")
+    for name in required:
         if getattr(options, name) is None:
             raise _flag_fault(name, Text("required without a layout file"))
     redundancy = _read_redundancy(options)

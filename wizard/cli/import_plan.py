@@ -60,7 +60,10 @@ def with_plan_flags(project: Project, options: argparse.Namespace, locale: Langu
 
     inventory = project.inventory or StoredInventory()
     for name, year in options.bought:
-        for source in locations_named(inventory, name) if name else (None,):
+        if not name:
+            project = with_purchase_year(project, None, int(year), locale)
+            continue
+        for source in locations_named(inventory, name):
             project = with_purchase_year(project, source, int(year), locale)
     if options.accept_plan:
         project = with_proposed_targets(project, locale)
@@ -93,7 +96,7 @@ def _with_named_way(project: Project, name: str, way: HardwareWay) -> Project:
         return with_ways(project, ways)
     if way == "new" and not name:
         return project
-    possible = ", ".join(f"{cluster.name}={one}" for cluster in clusters for one in cluster.ways) or "new"
+    possible = ", ".join(f"{cluster.name}={choice}" for cluster in clusters for choice in cluster.ways) or "new"
     text = Text("--hardware: the inventory has no hosts or array for this choice. Possible: {possible}")
     raise InputFault(text.filled(possible=possible[:400]))
 
@@ -146,6 +149,7 @@ def plan_lines(plan: ImportPlan, locale: Language) -> Iterator[str]:
     for target in plan.targets:
         yield line("--target", target.source, target)
     yield from (line("--hardware", hardware.cluster, hardware) for hardware in plan.hardware)
-    has_open_target = any(one.answer is None for one in plan.targets)
-    if has_open_target or any(one.answer is None and one.proposed != "new" for one in plan.hardware):
+    has_open_target = any(target.answer is None for target in plan.targets)
+    has_open_hardware = any(hardware.answer is None and hardware.proposed != "new" for hardware in plan.hardware)
+    if has_open_target or has_open_hardware:
         yield "  " + Text("Not applied: accept it with --accept-plan, or change it with these flags.").render(locale)

@@ -104,7 +104,8 @@ def import_with_defaults(path: Path, on: date, locale: Language) -> Project:
     audit = (*inventory.audit, *_further_notes(inventory, project.inventory or stored, locale))
     doubts = [audit_line(entry) for entry in audit if entry.level != "info"]
     doubts += (
-        Text("Proposal, not applied: {text}", text=one.text).render(locale) for one in _list_proposals(stored, locale)
+        Text("Proposal, not applied: {text}", text=proposal.text).render(locale)
+        for proposal in _list_proposals(stored, locale)
     )
     print_warnings(f"{path.name}: {text.render(locale)}" for text in describe_inventory_totals(inventory))
     if doubts:

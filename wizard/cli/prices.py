@@ -193,7 +193,7 @@ def _run_prices(options: argparse.Namespace) -> int:
     if options.extend:
         updated = extend_prices(updated, options.on, options.valid_days)
     print_lines(price_report_lines(report, locale) if report else ())
-    if report and (unused := specified.part_data.keys() - {row_key(one.row) for one in report.questions}):
+    if report and (unused := specified.part_data.keys() - {row_key(question.row) for question in report.questions}):
         print(f"--data: no new part asks for data: {', '.join(sorted(unused))}", file=sys.stderr)
     if report and not report.taken:
         print(f"{options.list}: no prices were imported", file=sys.stderr)

@@ -371,7 +371,9 @@ def _parse_layout_argument(name: str) -> str:
     """Return a bundled layout's name, a layout file's absolute path, or an empty string for ``none``."""
     from wizard.documents.line_layouts import bundled_layouts
 
-    return "" if name == "none" else name if name in bundled_layouts() else str(Path(name).absolute())
+    if name == "none":
+        return ""
+    return name if name in bundled_layouts() else str(Path(name).absolute())
 
 
 def _parse_topology(argument: str) -> Topology:

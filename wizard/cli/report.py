@@ -142,10 +142,11 @@ def _upgrade_option_lines(assessment: Assessment, choices: PricedChoices, langua
         if total is not None and total != option.price.total_net:
             yield f"  {describe_offer_total(total, assessment.currency).render(language)}"
         yield from (f"  {name.render(language)}: {value.render(language)}" for name, value in option.lines)
-        for line in option.bill if option.way else ():
-            if line.group != "kept":
-                price = verdict.describe_line_price(line, assessment.currency)
-                yield f"  {line.quantity} × {line.text.render(language)} ({price.render(language)})"
+        if option.way:
+            for line in option.bill:
+                if line.group != "kept":
+                    price = verdict.describe_line_price(line, assessment.currency)
+                    yield f"  {line.quantity} × {line.text.render(language)} ({price.render(language)})"
         yield ""
 
 
@@ -188,8 +189,9 @@ def _licence_lines(design: Design, language: Language) -> Iterator[str]:
 def _design_lines(design: Design, assessment: Assessment, language: Language) -> Iterator[str]:
     yield from _node_lines(design, language)
     has_guests = bool(assessment.demand.guests)
-    for pool in stated_pools(design.storage) if design.storage.specified else ():
-        yield (_storage_line(pool) if has_guests else _capacity_line(pool)).render(language)
+    if design.storage.specified:
+        for pool in stated_pools(design.storage):
+            yield (_storage_line(pool) if has_guests else _capacity_line(pool)).render(language)
     if (settings := describe_ceph_settings(design.storage)) is not None:
         yield settings.render(language)
     if not has_guests:
@@ -352,7 +354,9 @@ def _source_cluster_lines(stored: StoredInventory, language: Language) -> Iterat
     from wizard.model.imported.source_clusters import source_clusters, source_label, vm_count
 
     clusters = source_clusters(stored)
-    for cluster in clusters if len(clusters) > 1 else ():
+    if len(clusters) <= 1:
+        return
+    for cluster in clusters:
         text = Text(
             "{place}: {vms:VM|VMs}, {vcpus:vCPU|vCPUs}, {memory:size} memory, {disks:size} of disks",
             place=source_label(cluster.location),
@@ -361,6 +365,6 @@ def _source_cluster_lines(stored: StoredInventory, language: Language) -> Iterat
             memory=sum(group.count * group.memory for group in cluster.groups),
             disks=sum(group.count * group.disk for group in cluster.groups),
         )
-        yield "  " + (Text("{totals} (left out)", totals=text) if cluster.target == "exclude" else text).render(
-            language
-        )
+        if cluster.target == "exclude":
+            text = Text("{totals} (left out)", totals=text)
+        yield "  " + text.render(language)

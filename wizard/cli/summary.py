@@ -165,7 +165,9 @@ def _main_reasons(project: Project, assessment: Assessment) -> Iterator[Text]:
     usual = (Topology.STRETCH_CEPH, Topology.FLEET) if len(project.sites) > 1 else (Topology.HCI_CEPH,)
     shown = (project.preferences.topology,) if project.preferences.topology else usual
     for judged in assessment.topologies:
-        for reason in judged.reasons[:_MAX_REASONS] if judged.id in shown else ():
+        if judged.id not in shown:
+            continue
+        for reason in judged.reasons[:_MAX_REASONS]:
             yield Text("{label}: {text}", label=TOPOLOGY_LABELS[judged.id], text=reason.text)
 
 
@@ -221,7 +223,8 @@ def _describe_load(design: Design, *, has_guests: bool) -> Text:
     """Return the load on cores and memory, after the planned failure if there is one; without VMs, what is left."""
     compute = design.compute
     loads = resource_loads(design)
-    cores, memory = (used_share(loads[name].needed, loads[name].there) for name in ("cores", "memory"))
+    cores = used_share(loads["cores"].needed, loads["cores"].there)
+    memory = used_share(loads["memory"].needed, loads["memory"].there)
     if design.main_cluster.per_site and has_guests and cores is not None and memory is not None:
         return Text(
             "in the fullest cluster: cores {cores:percent}, memory {memory:percent}", cores=cores, memory=memory

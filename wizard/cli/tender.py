@@ -7,13 +7,10 @@ import sys
 from functools import partial
 from operator import attrgetter
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, get_args
+from typing import Any, get_args
 
 from wizard.cli.arguments import parse_column_mapping, parse_name_value
 from wizard.cli.terminal import AddCommonArguments, CliCommand, report_kept_files
-
-if TYPE_CHECKING:
-    pass
 
 
 def _add_tender_parser(commands: Any, add_common: AddCommonArguments) -> None:

@@ -64,18 +64,18 @@ def _rows_named(
     requirement_list: RequirementList, name: str, suits: Callable[[Requirement], bool]
 ) -> list[Requirement]:
     """Return the rows with a name or number that an option applies to. They must be on one sheet."""
-    named = [one for one in requirement_list.all_requirements if name.strip() in (one.name, one.number)]
+    named = [row for row in requirement_list.all_requirements if name.strip() in (row.name, row.number)]
     if not named:
         raise InputFault(Text("the list has no requirement {name}", name=name))
     rows = list(filter(suits, named))
-    if len({one.sheet for one in rows}) > 1:
-        names = ", ".join(dict.fromkeys(one.name for one in rows))
+    if len({row.sheet for row in rows}) > 1:
+        names = ", ".join(dict.fromkeys(row.name for row in rows))
         raise InputFault(Text("{name} is ambiguous: choose from {known}", name=name, known=names))
     return rows
 
 
 def _rows_to_confirm(project: Project, requirement_list: RequirementList, names: list[str]) -> list[Requirement]:
-    manual = [one for one in requirement_list.all_requirements if needs_hardware(one, one.own_answer(project.tender))]
+    manual = [row for row in requirement_list.all_requirements if needs_hardware(row, row.own_answer(project.tender))]
     confirmed = []
     for name in names:
         rows = manual if name == _ALL else _rows_named(requirement_list, name, manual.__contains__)
@@ -98,7 +98,8 @@ def _with_machines(project: Project, requirement_list: RequirementList, choices:
 def _section_named(sections: Sequence[UnclearSection], name: str) -> UnclearSection:
     def names_of(section: UnclearSection) -> Iterator[str]:
         yield from (section.title, section.headings[-1])
-        yield from (text for one in section.requirements for text in (one.name, one.number))
+        for row in section.requirements:
+            yield from (row.name, row.number)
 
     wanted = name.casefold().split()
     named = [section for section in sections if any(text.casefold().split() == wanted for text in names_of(section))]

@@ -62,6 +62,8 @@ def figure_key(name: str) -> str | None:
     'ports/25/SFP28'
     """
     for template, key in _table("figures").items():
-        if match := re.fullmatch(re.sub(r"\\\{(\w+)\\\}", r"(?P<\1>.+?)", re.escape(template)), name):
+        # The template "Ports of {speed}" becomes the pattern "Ports of (?P<speed>.+?)".
+        pattern = re.sub(r"\\\{(\w+)\\\}", r"(?P<\1>.+?)", re.escape(template))
+        if match := re.fullmatch(pattern, name):
             return str(key.format_map(match.groupdict()))
     return None

@@ -33,8 +33,10 @@ def read_answer_history() -> tuple[EarlierAnswer, ...]:
         entries = read_json(history_path())
     except FileFault:
         return ()
+    if not isinstance(entries, list):
+        return ()
     answers = []
-    for entry in entries[:MAX_ANSWERS] if isinstance(entries, list) else ():
+    for entry in entries[:MAX_ANSWERS]:
         with suppress(ValidationError):
             answers.append(EarlierAnswer.model_validate(entry))
     return tuple(answers)
