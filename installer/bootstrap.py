@@ -108,7 +108,9 @@ def print_status(text: str) -> None:
 
 def python_version_error(version: tuple[int, int]) -> str | None:
     """Return an error message if this Python version is unsupported, otherwise None."""
-    actual, oldest, newest = (".".join(map(str, numbers)) for numbers in (version, MIN_PYTHON, MAX_PYTHON))
+    actual = f"{version[0]}.{version[1]}"
+    oldest = f"{MIN_PYTHON[0]}.{MIN_PYTHON[1]}"
+    newest = f"{MAX_PYTHON[0]}.{MAX_PYTHON[1]}"
     if version < MIN_PYTHON:
         return f"Python {actual} is too old: Rackwright needs {oldest} to {newest}."
     if version > MAX_PYTHON:
@@ -419,6 +421,7 @@ def check_commands(*, slow: bool = False) -> dict[str, list[str]]:
     return {
         "lint": [ruff, "check", "."],
         "format": [ruff, "format", "--check", "."],
+        "plain code": [str(venv_program("python")), "installer/plain_code.py"],
         "types": [str(venv_program("mypy")), "--strict"],
         "imports": [str(venv_program("lint-imports")), "--no-logo"],
         "tests": [*pytest, "-m", "not slow"],
