@@ -184,8 +184,10 @@ class Answers:
 
     def with_stated_rpo(self, minutes: Fraction | None) -> Answers:
         """Return the answers with another specified RPO, or with the default if it is None."""
+        if minutes is not None:
+            return replace(self, rpo_stated=minutes, rpo_minutes=minutes)
         default = Fraction(0) if self.ha else None
-        return replace(self, rpo_stated=minutes, rpo_minutes=default if minutes is None else minutes)
+        return replace(self, rpo_stated=None, rpo_minutes=default)
 
     @property
     def branches(self) -> tuple[Site, ...]:
@@ -202,14 +204,18 @@ class Answers:
         """The backup locations in order: headquarters, the standby site, then the other sites that may have one."""
         if self.occupied == 1 and self.standby is None:
             return [site.name or None for site in self.sites]
-        ordered = (self.headquarters, self.standby, *(site for site in self.sites if site.role == "data"))
-        return list(dict.fromkeys(site.name for site in ordered if site is not None))
+        data_sites = [site for site in self.sites if site.role == "data"]
+        ordered = (self.headquarters, self.standby, *data_sites)
+        names = [site.name for site in ordered if site is not None]
+        return list(dict.fromkeys(names))
 
     def has_pins(self, names: tuple[str, ...]) -> bool:
         """Return whether the project or one of its sites sets any of these pins."""
-        has_backup_pin = any(getattr(self, name) is not None for name in names if name in BACKUP_PINS)
-        own_pins = [site.preferences for site in self.sites] + [one.preferences for one in self.further_clusters]
-        return has_backup_pin or any(pins.pinned(names) for pins in (self.pins, *own_pins))
+        if any(getattr(self, name) is not None for name in names if name in BACKUP_PINS):
+            return True
+        site_pins = [site.preferences for site in self.sites]
+        cluster_pins = [cluster.preferences for cluster in self.further_clusters]
+        return any(pins.pinned(names) for pins in (self.pins, *site_pins, *cluster_pins))
 
     def with_groups(self, groups: tuple[GuestGroup, ...], rules: Rulebook) -> Answers:
         """Return the answers for other guests."""
@@ -231,7 +237,9 @@ class Answers:
     def outside_backup(self) -> Literal["existing", "hosted"] | None:
         """Where the backups go, if that is not a new backup server."""
         target = self.backup.target
-        return target if self.backup.wanted and target != "server" else None
+        if not self.backup.wanted or target == "server":
+            return None
+        return target
 
     @property
     def has_backup(self) -> bool:
@@ -245,8 +253,10 @@ class Answers:
 
     def without_unused_ha(self) -> Answers:
         """Return the answers with HA turned off if there are guests and none uses it."""
-        uses_ha = (self.ha_unset if group.ha is None else group.ha for group in self.groups)
-        if not self.ha or not self.groups or any(uses_ha):
+        if not self.ha or not self.groups:
+            return self
+        uses_ha = any(self.ha_unset if group.ha is None else group.ha for group in self.groups)
+        if uses_ha:
             return self
         return replace(self, ha=False, node_failures=0, survive_rack_loss=False, rpo_minutes=self.rpo_stated)
 

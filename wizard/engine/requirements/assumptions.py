@@ -19,7 +19,8 @@ SUPPORTED_UPGRADES_RULE = "existing.supported_upgrades"
 
 def general_assumptions(answers: Answers, on: date) -> Iterable[Assumption]:
     """Yield the assumptions that apply however complete the project's input is."""
-    if (gbps := answers.switch_gbps_stated) is not None:
+    gbps = answers.switch_gbps_stated
+    if gbps is not None:
         text = Text("The existing switches have enough free {gbps} Gbit/s ports and operate as a pair.", gbps=gbps)
         yield Assumption("existing.switch_gbps", str(gbps), text)
     if answers.storage:
@@ -44,7 +45,9 @@ def general_assumptions(answers: Answers, on: date) -> Iterable[Assumption]:
 
 def import_assumptions(project: Project) -> Iterable[Assumption]:
     """Yield the notes of the import that the project is sized from."""
-    for note in project.inventory.assumptions if project.inventory and project.uses_inventory else ():
+    if not project.inventory or not project.uses_inventory:
+        return
+    for note in project.inventory.assumptions:
         text = Text("Import, to be checked: {note}.") if note.is_doubt else Text("Import: {note}.")
         yield Assumption("inventory", "", text.filled(note=note.message()))
 
@@ -52,9 +55,9 @@ def import_assumptions(project: Project) -> Iterable[Assumption]:
 def changed_rules(project: Project, rules: Rulebook, currency: str) -> tuple[Assumption, ...]:
     """Return the rules that the project changes, and those it sets although they no longer apply."""
     overrides = (
-        one
-        for one in _describe_rule_overrides(rules, currency)
-        if one.key != SUPPORTED_UPGRADES_RULE or one.key in project.rules
+        override
+        for override in _describe_rule_overrides(rules, currency)
+        if override.key != SUPPORTED_UPGRADES_RULE or override.key in project.rules
     )
     return (*overrides, *_describe_retired_rules(project))
 
@@ -63,20 +66,18 @@ def _describe_rule_overrides(rules: Rulebook, currency: str) -> Iterable[Assumpt
     for rule in rules.changed:
         before = _format_rule_value(rule.changed_from, rule.unit)
         unit = rule.unit
-        if rule.unit == DEFAULTS_CURRENCY != currency:
+        is_converted_amount = rule.unit == DEFAULTS_CURRENCY and currency != DEFAULTS_CURRENCY
+        if is_converted_amount:
             before = Text("{net:number} {currency}", net=rule.changed_from, currency=rule.unit)
             unit = currency
-        yield Assumption(
-            rule.id,
-            str(rule.value),
-            Text(
-                "{text} Changed for this project from {before} to {now} ({unit}).",
-                text=Text.of(rule.text),
-                before=before,
-                now=_format_rule_value(rule.value, rule.unit),
-                unit=unit,
-            ),
+        text = Text(
+            "{text} Changed for this project from {before} to {now} ({unit}).",
+            text=Text.of(rule.text),
+            before=before,
+            now=_format_rule_value(rule.value, rule.unit),
+            unit=unit,
         )
+        yield Assumption(rule.id, str(rule.value), text)
 
 
 def _describe_retired_rules(project: Project) -> Iterable[Assumption]:

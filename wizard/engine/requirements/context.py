@@ -73,4 +73,5 @@ def build_context(answers: Answers, catalogue: Catalogue, ledger: Ledger, on: da
     """Return the context of an assessment. Without guests, the pinned drive decides the storage medium."""
     drive = catalogue.part_or_product(answers.pins.drive)
     medium_answers = answers.with_pins(drive_kind=drive.kind) if isinstance(drive, Drive) else answers
-    return Context(answers, project_demand(medium_answers, ledger), catalogue, ledger.rules, on)
+    demand = project_demand(medium_answers, ledger)
+    return Context(answers, demand, catalogue, ledger.rules, on)

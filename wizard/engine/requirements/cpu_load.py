@@ -42,7 +42,8 @@ class CoreSpeed:
         """Return how much of a planned core one core of a processor provides, at most its ``core_share``."""
         if not self.required:
             return core_share
-        return min(core_share, (rules.core_points(processor) or self.measured * core_share) / self.required)
+        points = rules.core_points(processor) or self.measured * core_share
+        return min(core_share, points / self.required)
 
 
 class CorePlan(NamedTuple):
@@ -63,18 +64,22 @@ def plan_cores(answers: Answers, ledger: Ledger) -> CorePlan:
     load = answers.guests.cpu_load
     rules = ledger.rules
     is_by_usage = answers.reserve_percent is not None
-    if load is None or not load.use.vcpus_busy or not (is_by_usage or load.use.statistic):
+    if load is None or not load.use.vcpus_busy:
         return CorePlan(answers.vcpus_per_core)
     use = load.use
-    others = load.vcpus - load.use.vcpus
-    reference = rules("measured.core_points")
+    if not is_by_usage and not use.statistic:
+        return CorePlan(answers.vcpus_per_core)
+    unmeasured_vcpus = load.vcpus - use.vcpus
+    reference_points = rules("measured.core_points")
     reserve = percent_to_share(cpu_reserve_percent(use, answers.reserve_stated, rules))
-    points = load.points + (use.vcpus_busy - load.rated_cores) * reference
+    # A busy core whose throughput is unknown counts as a reference core.
+    unrated_cores = use.vcpus_busy - load.rated_cores
+    old_core_points = (load.points + unrated_cores * reference_points) / use.vcpus_busy
     inputs = {
         "vcpus": (use.vcpus, "vcpus"),
         "busy": (use.vcpus_busy, "cores"),
         "reserve": (reserve, "share"),
-        "old_core": (points / use.vcpus_busy, "points"),
+        "old_core": (old_core_points, "points"),
     }
     title = Text("Cores for the measured load")
     cores = ledger.record_fraction(
@@ -82,33 +87,37 @@ def plan_cores(answers: Answers, ledger: Ledger) -> CorePlan:
     )
     ratio = answers.vcpus_per_core
     if is_by_usage or cores > use.vcpus / ratio:
-        limit = ratio_limit_rule(use if is_by_usage else None, rules)
-        ratio = _record_ratio(load.vcpus, others, cores, limit, answers, ledger)
+        limit_rule = ratio_limit_rule(use if is_by_usage else None, rules)
+        ratio = _record_ratio(load.vcpus, unmeasured_vcpus, cores, limit_rule, answers, ledger)
     if not load.points:
         return CorePlan(ratio, load_cores=cores)
-    planned = load.vcpus / ratio - others / answers.vcpus_per_core
-    return CorePlan(ratio, CoreSpeed(reference * cores / planned, points / use.vcpus_busy), cores)
+    # The unmeasured vCPUs keep their cores, so the rest of the planned cores must carry the load.
+    cores_for_load = load.vcpus / ratio - unmeasured_vcpus / answers.vcpus_per_core
+    speed = CoreSpeed(required=reference_points * cores / cores_for_load, measured=old_core_points)
+    return CorePlan(ratio, speed, cores)
 
 
 def ratio_limit_rule(use: MeasuredUse | None, rules: Rulebook) -> str:
     """Return the rule for the most vCPUs per core. A project's own general limit also holds for a single sample."""
     changed = {rule.id for rule in rules.changed}
     is_overruled = _RATIO_RULE in changed and _SAMPLE_RATIO_RULE not in changed
-    return _SAMPLE_RATIO_RULE if use is not None and use.is_sample and not is_overruled else _RATIO_RULE
+    if use is not None and use.is_sample and not is_overruled:
+        return _SAMPLE_RATIO_RULE
+    return _RATIO_RULE
 
 
 def _record_ratio(
-    vcpus: int, others: int, load_cores: Fraction, limit: str, answers: Answers, ledger: Ledger
+    vcpus: int, unmeasured_vcpus: int, load_cores: Fraction, limit_rule: str, answers: Answers, ledger: Ledger
 ) -> Fraction:
     inputs = {
         "vcpus": (vcpus, "vcpus"),
         "load": (load_cores, "cores"),
-        "others": (others, "vcpus"),
+        "others": (unmeasured_vcpus, "vcpus"),
         "ratio": (answers.vcpus_per_core, "vcpus/core"),
     }
     title = Text("vCPUs per core, by measured usage")
     return ledger.record_fraction(
-        "demand.vcpus_per_core", title, VCPUS_PER_CORE_FORMULA, "vcpus/core", inputs, most=limit
+        "demand.vcpus_per_core", title, VCPUS_PER_CORE_FORMULA, "vcpus/core", inputs, most=limit_rule
     )
 
 
@@ -129,25 +138,34 @@ def groups_with_host_load(project: Project, rules: Rulebook) -> tuple[GuestGroup
     servers = project.existing.servers
     if not any(server.load for server in servers):
         return groups
-    main = default_site_name(project)
+    default_site = default_site_name(project)
     occupied = {group.site for group in groups}
-    own_sites = {site.name for site in project.sites if site.name in occupied or site.role != "data"}
+    separate_sites = {site.name for site in project.sites if site.name in occupied or site.role != "data"}
 
     def site_of(name: str | None) -> str | None:
-        return name if name in own_sites else main
+        return name if name in separate_sites else default_site
 
     loads: dict[str | None, dict[str, object]] = {}
     for site in {site_of(server.site) for server in servers}:
         hosts = [server for server in servers if site_of(server.site) == site]
         running = [group for group in groups if site_of(group.site) == site and not group.disks_only]
         is_measured = any(group.measured and group.measured.cpu_percent is not None for group in running)
-        if running and not is_measured and (load := host_cpu_load(hosts)) is not None:
-            share = load.busy_cores * branch_count(project, site) / sum(group.count * group.vcpus for group in running)
-            loads[site] = load.for_vms(share, host_core_points(hosts, rules))
+        if not running or is_measured:
+            continue
+        load = host_cpu_load(hosts)
+        if load is None:
+            continue
+        vcpus = sum(group.count * group.vcpus for group in running)
+        busy_share = load.busy_cores * branch_count(project, site) / vcpus
+        loads[site] = load.for_vms(busy_share, host_core_points(hosts, rules))
+    if not loads:
+        return groups
 
     def with_load(group: GuestGroup) -> GuestGroup:
-        if group.disks_only or (load := loads.get(site_of(group.site))) is None:
+        site_load = loads.get(site_of(group.site))
+        if group.disks_only or site_load is None:
             return group
-        return group.model_copy(update={"measured": (group.measured or Measured()).model_copy(update=load)})
+        measured = group.measured or Measured()
+        return group.model_copy(update={"measured": measured.model_copy(update=site_load)})
 
-    return tuple(map(with_load, groups)) if loads else groups
+    return tuple(with_load(group) for group in groups)

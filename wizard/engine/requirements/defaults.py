@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 from fractions import Fraction
-from operator import attrgetter
 from typing import Any
 
 from wizard.engine.requirements.answers import Answers, max_nodes_per_site
@@ -85,18 +84,16 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         defaults.record("sites", 1, Text("No site specified: everything is planned at a single site."))
     groups = groups_with_host_load(project, rules)
     reserve = _resolve_usage_reserve(groups, workload, defaults)
-    growth_text = Text("No growth specified: {value} % per year is assumed.")
-    groups = groups if reserve is None else size_by_usage(groups, workload, rules)
-    if gateways := mail_gateway_groups(project, rules):
+    if reserve is not None:
+        groups = size_by_usage(groups, workload, rules)
+    gateways = mail_gateway_groups(project, rules)
+    if gateways:
         groups = (*groups, *gateways)
     guests = summarise_guests(groups)
     by_medium = classify_by_medium(guests, rules)
     sites = resolve_sites(project)
     _record_media_assumptions(groups, by_medium, defaults)
-    stated_growth = workload.growth_percent_per_year
     data_growth = workload.data_growth_percent_per_year
-    if data_growth is not None:
-        growth_text = Text("No growth of cores and memory specified: {value} % per year is assumed.")
     answers = Answers(
         guests=guests,
         by_medium=by_medium,
@@ -109,18 +106,9 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         licensed_today=licensed_today(project),
         warranty=parse_warranty(project.offer.warranty),
         as_of=project.workload_date,
-        growth=percent_to_share(
-            defaults.value_or_rule(
-                "workload.growth_percent_per_year", stated_growth, "default.growth_percent", growth_text
-            )
-        ),
+        growth=_resolve_growth(workload, defaults),
         own_data_growth=None if data_growth is None else percent_to_share(Fraction(data_growth)),
-        years=defaults.int_or_rule(
-            "workload.years",
-            workload.years,
-            "default.years",
-            Text("No planning period specified: {value:year is|years are} assumed."),
-        ),
+        years=_resolve_years(workload, defaults),
         vcpus_per_core=defaults.value_or_rule(
             "workload.vcpus_per_core",
             workload.vcpus_per_core,
@@ -143,7 +131,7 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         **_resolve_preferences(project, sites["main_site"], defaults),
         **availability,
         relaxed=relaxed,
-        assumptions=tuple(defaults.assumptions),
+        assumptions=tuple(defaults.assumptions),  # last, because the arguments above add to them
     )
     answers = replace(answers, pinned=overall_topology(answers))
     if not answers.subscription:
@@ -152,10 +140,28 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
     return _with_manual_restart(answers, project, rules)
 
 
+def _resolve_growth(workload: Workload, defaults: _DefaultTracker) -> Fraction:
+    """Return the annual growth as a share."""
+    if workload.data_growth_percent_per_year is None:
+        text = Text("No growth specified: {value} % per year is assumed.")
+    else:
+        text = Text("No growth of cores and memory specified: {value} % per year is assumed.")
+    percent = defaults.value_or_rule(
+        "workload.growth_percent_per_year", workload.growth_percent_per_year, "default.growth_percent", text
+    )
+    return percent_to_share(percent)
+
+
+def _resolve_years(workload: Workload, defaults: _DefaultTracker) -> int:
+    text = Text("No planning period specified: {value:year is|years are} assumed.")
+    return defaults.int_or_rule("workload.years", workload.years, "default.years", text)
+
+
 def _with_manual_restart(answers: Answers, project: Project, rules: Rulebook) -> Answers:
     """Return the answers with room for a failed node's VMs, if HA is off and a repair takes longer than the RTO."""
     repair = rules("recovery.repair_minutes")
-    if answers.ha or answers.rto_minutes is None or answers.rto_minutes >= repair or project.availability is None:
+    is_repair_too_slow = answers.rto_minutes is not None and answers.rto_minutes < repair
+    if answers.ha or not is_repair_too_slow or project.availability is None:
         return answers
     stated = project.availability.node_failures
     failures = rules.whole("default.node_failures") if stated is None else stated
@@ -168,9 +174,10 @@ def _with_manual_restart(answers: Answers, project: Project, rules: Rulebook) ->
         n=failures,
     )
     key = "availability.node_failures"
-    others = (assumption for assumption in answers.assumptions if assumption.key != key)
-    assumed = [Assumption(key, str(failures), text)] if stated is None else []
-    return replace(answers, node_failures=failures, assumptions=(*others, *assumed))
+    assumptions = [assumption for assumption in answers.assumptions if assumption.key != key]
+    if stated is None:
+        assumptions.append(Assumption(key, str(failures), text))
+    return replace(answers, node_failures=failures, assumptions=tuple(assumptions))
 
 
 def _without_workload_assumptions(answers: Answers) -> Answers:
@@ -235,30 +242,18 @@ def _resolve_availability(project: Project, defaults: _DefaultTracker) -> dict[s
             "default.node_failures",
             Text("Number of node failures not specified: the design allows for {value}."),
         )
+    sites = _sites_with_guests(project)
     rpo = specified.rpo_minutes
-    hosts = _sites_with_guests(project)
-    if rpo is None and not (hosts and all(site.rpo_minutes is not None for site in hosts)):
-        text = Text(
-            "Acceptable data loss not specified: without HA, restoring from backup is assumed to be sufficient."
-        )
-        if ha:
-            rpo = Fraction(0)
-            text = Text("Acceptable data loss not specified: with HA, none is assumed (RPO 0).")
-        elif project.backup is not None and project.backup.wanted is False and not project.backup_product:
-            text = Text("Acceptable data loss not specified, and no backup requested: all data may be lost.")
-        defaults.record("availability.rpo_minutes", "restore" if rpo is None else 0, text)
-    stated = stated_rpo(hosts, specified.rpo_minutes)
+    every_site_has_rpo = bool(sites) and all(site.rpo_minutes is not None for site in sites)
+    if rpo is None and not every_site_has_rpo:
+        rpo = _assume_rpo(project, defaults, ha=ha)
+    stated = stated_rpo(sites, specified.rpo_minutes)
     return {
         "ha": ha,
         "ha_assumed": specified.ha is None,
         "ha_unset": ha_by_default,
         "node_failures": node_failures,
-        "disk_failures": defaults.int_or_rule(
-            "availability.disk_failures",
-            specified.disk_failures,
-            "default.disk_failures",
-            Text("Number of drive failures not specified: the design allows for {value} per node."),
-        ),
+        "disk_failures": _resolve_disk_failures(specified, defaults),
         "survive_site_loss": _resolve_site_loss(project, specified, defaults),
         "survive_rack_loss": specified.survive_rack_loss,
         "rpo_minutes": rpo if stated is None else stated,
@@ -268,6 +263,25 @@ def _resolve_availability(project: Project, defaults: _DefaultTracker) -> dict[s
         "site_rpo_minutes": specified.site_rpo_minutes,
         "site_rto_minutes": specified.site_rto_minutes,
     }
+
+
+def _assume_rpo(project: Project, defaults: _DefaultTracker, *, ha: bool) -> Fraction | None:
+    """Record and return the default RPO [minutes]: 0 with HA, otherwise no limit."""
+    is_backup_declined = project.backup is not None and project.backup.wanted is False
+    rpo = None
+    text = Text("Acceptable data loss not specified: without HA, restoring from backup is assumed to be sufficient.")
+    if ha:
+        rpo = Fraction(0)
+        text = Text("Acceptable data loss not specified: with HA, none is assumed (RPO 0).")
+    elif is_backup_declined and not project.backup_product:
+        text = Text("Acceptable data loss not specified, and no backup requested: all data may be lost.")
+    defaults.record("availability.rpo_minutes", "restore" if rpo is None else 0, text)
+    return rpo
+
+
+def _resolve_disk_failures(specified: Availability, defaults: _DefaultTracker) -> int:
+    text = Text("Number of drive failures not specified: the design allows for {value} per node.")
+    return defaults.int_or_rule("availability.disk_failures", specified.disk_failures, "default.disk_failures", text)
 
 
 def _sites_with_guests(project: Project) -> list[Site]:
@@ -294,7 +308,8 @@ def _resolve_site_loss(project: Project, specified: Availability, defaults: _Def
     if "standby" in roles:
         return bool(specified.survive_site_loss) and roles.count("data") > 1
     has_targets = specified.site_rpo_minutes is not None or specified.site_rto_minutes is not None
-    if specified.survive_site_loss is None and not has_targets and len(roles) - roles.count("witness") > 1:
+    sites_for_guests = len(roles) - roles.count("witness")
+    if specified.survive_site_loss is None and not has_targets and sites_for_guests > 1:
         defaults.record(
             "availability.survive_site_loss",
             "false",
@@ -305,9 +320,8 @@ def _resolve_site_loss(project: Project, specified: Availability, defaults: _Def
 
 def with_backup_wanted(answers: Answers, rules: Rulebook) -> Answers:
     """Return the answers with the defaults that a backup server needs, for hardware that has one unasked."""
-    backup = _resolve_backup_details(
-        answers.backup.model_copy(update={"wanted": True, "product": "", "target": "server"}), _DefaultTracker(rules)
-    )
+    wanted = answers.backup.model_copy(update={"wanted": True, "product": "", "target": "server"})
+    backup = _resolve_backup_details(wanted, _DefaultTracker(rules))
     return replace(answers, backup_wanted=True, backup=backup, keep=backup.keep or answers.keep)
 
 
@@ -315,17 +329,19 @@ def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:
     backup = project.backup or Backup()
     if backup.product:
         product = project.backup_product
-        backup = backup.model_copy(update={"product": product, "wanted": False if product else backup.wanted})
+        wanted = False if product else backup.wanted
+        backup = backup.model_copy(update={"product": product, "wanted": wanted})
     is_pinned = bool(project.preferences.pinned(BACKUP_PINS))
     if is_pinned and backup.wanted is None:
         backup = backup.model_copy(update={"wanted": True})
     if not is_pinned and not project.workload.groups:
         backup = backup.model_copy(update={"wanted": False})
     if backup.wanted is None:
+        is_extension = project.existing.keep_nodes and project.existing.servers
         text = Text("Backup not specified: a backup server is included.")
         if backup != Backup():
             text = Text("Backup details were given, but not whether backup is required: it is included.")
-        elif project.existing.keep_nodes and project.existing.servers and not project.asks_for_backup:
+        elif is_extension and not project.asks_for_backup:
             text = Text("No backup server requested: a new design includes one, an extension does not.")
         backup = backup.model_copy(update={"wanted": True})
         defaults.record("backup.wanted", "true", text)
@@ -338,7 +354,8 @@ def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:
 
 def _resolve_backup_details(backup: Backup, defaults: _DefaultTracker) -> Backup:
     if backup.wanted and backup.keep is None:
-        daily, weekly = (defaults.rules.whole(f"default.keep_{period}") for period in ("daily", "weekly"))
+        daily = defaults.rules.whole("default.keep_daily")
+        weekly = defaults.rules.whole("default.keep_weekly")
         backup = backup.model_copy(update={"keep": Keep(daily=daily, weekly=weekly)})
         defaults.record(
             "backup.keep",
@@ -454,7 +471,9 @@ def _resolve_ups(project: Project) -> str:
 
 def _resolve_standard(project: Project) -> DesignStandard | None:
     """Return the design standard. Hardware that was sent before there were standards is not judged by one."""
-    return None if keeps_hardware_without_standard(project) else project.preferences.standard or DEFAULT_STANDARD
+    if keeps_hardware_without_standard(project):
+        return None
+    return project.preferences.standard or DEFAULT_STANDARD
 
 
 def _resolve_preferences(project: Project, main_site: Site, defaults: _DefaultTracker) -> dict[str, Any]:
@@ -521,6 +540,6 @@ def _record_media_assumptions(
         defaults.record("workload.groups.storage", "disk", text)
     elif by_medium.any_unspecified:
         text = Text("Storage performance not specified: flash is assumed.")
-        if any(map(attrgetter("storage"), groups)):
+        if any(group.storage for group in groups):
             text = Text("Some groups have no storage performance specified: flash is assumed for these.")
         defaults.record("workload.groups.storage", "flash", text)

@@ -101,7 +101,8 @@ class Limits:
 
     def max_drives_of(self, drive: Drive) -> int | None:
         """Return how many drives of a model a pool may have; None if only the bays limit them."""
-        return self.max_small_drives if drive.kind != "hdd" and drive.bytes < self.large_drive_bytes else None
+        is_small_flash = drive.kind != "hdd" and drive.bytes < self.large_drive_bytes
+        return self.max_small_drives if is_small_flash else None
 
     def allows_platform(self, platform: Platform, nodes: int) -> bool:
         """Return whether a server model suits a cluster of this size."""
@@ -159,27 +160,35 @@ def standard_limits(answers: Answers, rules: Rulebook, standard: DesignStandard 
     limits = _LIMITS_CACHE.get_or_compute((level, answers, rules), lambda: _LimitBuilder(level, answers, rules).build())
     if not answers.is_standby or level == "economy":
         return limits
-    kept = standard_limits(answers, rules, "economy")
+    standby_limits = standard_limits(answers, rules, "economy")
     for rule in _STANDBY_RULES:
-        kept = kept.with_rule(rule, limits)
-    return kept
+        standby_limits = standby_limits.with_rule(rule, limits)
+    return standby_limits
 
 
 def enforced_limits(answers: Answers, rules: Rulebook) -> Limits:
     """Return the limits of the search: the project's standard, with a lower one's for each waived or relaxed rule."""
     limits = standard_limits(answers, rules)
-    if limits is not NO_LIMITS and (answers.waived != NOTHING_LOWERED or answers.relaxed != NOTHING_LOWERED):
-        for rule in STANDARD_RULES:
-            if (level := lowered_level(rule, answers)) is not None:
-                limits = limits.with_rule(rule, standard_limits(answers, rules, level))
+    if limits is NO_LIMITS:
+        return limits
+    if answers.waived == NOTHING_LOWERED and answers.relaxed == NOTHING_LOWERED:
+        return limits
+    for rule in STANDARD_RULES:
+        level = lowered_level(rule, answers)
+        if level is not None:
+            limits = limits.with_rule(rule, standard_limits(answers, rules, level))
     return limits
 
 
 def lowered_level(rule: StandardRule, answers: Answers) -> DesignStandard | None:
     """Return the standard to which the project or the budget lowers a rule, if it does."""
-    levels = {answers.waived.level_of(rule), answers.relaxed.level_of(rule)}
-    lower = DESIGN_STANDARDS[: DESIGN_STANDARDS.index(answers.standard or "economy")]
-    return next((level for level in lower if level in levels), None)
+    requested = {answers.waived.level_of(rule), answers.relaxed.level_of(rule)}
+    rank = DESIGN_STANDARDS.index(answers.standard or "economy")
+    # The standards are listed from the lowest, so the lower of two requests wins.
+    for level in DESIGN_STANDARDS[:rank]:
+        if level in requested:
+            return level
+    return None
 
 
 def relaxable_rules(answers: Answers, rules: Rulebook, level: DesignStandard = "economy") -> tuple[StandardRule, ...]:
@@ -188,8 +197,8 @@ def relaxable_rules(answers: Answers, rules: Rulebook, level: DesignStandard = "
     lower = standard_limits(answers, rules, level)
     if limits is NO_LIMITS:
         return ()
-    higher = (rule for rule in STANDARD_RULES if lowered_level(rule, answers) != "economy")
-    return tuple(rule for rule in higher if limits.with_rule(rule, lower) != limits)
+    above_economy = (rule for rule in STANDARD_RULES if lowered_level(rule, answers) != "economy")
+    return tuple(rule for rule in above_economy if limits.with_rule(rule, lower) != limits)
 
 
 def assumed_subscription(answers: Answers, rules: Rulebook) -> SubscriptionLevel:
@@ -201,14 +210,16 @@ def offsite_subscription(answers: Answers, rules: Rulebook) -> str:
     """Return the subscription level of a backup server that only holds a copy."""
     if not answers.has_own_subscription_levels:
         return answers.subscription
-    levels = (enforced_limits(answers, rules).offsite_subscription, "basic")
-    own = max(levels, key=SUBSCRIPTION_LEVELS.index)
-    return min(own, answers.subscription, key=SUBSCRIPTION_LEVELS.index)
+    for_size = enforced_limits(answers, rules).offsite_subscription
+    at_least_basic = max(for_size, "basic", key=SUBSCRIPTION_LEVELS.index)
+    return min(at_least_basic, answers.subscription, key=SUBSCRIPTION_LEVELS.index)
 
 
 def ranks_by_price_alone(answers: Answers, rules: Rulebook) -> bool:
     """Return whether economy's limits apply, so that no costs outside the bill count."""
-    return enforced_limits(answers, rules) == standard_limits(answers, rules, "economy") != NO_LIMITS
+    limits = enforced_limits(answers, rules)
+    economy = standard_limits(answers, rules, "economy")
+    return limits == economy and economy != NO_LIMITS
 
 
 def array_support_share(answers: Answers, rules: Rulebook) -> Fraction:
@@ -220,9 +231,13 @@ def reserve_on_disks(answers: Answers) -> Fraction:
     """Return the share by which the planned disk space exceeds its measured use. That is headroom already."""
     if answers.reserve_percent is None:
         return Fraction(0)
-    groups = answers.groups
-    used = sum(group.count * (group.disk if group.disk_used is None else group.disk_used) for group in groups)
-    return max(Fraction(0), Fraction(answers.guests.disk_bytes, used) - 1) if used else Fraction(0)
+    used_bytes = 0
+    for group in answers.groups:
+        used_per_guest = group.disk if group.disk_used is None else group.disk_used
+        used_bytes += group.count * used_per_guest
+    if not used_bytes:
+        return Fraction(0)
+    return max(Fraction(0), Fraction(answers.guests.disk_bytes, used_bytes) - 1)
 
 
 class _LimitBuilder:
@@ -247,6 +262,7 @@ class _LimitBuilder:
         return None if value is None else ceil_exact(value)
 
     def exceeds(self, name: str, size: Fraction | None = None) -> bool:
+        """Return whether the workload, or another size, is above the threshold that a rule sets."""
         threshold = self.value(name)
         return threshold is not None and (size or self.size) > threshold
 
@@ -300,15 +316,21 @@ class _LimitBuilder:
     def _size_without_branches(self) -> Fraction:
         """Return the size that sets the subscription level; many small branches do not call for more support."""
         branches = {site.name for site in self.answers.branches}
-        groups = (group for group in self.answers.groups if group.site in branches) if branches else ()
-        memory = sum(group.count * group.memory for group in groups if not group.disks_only)
-        return self.size - memory / self.rules("standard.vm_memory")
+        if not branches:
+            return self.size
+        running = (group for group in self.answers.groups if group.site in branches and not group.disks_only)
+        branch_memory = sum(group.count * group.memory for group in running)
+        return self.size - branch_memory / self.rules("standard.vm_memory")
 
-    def _fill(self, today: str, horizon: str, *, has_reserve: bool = True) -> Fraction:
+    def _fill(self, today_rule: str, horizon_rule: str, *, has_reserve: bool = True) -> Fraction:
         """Return the highest fill at the horizon. A reserve on measured usage is headroom already."""
-        fill = min((self.value(today) or 1) * self.growth, self.value(horizon) or 1)
-        reserve = self.answers.reserve_percent if has_reserve else None
-        return min(Fraction(1), fill * (1 + percent_to_share(reserve or Fraction(0))))
+        fill_today = self.value(today_rule) or 1
+        fill_at_horizon = self.value(horizon_rule) or 1
+        fill = min(fill_today * self.growth, fill_at_horizon)
+        reserve = Fraction(0)
+        if has_reserve and self.answers.reserve_percent:
+            reserve = percent_to_share(self.answers.reserve_percent)
+        return min(Fraction(1), fill * (1 + reserve))
 
     def _storage_fill(self) -> Fraction:
         fill = (self.value("standard.storage_fill_today") or 1) * self.data_growth
@@ -317,7 +339,9 @@ class _LimitBuilder:
     def _drives(self) -> dict[str, Any]:
         on_flash = self.by_medium.flash
         has_sql = any(guests.software.startswith("sql-server") for guests in on_flash.licensed)
-        has_databases = has_sql or 0 < on_flash.max_iops >= self.rules("standard.database_iops")
+        is_busy = on_flash.max_iops > 0 and on_flash.max_iops >= self.rules("standard.database_iops")
+        has_databases = has_sql or is_busy
+        dwpd_rule = "standard.database_dwpd" if has_databases else "standard.dwpd"
         has_nvme_rule = self.value("standard.nvme_above") is not None
         return {
             "nvme": self.exceeds("standard.nvme_above") or (has_databases and has_nvme_rule),
@@ -325,7 +349,7 @@ class _LimitBuilder:
             "free_bays": self.whole("standard.free_bays") or 0,
             "max_small_drives": self.whole("standard.small_drives"),
             "large_drive_bytes": self.whole("standard.large_drive") or 0,
-            "min_dwpd": self.value("standard.database_dwpd" if has_databases else "standard.dwpd") or Fraction(0),
+            "min_dwpd": self.value(dwpd_rule) or Fraction(0),
             "min_osds": self.whole("standard.osds_minimum") or 0,
             "max_osds": self.whole("standard.osds_maximum"),
         }
@@ -343,10 +367,12 @@ class _LimitBuilder:
         }
 
     def _nodes(self) -> dict[str, Any]:
-        has_ceph_minimum = self.exceeds("standard.ceph_nodes_above")
+        min_ceph_nodes = 0
+        if self.exceeds("standard.ceph_nodes_above"):
+            min_ceph_nodes = self.whole("standard.ceph_nodes") or 0
         return {
             "max_mesh_nodes": 0 if self.exceeds("standard.mesh_up_to") else self.whole("standard.mesh_nodes"),
-            "min_ceph_nodes": (has_ceph_minimum and self.whole("standard.ceph_nodes")) or 0,
+            "min_ceph_nodes": min_ceph_nodes,
             "two_nodes": not self.exceeds("standard.two_nodes_up_to"),
             "vms_per_node": self.whole("standard.vms_per_node"),
             "node_saving": self.value("standard.node_saving") or Fraction(0),
@@ -358,15 +384,18 @@ class _LimitBuilder:
         return flash * self.data_growth
 
     def _link_rate(self, gbps: Fraction | int) -> Fraction:
+        """Return what a restore can transfer over a port of this speed [bytes/s]."""
         return gbps * self.rules("backup.link_share") * GB / BITS_PER_BYTE
 
     def _restore_hours(self) -> Fraction | None:
         """Return the longest restore, which is never less than the largest number of backup servers needs."""
-        if (hours := self.value("standard.restore_hours")) is None:
+        hours = self.value("standard.restore_hours")
+        if hours is None:
             return None
-        rate = min(self.rules("backup.rate_restore_flash"), self._link_rate(self.rules("backup.gbps")))
-        fastest = self._restored_bytes / (rate * self.rules("backup.servers_of_a_place") * SECONDS_PER_HOUR)
-        return max(hours, Fraction(ceil_exact(fastest)))
+        server_rate = min(self.rules("backup.rate_restore_flash"), self._link_rate(self.rules("backup.gbps")))
+        most_servers = self.rules("backup.servers_of_a_place")
+        fastest_hours = self._restored_bytes / (server_rate * most_servers * SECONDS_PER_HOUR)
+        return max(hours, Fraction(ceil_exact(fastest_hours)))
 
     def _vm_speed(self) -> tuple[int, Text]:
         """Return the speed of the VM ports, which also carry the restore, with the requirement that sets it."""

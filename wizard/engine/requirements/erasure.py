@@ -48,13 +48,20 @@ def coded_share(
         return NOTHING_CODED
     coded_ids = set(map(id, coded))
     disk_ids = set(map(id, on_disk.groups))
-    assumed = rules.whole("default.iops")
+    assumed_iops = rules.whole("default.iops")
 
-    def operations(group: GuestGroup) -> int:
-        each = assumed * (id(group) not in disk_ids) if group.iops is None else group.iops
-        return 0 if group.disks_only else group.count * each
+    def iops_of(group: GuestGroup) -> int:
+        if group.disks_only:
+            return 0
+        if group.iops is not None:
+            return group.count * group.iops
+        return 0 if id(group) in disk_ids else group.count * assumed_iops
 
-    own = [group for group in guests.groups if id(group) in coded_ids]
-    data = Fraction(sum(group.count * group.disk for group in own), guests.disk_bytes)
-    total = sum(map(operations, guests.groups))
-    return CodedShare(data, Fraction(sum(map(operations, own)), total) if total else data)
+    coded_here = [group for group in guests.groups if id(group) in coded_ids]
+    coded_bytes = sum(group.count * group.disk for group in coded_here)
+    data_share = Fraction(coded_bytes, guests.disk_bytes)
+    total_iops = sum(iops_of(group) for group in guests.groups)
+    if not total_iops:
+        return CodedShare(data=data_share, operations=data_share)
+    coded_iops = sum(iops_of(group) for group in coded_here)
+    return CodedShare(data=data_share, operations=Fraction(coded_iops, total_iops))

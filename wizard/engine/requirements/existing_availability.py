@@ -15,21 +15,17 @@ def availability_from_existing(project: Project, rules: Rulebook) -> tuple[Avail
     """Return the required availability, with defaults that ask no more than the running system provides."""
     specified = project.availability or Availability()
     topology = project.existing.topology
-    if (
-        topology in _SINGLE_NODE_TOPOLOGIES
-        and specified.ha is None
-        and not specified.node_failures
-        and not specified.survive_site_loss
-    ):
+    asks_for_failover = specified.node_failures or specified.survive_site_loss
+    if topology in _SINGLE_NODE_TOPOLOGIES and specified.ha is None and not asks_for_failover:
         text = Text("The current setup is a single node: HA is assumed not to be required.")
-        return specified.model_copy(update={"ha": False}), [Assumption("availability.ha", "false", text)]
+        assumption = Assumption("availability.ha", "false", text)
+        return specified.model_copy(update={"ha": False}), [assumption]
     if topology in REPLICATED_TOPOLOGIES and specified.rpo_minutes is None:
         rpo = rules("replication.interval_default")
         text = Text(
             "The VMs are currently on local drives: a data loss of {lost:minutes} is assumed to be acceptable.",
             lost=rpo,
         )
-        return specified.model_copy(update={"rpo_minutes": rpo}), [
-            Assumption("availability.rpo_minutes", str(rpo), text)
-        ]
+        assumption = Assumption("availability.rpo_minutes", str(rpo), text)
+        return specified.model_copy(update={"rpo_minutes": rpo}), [assumption]
     return specified, []

@@ -18,7 +18,8 @@ def check_workload_age(context: Context) -> Iterator[Finding]:
     start = context.growth_start
     today = context.on
     months = months_between(start, today)
-    if (months, today.day) > (limit, start.day):
+    # The months ignore the days, so in the last month the day decides.
+    if months > limit or (months == limit and today.day > start.day):
         text = Text(
             "The workload figures date from {day} and are more than {n:month|months} old. Check them before ordering.",
             day=start,
@@ -30,17 +31,20 @@ def check_workload_age(context: Context) -> Iterator[Finding]:
 def check_size_units(context: Context) -> Iterator[Finding]:
     """Warn the seller of sizes that were probably entered in the wrong unit."""
     doubts = context.answers.size_doubts
-    if size := doubts.tiny_memory:
-        text = Text("Some VMs have only {size:size} of memory. Check the unit.", size=size)
+    if doubts.tiny_memory:
+        text = Text("Some VMs have only {size:size} of memory. Check the unit.", size=doubts.tiny_memory)
         yield context.seller_warning("workload.memory_minimum", text)
-    if size := doubts.tiny_average_disk:
-        text = Text("The VMs that were entered have only {size:size} of disks on average. Check the unit.", size=size)
+    if doubts.tiny_average_disk:
+        text = Text(
+            "The VMs that were entered have only {size:size} of disks on average. Check the unit.",
+            size=doubts.tiny_average_disk,
+        )
         yield context.seller_warning("workload.disk_minimum", text)
-    if size := doubts.decimal_memory:
+    if doubts.decimal_memory:
         text = Text(
             "Memory is given in decimal units: {amount:number} GB counts as only {size:size}. "
             "Write MiB, GiB or TiB for the usual sizes.",
-            amount=Fraction(size, GB),
-            size=size,
+            amount=Fraction(doubts.decimal_memory, GB),
+            size=doubts.decimal_memory,
         )
         yield context.seller_warning("workload.memory_unit", text)

@@ -103,13 +103,17 @@ _SUMMARY_CACHE = EqualityCache[tuple[int, ...], tuple[object, GuestSummary]](max
 
 def summarise_guests(groups: tuple[GuestGroup, ...]) -> GuestSummary:
     """Return the totals and maxima of guest groups."""
-    return _SUMMARY_CACHE.get_or_compute(tuple(map(id, groups)), lambda: (groups, _summarise(groups)))[1]
+    key = tuple(map(id, groups))
+    _, summary = _SUMMARY_CACHE.get_or_compute(key, lambda: (groups, _summarise(groups)))
+    return summary
 
 
 def _summarise(groups: tuple[GuestGroup, ...]) -> GuestSummary:
     running = tuple(filterfalse(attrgetter("disks_only"), groups))
     identical = _group_identical(running)
-    guest_count = vcpus = memory = 0
+    guest_count = 0
+    vcpus = 0
+    memory = 0
     for guests in identical:
         guest_count += guests.guest_count
         vcpus += guests.guest_count * guests.first_group.vcpus
@@ -119,25 +123,28 @@ def _summarise(groups: tuple[GuestGroup, ...]) -> GuestSummary:
     for group in with_iops:
         if group.iops:
             iops_by_share[group.write_percent] = iops_by_share.get(group.write_percent, 0) + group.count * group.iops
+    disks_only_count = 0
+    if len(running) < len(groups):
+        disks_only_count = sum(map(_GET_COUNT, groups)) - guest_count
+    first_groups = [guests.first_group for guests in identical]
+    is_measured = any(map(attrgetter("measured"), running))
     return GuestSummary(
         groups=groups,
         guest_count=guest_count,
         vm_count=sum(guests.guest_count for guests in identical if guests.first_group.kind == "vm"),
-        disks_only_count=0 if len(running) == len(groups) else sum(map(_GET_COUNT, groups)) - guest_count,
+        disks_only_count=disks_only_count,
         vcpus=vcpus,
         memory_bytes=memory,
         disk_bytes=sum(group.count * group.disk for group in groups),
         iops=sum(iops_by_share.values()) if with_iops else None,
         iops_by_write_percent=iops_by_share,
-        largest=max(
-            (guests.first_group for guests in identical), key=lambda group: (group.memory, group.vcpus), default=None
-        ),
-        max_vcpus=max((guests.first_group.vcpus for guests in identical), default=0),
+        largest=max(first_groups, key=lambda group: (group.memory, group.vcpus), default=None),
+        max_vcpus=max((group.vcpus for group in first_groups), default=0),
         max_disk_bytes=max(map(_GET_DISK, groups), default=0),
         max_iops=max((group.iops or 0 for group in with_iops), default=0),
         identical=identical,
         licensed=_count_licensed(running),
-        cpu_load=_sum_cpu_load(running) if any(map(attrgetter("measured"), running)) else None,
+        cpu_load=_sum_cpu_load(running) if is_measured else None,
         asks_for_erasure="erasure" in map(attrgetter("protection"), groups),
         with_gpu=tuple(filter(attrgetter("gpu"), groups)),
         has_used_space=any(group.disk_used is not None for group in groups),
@@ -146,15 +153,19 @@ def _summarise(groups: tuple[GuestGroup, ...]) -> GuestSummary:
 
 def _sum_cpu_load(running: tuple[GuestGroup, ...]) -> CpuLoad | None:
     groups = [group for group in running if group.vcpus_per_core is None]
-    if (use := total_measured_use(groups)) is None:
+    use = total_measured_use(groups)
+    if use is None:
         return None
-    cores = points = Fraction(0)
+    rated_cores = Fraction(0)
+    points = Fraction(0)
     for group in groups:
-        if group.measured and group.measured.core_points and group.measured.cpu_percent:
-            busy = group.count * group.vcpus * percent_to_share(group.measured.cpu_percent)
-            cores = cores + busy
-            points = points + busy * group.measured.core_points
-    return CpuLoad(use, sum(group.count * group.vcpus for group in groups), cores, points)
+        measured = group.measured
+        if measured and measured.core_points and measured.cpu_percent:
+            busy_cores = group.count * group.vcpus * percent_to_share(measured.cpu_percent)
+            rated_cores += busy_cores
+            points += busy_cores * measured.core_points
+    vcpus = sum(group.count * group.vcpus for group in groups)
+    return CpuLoad(use, vcpus, rated_cores, points)
 
 
 def _count_licensed(groups: tuple[GuestGroup, ...]) -> tuple[LicensedGuests, ...]:
@@ -162,7 +173,7 @@ def _count_licensed(groups: tuple[GuestGroup, ...]) -> tuple[LicensedGuests, ...
     for group in filter(attrgetter("software"), groups):
         for software in set(group.software):
             counts[software, group.vcpus] += group.count
-    return tuple(LicensedGuests(*key, number) for key, number in sorted(counts.items()))
+    return tuple(LicensedGuests(software, vcpus, number) for (software, vcpus), number in sorted(counts.items()))
 
 
 def _group_identical(groups: tuple[GuestGroup, ...]) -> tuple[IdenticalGuests, ...]:
@@ -170,7 +181,9 @@ def _group_identical(groups: tuple[GuestGroup, ...]) -> tuple[IdenticalGuests, .
     by_key: dict[object, list[GuestGroup]] = {}
     for group in groups:
         by_key.setdefault(_PLACEMENT_KEY(group), []).append(group)
-    return tuple(
-        IdenticalGuests(members[0], sum(map(_GET_COUNT, members)), tuple(map(_GET_NAME, members)))
-        for members in by_key.values()
-    )
+    identical = []
+    for members in by_key.values():
+        guest_count = sum(map(_GET_COUNT, members))
+        names = tuple(map(_GET_NAME, members))
+        identical.append(IdenticalGuests(members[0], guest_count, names))
+    return tuple(identical)

@@ -77,11 +77,16 @@ class GuestClass:
         denominator = self.grown_count.denominator
         memory = self.required_memory_bytes
         vcpus = self.weighted_vcpus
-        whole_guests, rest = divmod(self.grown_count.numerator - self.apart_count * denominator, denominator)
-        items = [GuestPortion(whole_guests, memory, vcpus)] if whole_guests else []
+        # Count in parts of 1 / denominator of a guest, so that the division stays in integers.
+        parts = self.grown_count.numerator - self.apart_count * denominator
+        whole_guests, rest = divmod(parts, denominator)
+        portions = []
+        if whole_guests:
+            portions.append(GuestPortion(whole_guests, memory, vcpus))
         if rest:
-            items.append(GuestPortion(1, ceil_div(rest * memory, denominator), vcpus * Fraction(rest, denominator)))
-        return tuple(items)
+            rest_memory = ceil_div(rest * memory, denominator)
+            portions.append(GuestPortion(1, rest_memory, vcpus * Fraction(rest, denominator)))
+        return tuple(portions)
 
 
 class GpuGuests(NamedTuple):
@@ -193,11 +198,14 @@ class Demand:
 
 def total_guest_memory(classes: Iterable[GuestClass]) -> Fraction:
     """Return the exact total memory of guest classes [bytes], multiplying once per distinct count."""
-    sums: dict[tuple[int, int], int] = {}
+    memory_by_count: dict[tuple[int, int], int] = {}
     for guest in classes:
-        key = (guest.grown_count.numerator, guest.grown_count.denominator)
-        sums[key] = sums.get(key, 0) + guest.memory_bytes
-    return sum((Fraction(*amount) * size for amount, size in sums.items()), Fraction(0))
+        count = (guest.grown_count.numerator, guest.grown_count.denominator)
+        memory_by_count[count] = memory_by_count.get(count, 0) + guest.memory_bytes
+    total = Fraction(0)
+    for (numerator, denominator), memory in memory_by_count.items():
+        total += Fraction(numerator, denominator) * memory
+    return total
 
 
 _GROWTH_FORMULA = Formula("(1 + growth) ** years")
@@ -226,48 +234,49 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
     guests = answers.guests
     factor = _GROWTH_FORMULA(growth=answers.growth, years=answers.years)
     vcpus_per_core, core_speed, load_cores = plan_cores(answers, ledger)
-    merged = _merge_by_effective_ha(guests.identical, answers)
-    counts = [sum(identical.guest_count for identical in members) for _, members in merged]
-    classes = tuple(
-        _build_guest_class(members, number, number * factor, vcpus_per_core, ledger.rules, ha=ha)
-        for (ha, members), number in zip(merged, counts, strict=True)
-    )
-    sums = {"vcpus": guests.vcpus, "memory_bytes": guests.memory_bytes, "disk_bytes": guests.disk_bytes}
-    grown = {name: _record_grown_total(name, today, answers, ledger) for name, today in sums.items()}
+    counts = []
+    classes = []
+    for ha, members in _merge_by_effective_ha(guests.identical, answers):
+        number = sum(identical.guest_count for identical in members)
+        counts.append(number)
+        classes.append(_build_guest_class(members, number, number * factor, vcpus_per_core, ledger.rules, ha=ha))
+
+    vcpus = _record_grown_total("vcpus", guests.vcpus, answers, ledger)
+    memory_bytes = _record_grown_total("memory_bytes", guests.memory_bytes, answers, ledger)
+    disk_bytes = _record_grown_total("disk_bytes", guests.disk_bytes, answers, ledger)
     overhead = record_memory_overhead(guests, answers, ledger)
-    weighted = grown["vcpus"]
+    weighted_vcpus = vcpus
     if any(identical.first_group.vcpus_per_core for identical in guests.identical):
-        weighted = _record_weighted_vcpus(classes, counts, answers, ledger)
+        weighted_vcpus = _record_weighted_vcpus(classes, counts, answers, ledger)
+
     surviving = [(number, guest) for number, guest in zip(counts, classes, strict=True) if guest.ha]
-    all_have_ha = len(surviving) == len(classes)
+    surviving_today = sum(number for number, _ in surviving)
+    if len(surviving) == len(classes):
+        surviving_vcpus = weighted_vcpus
+        surviving_memory = memory_bytes + overhead
+    else:
+        surviving_vcpus = ceil_exact(factor * sum(number * guest.weighted_vcpus for number, guest in surviving))
+        surviving_memory = ceil_exact(factor * sum(number * guest.required_memory_bytes for number, guest in surviving))
+
     iops = None if guests.iops is None else _record_grown_total("iops", guests.iops, answers, ledger)
     coded = _coded_share(guests, answers, ledger.rules)
-    flash, disk = _split_by_medium(
-        StorageDemand(grown["disk_bytes"], iops, answers.write_share, guests.max_disk_bytes, coded), answers, ledger
-    )
+    storage = StorageDemand(disk_bytes, iops, answers.write_share, guests.max_disk_bytes, coded)
+    flash, disk = _split_by_medium(storage, answers, ledger)
     return Demand(
         guests=guests.guest_count,
         licensed=guests.licensed,
         gpus=_grow_gpu_guests(answers, factor) if guests.with_gpu else (),
         restarts_manually=answers.restarts_manually,
-        vcpus=grown["vcpus"],
-        memory_bytes=grown["memory_bytes"],
+        vcpus=vcpus,
+        memory_bytes=memory_bytes,
         memory_overhead_bytes=overhead,
-        disk_bytes=grown["disk_bytes"],
+        disk_bytes=disk_bytes,
         iops=iops,
         write_share=answers.write_share,
-        surviving_vcpus=(
-            weighted
-            if all_have_ha
-            else ceil_exact(factor * sum(number * guest.weighted_vcpus for number, guest in surviving))
-        ),
-        surviving_memory_bytes=(
-            grown["memory_bytes"] + overhead
-            if all_have_ha
-            else ceil_exact(factor * sum(number * guest.required_memory_bytes for number, guest in surviving))
-        ),
-        surviving_guests=ceil_exact(factor * sum(number for number, _ in surviving)),
-        weighted_vcpus=weighted,
+        surviving_vcpus=surviving_vcpus,
+        surviving_memory_bytes=surviving_memory,
+        surviving_guests=ceil_exact(factor * surviving_today),
+        weighted_vcpus=weighted_vcpus,
         largest_weighted_vcpus=max((guest.weighted_vcpus for guest in classes), default=Fraction(0)),
         largest_vcpus=guests.max_vcpus,
         largest_memory_bytes=guests.largest.memory if guests.largest else 0,
@@ -278,9 +287,9 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         reserve_percent=answers.reserve_percent,
         core_speed=core_speed,
         load_cores=load_cores,
-        classes=classes,
+        classes=tuple(classes),
         grown_guests=ceil_exact(factor * guests.guest_count),
-        non_ha_guests=guests.guest_count - sum(number for number, _ in surviving),
+        non_ha_guests=guests.guest_count - surviving_today,
         flash=flash,
         disk=disk,
         coded=coded,
@@ -294,12 +303,17 @@ def _record_used_bytes(answers: Answers, ledger: Ledger) -> int | None:
     if not answers.guests.has_used_space:
         return None
     stated = answers.reserve_stated
-    factor = 1 + percent_to_share(ledger.rules("default.reserve_percent") if stated is None else stated)
-    today = sum(
-        group.count * (group.disk if group.disk_used is None else min(group.disk, ceil_exact(group.disk_used * factor)))
-        for group in answers.groups
-    )
-    return _record_grown_total("used_bytes", today, answers, ledger) if today < answers.guests.disk_bytes else None
+    reserve_percent = ledger.rules("default.reserve_percent") if stated is None else stated
+    factor = 1 + percent_to_share(reserve_percent)
+    today = 0
+    for group in answers.groups:
+        per_guest = group.disk
+        if group.disk_used is not None:
+            per_guest = min(group.disk, ceil_exact(group.disk_used * factor))
+        today += group.count * per_guest
+    if today >= answers.guests.disk_bytes:
+        return None
+    return _record_grown_total("used_bytes", today, answers, ledger)
 
 
 def _coded_share(guests: GuestSummary, answers: Answers, rules: Rulebook) -> CodedShare:
@@ -314,8 +328,9 @@ def _grow_gpu_guests(answers: Answers, factor: Fraction) -> tuple[GpuGuests, ...
     for group in answers.guests.with_gpu:
         assert group.gpu is not None
         restarts = is_restarted_by_ha(group, answers) or answers.restarts_manually
-        counts[group.gpu, restarts and not group.disks_only] += group.count
-    return tuple(GpuGuests(*key, today, ceil_exact(today * factor)) for key, today in counts.items())
+        ha = restarts and not group.disks_only
+        counts[group.gpu, ha] += group.count
+    return tuple(GpuGuests(need, ha, today, ceil_exact(today * factor)) for (need, ha), today in counts.items())
 
 
 def _record_assumed_iops(answers: Answers, ledger: Ledger) -> int:
@@ -334,18 +349,16 @@ def _record_assumed_iops(answers: Answers, ledger: Ledger) -> int:
     )
 
 
-def _record_weighted_vcpus(classes: tuple[GuestClass, ...], counts: list[int], answers: Answers, ledger: Ledger) -> int:
+def _record_weighted_vcpus(classes: list[GuestClass], counts: list[int], answers: Answers, ledger: Ledger) -> int:
     """Return the vCPUs at the project-wide ratio: 16 vCPUs at 1 per core count as 64 at 4 per core."""
+    counted = [number * guest.weighted_vcpus for number, guest in zip(counts, classes, strict=True)]
     return ledger.record_figure(
         "demand.counted_vcpus",
         Text("vCPUs at the overall ratio, including groups with their own ratio"),
         f"ceil(sum(counted) * {_GROWTH_FORMULA.text})",
         "vcpus",
         {
-            "counted": (
-                [number * guest.weighted_vcpus for number, guest in zip(counts, classes, strict=True)],
-                "vcpus",
-            ),
+            "counted": (counted, "vcpus"),
             "growth": (answers.growth, "share"),
             "years": (answers.years, "years"),
         },
@@ -363,17 +376,21 @@ def _split_by_medium(
         return total, None
     if not by_medium.flash.groups:
         return None, total
-    return _grow_storage_demand("flash", by_medium.flash, answers, ledger), _grow_storage_demand(
-        "disk", by_medium.disk, answers, ledger
-    )
+    flash = _grow_storage_demand("flash", by_medium.flash, answers, ledger)
+    disk = _grow_storage_demand("disk", by_medium.disk, answers, ledger)
+    return flash, disk
 
 
 def _grow_storage_demand(medium: str, guests: GuestSummary, answers: Answers, ledger: Ledger) -> StorageDemand:
-    size = _record_grown_total("disk_bytes", guests.disk_bytes, answers, ledger, medium)
+    disk_bytes = _record_grown_total("disk_bytes", guests.disk_bytes, answers, ledger, medium)
     iops = None if guests.iops is None else _record_grown_total("iops", guests.iops, answers, ledger, medium)
-    writes = average_write_share(guests, ledger.rules)
-    coded = _coded_share(guests, answers, ledger.rules)
-    return StorageDemand(size, iops, writes, guests.max_disk_bytes, coded)
+    return StorageDemand(
+        disk_bytes=disk_bytes,
+        iops=iops,
+        write_share=average_write_share(guests, ledger.rules),
+        largest_bytes=guests.max_disk_bytes,
+        coded=_coded_share(guests, answers, ledger.rules),
+    )
 
 
 _TITLES = {
@@ -399,15 +416,20 @@ def _record_grown_total(name: str, today: int, answers: Answers, ledger: Ledger,
     years = traced_input(answers.years, "years", "years")
     inputs = {"today": (today, unit), "growth": growth, "years": years}
     if medium is None:
-        return ledger.record_figure(f"demand.{name}", title, _GROWN_TOTAL_FORMULA, unit, inputs)
-    return ledger.record_figure(
-        f"demand.{medium}.{name}", _MEDIUM_TITLES[medium].filled(figure=title), _GROWN_TOTAL_FORMULA, unit, inputs
-    )
+        key = f"demand.{name}"
+    else:
+        key = f"demand.{medium}.{name}"
+        title = _MEDIUM_TITLES[medium].filled(figure=title)
+    return ledger.record_figure(key, title, _GROWN_TOTAL_FORMULA, unit, inputs)
 
 
 def is_restarted_by_ha(group: GuestGroup, answers: Answers) -> bool:
     """Return whether HA restarts the guests of a group."""
-    return answers.ha and (answers.ha_unset and group.migratable if group.ha is None else group.ha)
+    if not answers.ha:
+        return False
+    if group.ha is not None:
+        return group.ha
+    return answers.ha_unset and group.migratable
 
 
 def _merge_by_effective_ha(

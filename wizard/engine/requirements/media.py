@@ -27,14 +27,21 @@ def classify_by_medium(guests: GuestSummary, rules: Rulebook) -> GuestsByMedium:
     """Split guests by medium; flash is for those that request it, or are unspecified and small or busy."""
     groups = guests.groups
     assumed = _large_and_quiet(guests, rules.whole("storage.disk_from"), rules)
-    disk_ids = {id(group) for group in (*assumed, *(group for group in groups if group.storage == "disk"))}
-    flash = summarise_guests(tuple(group for group in groups if id(group) not in disk_ids)) if disk_ids else guests
+    disk_ids = {id(group) for group in assumed}
+    disk_ids.update(id(group) for group in groups if group.storage == "disk")
+    if disk_ids:
+        flash = summarise_guests(tuple(group for group in groups if id(group) not in disk_ids))
+        disk = summarise_guests(tuple(group for group in groups if id(group) in disk_ids))
+    else:
+        flash = guests
+        disk = summarise_guests(())
+    without_iops = sum(group.count for group in flash.groups if group.iops is None and not group.disks_only)
     return GuestsByMedium(
-        flash,
-        summarise_guests(tuple(group for group in groups if id(group) in disk_ids) if disk_ids else ()),
-        assumed,
-        any(group.storage is None for group in groups),
-        sum(group.count for group in flash.groups if group.iops is None and not group.disks_only),
+        flash=flash,
+        disk=disk,
+        assumed=assumed,
+        any_unspecified=any(group.storage is None for group in groups),
+        flash_guests_without_iops=without_iops,
     )
 
 
@@ -45,11 +52,11 @@ def groups_with_open_medium(guests: GuestSummary, rules: Rulebook) -> tuple[Gues
 
 
 def _large_and_quiet(guests: GuestSummary, min_bytes: int, rules: Rulebook) -> tuple[GuestGroup, ...]:
-    groups = guests.groups if guests.max_disk_bytes >= min_bytes else ()
     max_iops = rules.whole("storage.disk_iops")
-    return tuple(
-        group for group in groups if group.storage is None and group.disk >= min_bytes and (group.iops or 0) <= max_iops
-    )
+    if guests.max_disk_bytes < min_bytes:
+        return ()
+    unspecified = (group for group in guests.groups if group.storage is None)
+    return tuple(group for group in unspecified if group.disk >= min_bytes and (group.iops or 0) <= max_iops)
 
 
 def average_write_share(guests: GuestSummary, rules: Rulebook) -> Fraction:
@@ -58,8 +65,8 @@ def average_write_share(guests: GuestSummary, rules: Rulebook) -> Fraction:
     stated = guests.iops_by_write_percent
     if not stated:
         return default
-    write_iops = sum(
-        (iops * (default if percent is None else percent_to_share(percent)) for percent, iops in stated.items()),
-        Fraction(0),
-    )
+    write_iops = Fraction(0)
+    for percent, iops in stated.items():
+        write_share = default if percent is None else percent_to_share(percent)
+        write_iops += iops * write_share
     return write_iops / sum(stated.values())

@@ -130,21 +130,24 @@ class ClusterRequest:
 def plan_clusters(answers: Answers, rules: Rulebook, *, is_fleet: bool = True) -> tuple[ClusterRequest, ...]:
     """Return the request of each cluster of a fleet, with joined rooms as one site; otherwise that of the only one."""
     if not is_fleet:
-        return (ClusterRequest(None, answers.sites, "main", answers, answers.groups),)
+        only = ClusterRequest(site=None, rooms=answers.sites, role="main", answers=answers, own_groups=answers.groups)
+        return (only,)
     return tuple(_fleet_requests(answers, rules))
 
 
 def _fleet_requests(project: Answers, rules: Rulebook) -> Iterator[ClusterRequest]:
     sites = {site.name: site for site in project.sites}
     for name, groups in groups_by_site(project).items():
-        rooms = tuple(sites[room] for room in (project.rooms if name in project.rooms else (name,)))
-        names = [room.name for room in rooms]
+        names = project.rooms if name in project.rooms else (name,)
+        rooms = tuple(sites[room] for room in names)
         further: dict[str, FurtherCluster] = {}
         for cluster in project.further_clusters:
             if cluster.site in names:
                 further.setdefault(cluster.name, cluster)
         site = _SiteClusters(rooms, groups, further)
-        requests = [_cluster_request(project, site, settings, rules) for settings in (None, *further.values())]
+        main_request = _cluster_request(project, site, None, rules)
+        further_requests = [_cluster_request(project, site, cluster, rules) for cluster in further.values()]
+        requests = [main_request, *further_requests]
         divided = with_divided_arrays([request.answers for request in requests], rules)
         for request, answers in zip(requests, divided, strict=True):
             yield request if answers is request.answers else replace(request, answers=answers)
@@ -168,28 +171,34 @@ def _cluster_request(
     rooms = site.rooms
     names = tuple(room.name for room in rooms)
     role = _role(names, project) if further is None else "further"
-    groups = tuple(group for group in site.groups if site.cluster_of(group) is further) if site.further else site.groups
-    own = groups_of_one_branch(groups, rooms[0].count)
+    groups = site.groups
+    if site.further:
+        groups = tuple(group for group in groups if site.cluster_of(group) is further)
+    own_groups = groups_of_one_branch(groups, rooms[0].count)
     takes_over = further is None and names[0] in takeover_sites(project)
-    answers = project.with_groups(_with_guests_of_others(own, site.groups, project) if takes_over else own, rules)
+    planned_groups = _with_guests_of_others(own_groups, site.groups, project) if takes_over else own_groups
+    answers = project.with_groups(planned_groups, rules)
     if project.guests.with_gpu and not answers.guests.with_gpu:  # the project's card is for the other clusters
         answers = replace(answers, shared_pins=answers.shared_pins.changed(gpu=None))
-    storage = tuple(one for one in _storage_in(names, project) if site.cluster_of(one) is further)
+    storage = tuple(system for system in _storage_in(names, project) if site.cluster_of(system) is further)
     answers = replace(_for_one_cluster(answers, rooms, role), storage=storage)
     if role != "main" and rooms[0].role == "branch" and project.has_own_subscription_levels:
         answers = replace(answers, subscription=assumed_subscription(answers, rules))
     own_pins = [room.preferences for room in rooms] if further is None else [further.preferences]
+    topologies = CLUSTER_TOPOLOGIES
+    if len(rooms) == 1:
+        topologies = tuple(topology for topology in topologies if topology is not Topology.STRETCH_CEPH)
     return ClusterRequest(
-        names[0],
-        rooms,
-        role,
-        _with_pins(answers, own_pins, role, rules),
-        own,
-        rooms[0].count,
+        site=names[0],
+        rooms=rooms,
+        role=role,
+        answers=_with_pins(answers, own_pins, role, rules),
+        own_groups=own_groups,
+        count=rooms[0].count,
         is_central=further is None and project.headquarters.name in names,
         takes_over=takes_over,
         needs_servers=bool(answers.groups) or not project.groups,
-        topologies=tuple(kind for kind in CLUSTER_TOPOLOGIES if len(rooms) > 1 or kind is not Topology.STRETCH_CEPH),
+        topologies=topologies,
         further=further,
     )
 
@@ -198,7 +207,8 @@ def _storage_in(rooms: tuple[str, ...], project: Answers) -> Iterator[ExternalSt
     """Yield the storage systems in some rooms. One without a known site stands at headquarters."""
     for storage in project.storage:
         is_known = storage.site is not None and any(site.name == storage.site for site in project.sites)
-        if (storage.site if is_known else project.headquarters.name) in rooms:
+        location = storage.site if is_known else project.headquarters.name
+        if location in rooms:
             yield storage
 
 
@@ -216,22 +226,26 @@ def groups_of_one_branch(groups: tuple[GuestGroup, ...], branches: int) -> tuple
 
 
 def _with_guests_of_others(
-    own: tuple[GuestGroup, ...], at_site: tuple[GuestGroup, ...], project: Answers
+    own_groups: tuple[GuestGroup, ...], at_site: tuple[GuestGroup, ...], project: Answers
 ) -> tuple[GuestGroup, ...]:
     """Return a cluster's guests with those that it takes over from other sites."""
-    local = set(map(id, own))
-    beside = set(map(id, at_site))
-    counts = {site.name: site.count for site in project.sites}
-    return tuple(
-        as_taken_over(group, counts.get(group.site or "", 1))
-        for group in project.groups
-        if id(group) in local or (group.standby and id(group) not in beside)
-    )
+    own_ids = set(map(id, own_groups))
+    site_ids = set(map(id, at_site))
+    branch_counts = {site.name: site.count for site in project.sites}
+    groups = []
+    for group in project.groups:
+        is_taken_over = group.standby and id(group) not in site_ids
+        if is_taken_over or id(group) in own_ids:
+            branches = branch_counts.get(group.site or "", 1)
+            groups.append(as_taken_over(group, branches))
+    return tuple(groups)
 
 
 def as_taken_over(group: GuestGroup, branches: int) -> GuestGroup:
     """Return a group as another site runs it. The guests of identical branches need not be kept apart there."""
-    return group.model_copy(update={"apart": None}) if group.apart and branches > 1 else group
+    if group.apart and branches > 1:
+        return group.model_copy(update={"apart": None})
+    return group
 
 
 def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRole) -> Answers:
@@ -239,19 +253,24 @@ def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRol
 
     If the project uses HA, a site without HA is bound only by its own RPO. The standby site has no spare node.
     """
-    spans = len(rooms) > 1
-    # Without its name, a site shares its cached results with equal ones.
-    sites = rooms if spans else (Site.model_construct(name="", role=rooms[0].role),)
+    spans_rooms = len(rooms) > 1
+    if spans_rooms:
+        sites = rooms
+        occupied = len({group.site or rooms[0].name for group in project.groups})
+    else:
+        # Without its name, a site shares its cached results with equal ones.
+        sites = (Site.model_construct(name="", role=rooms[0].role),)
+        occupied = 1
     answers = replace(
         project,
         sites=sites,
         main_site=sites[0],
-        occupied=len({group.site or sites[0].name for group in project.groups}) if spans else 1,
+        occupied=occupied,
         rooms=(),
         standby=None,
-        witnesses=project.witnesses if spans else (),
-        links=project.links if spans else (),
-        survive_site_loss=project.survive_site_loss and spans,
+        witnesses=project.witnesses if spans_rooms else (),
+        links=project.links if spans_rooms else (),
+        survive_site_loss=project.survive_site_loss and spans_rooms,
         site_rpo_minutes=None,
         site_rto_minutes=None,
         further_clusters=(),
@@ -272,8 +291,8 @@ def _for_one_cluster(project: Answers, rooms: tuple[Site, ...], role: ClusterRol
     if role == "standby":
         answers = replace(answers, is_standby=True)
     if role == "standby" or (project.ha and not answers.ha):
-        own = stated_rpo(rooms, None)
-        unbound = replace(answers, rpo_minutes=own, rpo_stated=own, shared_rpo=None, rto_minutes=None)
+        site_rpo = stated_rpo(rooms, None)
+        unbound = replace(answers, rpo_minutes=site_rpo, rpo_stated=site_rpo, shared_rpo=None, rto_minutes=None)
         return replace(unbound, ha=False, node_failures=0, survive_rack_loss=False)
     return answers
 
@@ -283,20 +302,28 @@ def _with_pins(answers: Answers, own_pins: Sequence[Pins], role: ClusterRole, ru
     pins = answers.shared_pins.inherited_by(role)
     if pins.topology is Topology.FLEET:
         pins = pins.changed(topology=None)
-    for own in reversed(own_pins):
-        pins = pins.overridden_by(own)
+    for overrides in reversed(own_pins):  # the first room's pins are applied last, so they win
+        pins = pins.overridden_by(overrides)
     # A topology that was pinned for all sites together is reported as missed, but cannot be this cluster's.
-    pinned = None if role == "main" and answers.pinned not in (None, Topology.FLEET) else pins.topology
+    is_pinned_for_all_sites = role == "main" and answers.pinned not in (None, Topology.FLEET)
+    pinned = None if is_pinned_for_all_sites else pins.topology
     return replace(answers, pins=pins, shared_pins=pins, pinned=pinned, nodes_maximum=max_nodes_per_site(pins, rules))
 
 
 def answers_for(configuration: Configuration, answers: Answers) -> Answers:
     """Return the answers with the rooms joined that one cluster of a fleet has nodes in."""
-    sites = {cluster.site for cluster in configuration.clusters}
-    for cluster in configuration.clusters if configuration.topology is Topology.FLEET else ():
-        used = {cluster.site} | ({group.site for group in cluster.groups} - sites)
-        if len(used) > 1 and len(rooms := [site.name for site in answers.sites if site.name in used]) > 1:
-            return with_joined_rooms(answers, tuple(sorted(rooms, key=lambda room: room != cluster.site)))
+    if configuration.topology is not Topology.FLEET:
+        return answers
+    cluster_sites = {cluster.site for cluster in configuration.clusters}
+    for cluster in configuration.clusters:
+        node_sites = {group.site for group in cluster.groups}
+        used = {cluster.site} | (node_sites - cluster_sites)
+        if len(used) == 1:
+            continue
+        rooms = [site.name for site in answers.sites if site.name in used]
+        if len(rooms) > 1:
+            rooms.sort(key=lambda room: room != cluster.site)  # the cluster's own site first
+            return with_joined_rooms(answers, tuple(rooms))
     return answers
 
 

@@ -28,24 +28,38 @@ def planned_disk_bytes(answers: Answers, rules: Rulebook) -> int:
 def with_divided_arrays(clusters: Sequence[Answers], rules: Rulebook) -> list[Answers]:
     """Return the answers of a site's clusters, in which a system that several of them use is only their share."""
     divided = list(clusters)
-    systems = Counter(storage.system for answers in clusters for storage in answers.storage if storage.system)
-    for system in (name for name, users in systems.items() if users > 1):
-        rows = {
-            number: storage
-            for number, answers in enumerate(clusters)
-            for storage in answers.storage
-            if storage.system == system
-        }
+    user_counts = Counter[str]()
+    for answers in clusters:
+        user_counts.update(storage.system for storage in answers.storage if storage.system)
+    shared_systems = [system for system, users in user_counts.items() if users > 1]
+    for system in shared_systems:
+        rows = _rows_by_cluster(system, clusters)
         needs = {number: planned_disk_bytes(clusters[number], rules) for number in rows}
-        for number, share in _shares(next(iter(rows.values())), needs).items():
+        first_row = next(iter(rows.values()))
+        for number, share in _shares(first_row, needs).items():
             whole = rows[number]
-            other_data = whole.other_data and floor_exact(whole.other_data * share)
-            part = whole.model_copy(
-                update={"usable": max(1, floor_exact(whole.usable * share)), "other_data": other_data}
-            )
+            part = _part_of(whole, share)
             storage = tuple(part if row is whole else row for row in divided[number].storage)
             divided[number] = replace(divided[number], storage=storage)
     return divided
+
+
+def _rows_by_cluster(system: str, clusters: Sequence[Answers]) -> dict[int, ExternalStorage]:
+    """Return the rows that describe a storage system, by the index of the cluster that uses each."""
+    rows = {}
+    for number, answers in enumerate(clusters):
+        for storage in answers.storage:
+            if storage.system == system:
+                rows[number] = storage
+    return rows
+
+
+def _part_of(storage: ExternalStorage, share: Fraction) -> ExternalStorage:
+    usable = max(1, floor_exact(storage.usable * share))
+    other_data = storage.other_data
+    if other_data:
+        other_data = floor_exact(other_data * share)
+    return storage.model_copy(update={"usable": usable, "other_data": other_data})
 
 
 def _shares(storage: ExternalStorage, needs: Mapping[int, int]) -> dict[int, Fraction]:

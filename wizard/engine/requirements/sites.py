@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from typing import Any
@@ -16,52 +16,68 @@ from wizard.model.values.rulebook import Rulebook
 
 def resolve_sites(project: Project) -> dict[str, Any]:
     """Return the answers about sites. Guests without a site count at the first data site."""
-    sites = tuple(site for site in project.sites if site.role != "witness") or (Site(name="", role="data"),)
+    sites = tuple(site for site in project.sites if site.role != "witness")
+    if not sites:
+        sites = (Site(name="", role="data"),)
     occupied = {sites[0].name}
     if len(sites) > 1:
-        sites = tuple(sorted(sites, key=lambda site: site.role == "standby"))
-        default_site = next((site for site in sites if site.role == "data"), sites[0]).name
+        sites = tuple(sorted(sites, key=lambda site: site.role == "standby"))  # the standby site last
+        default_site = _first_data_site(sites).name
         occupied = {default_site if group.site is None else group.site for group in project.workload.groups}
         if len(occupied) == 1:
-            sites = tuple(sorted(sites, key=lambda site: site.name not in occupied))
+            sites = tuple(sorted(sites, key=lambda site: site.name not in occupied))  # the site with guests first
     with_guests = [site for site in sites if site.name in occupied]
     return {
         "sites": sites,
         "occupied": sum(site.count for site in with_guests) or 1,
-        "main_site": min(with_guests or sites, key=lambda site: site.role != "data"),
+        "main_site": _first_data_site(with_guests or sites),
         "standby": _standby_site(sites, occupied, project.availability or Availability()),
         "witnesses": tuple(site for site in project.sites if site.role == "witness"),
         "links": project.site_links,
     }
 
 
+def _first_data_site(sites: Sequence[Site]) -> Site:
+    """Return the first data site, or else the first site."""
+    return next((site for site in sites if site.role == "data"), sites[0])
+
+
 def _standby_site(sites: tuple[Site, ...], occupied: set[str], availability: Availability) -> Site | None:
-    if declared := [site for site in sites if site.role == "standby"]:
-        return declared[0]
+    """Return the declared standby site, or else an empty data site if the only one with guests needs a standby."""
+    for site in sites:
+        if site.role == "standby":
+            return site
     data_sites = [site for site in sites if site.role == "data"]
     empty = [site for site in data_sites if site.name not in occupied]
     has_targets = availability.site_rpo_minutes is not None or availability.site_rto_minutes is not None
     is_needed = availability.survive_site_loss or has_targets
-    return empty[0] if is_needed and empty and len(data_sites) - len(empty) == 1 else None
+    occupied_count = len(data_sites) - len(empty)
+    if is_needed and empty and occupied_count == 1:
+        return empty[0]
+    return None
 
 
 def stated_rpo(sites: Iterable[Site], shared: Fraction | None) -> Fraction | None:
     """Return the strictest specified RPO of the sites of one cluster; ``shared`` applies to those without their own."""
-    limits = [shared if site.rpo_minutes is None else site.rpo_minutes for site in sites] or [shared]
+    limits = [shared if site.rpo_minutes is None else site.rpo_minutes for site in sites]
+    if not limits:
+        return shared
     return min((limit for limit in limits if limit is not None), default=None)
 
 
 def overall_topology(answers: Answers) -> Topology | None:
     """Return the pinned topology, or a fleet if the project needs further clusters beside the pinned one."""
     pinned = answers.pins.topology
-    sites = answers.sites
+    if pinned is None:
+        return None
     if pinned is Topology.STRETCH_CEPH:
-        return Topology.FLEET if len(joinable_rooms(answers)) == ROOM_COUNTS[pinned] else pinned
-    if pinned is not None and answers.needs_further_clusters:
+        has_other_clusters = len(joinable_rooms(answers)) == ROOM_COUNTS[pinned]
+        return Topology.FLEET if has_other_clusters else pinned
+    if answers.needs_further_clusters:
         return Topology.FLEET
-    if pinned is None or (answers.occupied == 1 and answers.standby is None):
+    if answers.occupied == 1 and answers.standby is None:
         return pinned
-    may_span_all_sites = answers.survive_site_loss and all(site.role == "data" for site in sites)
+    may_span_all_sites = answers.survive_site_loss and all(site.role == "data" for site in answers.sites)
     return pinned if may_span_all_sites else Topology.FLEET
 
 
@@ -70,13 +86,19 @@ def joinable_rooms(answers: Answers) -> tuple[str, ...]:
     rooms = tuple(site.name for site in answers.sites if site.role == "data")
     has_guests = answers.main_site.role == "data"
     has_other_clusters = len(rooms) < len(answers.sites) or answers.needs_further_clusters
-    return rooms if has_guests and len(rooms) in ROOM_COUNTS.values() and has_other_clusters else ()
+    if has_guests and has_other_clusters and len(rooms) in ROOM_COUNTS.values():
+        return rooms
+    return ()
 
 
 def with_joined_rooms(answers: Answers, rooms: tuple[str, ...]) -> Answers:
     """Return the answers for a fleet in which one cluster spans these rooms, so that none is another's standby."""
-    standby = answers.standby if answers.standby is None or answers.standby.name not in rooms else None
-    return replace(answers, rooms=rooms, standby=standby) if rooms else answers
+    if not rooms:
+        return answers
+    standby = answers.standby
+    if standby is not None and standby.name in rooms:
+        standby = None
+    return replace(answers, rooms=rooms, standby=standby)
 
 
 def without_branches(answers: Answers, rules: Rulebook) -> Answers:
@@ -94,7 +116,10 @@ def has_mutual_standby(answers: Answers) -> bool:
     """Return whether several data sites with guests have to stand in for each other."""
     has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
     is_required = (answers.survive_site_loss or has_targets) and not answers.rooms
-    return is_required and answers.standby is None and sum(site.role == "data" for site in answers.sites) > 1
+    if not is_required or answers.standby is not None:
+        return False
+    roles = [site.role for site in answers.sites]
+    return roles.count("data") > 1
 
 
 def takeover_sites(answers: Answers) -> set[str]:
@@ -106,19 +131,23 @@ def takeover_sites(answers: Answers) -> set[str]:
 
 def groups_by_site(answers: Answers) -> dict[str, tuple[GuestGroup, ...]]:
     """Return the groups that normally run at each site. Those of joined rooms are listed under the first."""
-    names = {site.name: site.name for site in answers.sites} | dict.fromkeys(
-        answers.rooms, next(iter(answers.rooms), "")
-    )
-    by_site: dict[str, list[GuestGroup]] = {name: [] for name in names.values()}
-    headquarters = names[answers.headquarters.name]
+    listed_under = {site.name: site.name for site in answers.sites}
+    for room in answers.rooms:
+        listed_under[room] = answers.rooms[0]
+    by_site: dict[str, list[GuestGroup]] = {name: [] for name in listed_under.values()}
+    headquarters = listed_under[answers.headquarters.name]
     for group in answers.groups:
-        by_site[headquarters if group.site is None else names.get(group.site, headquarters)].append(group)
+        site = headquarters if group.site is None else listed_under.get(group.site, headquarters)
+        by_site[site].append(group)
     return {name: tuple(groups) for name, groups in by_site.items()}
 
 
 def replicated_guests(answers: Answers) -> dict[str, tuple[GuestGroup, ...]]:
     """Return the groups that another site takes over, for each site that has any."""
     standby = None if answers.standby is None else answers.standby.name
-    by_site = groups_by_site(answers).items()
-    chosen = {name: tuple(group for group in groups if group.standby) for name, groups in by_site}
-    return {name: groups for name, groups in chosen.items() if groups and name != standby}
+    by_site = {}
+    for site, groups in groups_by_site(answers).items():
+        replicated = tuple(group for group in groups if group.standby)
+        if replicated and site != standby:
+            by_site[site] = replicated
+    return by_site

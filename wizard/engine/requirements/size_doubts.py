@@ -29,7 +29,9 @@ NO_SIZE_DOUBTS: Final = SizeDoubts()
 
 def likelier_total(field: SizeField, total: int, guests: int, rules: Rulebook) -> int | None:
     """Return a total [bytes] in the next larger or smaller unit if it is implausible for this many guests."""
-    minimum, maximum = map(rules.whole, _LIMIT_RULES[field])
+    minimum_rule, maximum_rule = _LIMIT_RULES[field]
+    minimum = rules.whole(minimum_rule)
+    maximum = rules.whole(maximum_rule)
     if 0 < total < guests * minimum:
         return total * KIB
     return total // KIB if total > guests * maximum else None
@@ -40,11 +42,15 @@ def find_size_doubts(project: Project, rules: Rulebook) -> SizeDoubts:
     groups = project.workload.groups
     vms = [group for group in groups if not group.members and group.kind == "vm"]
     least_memory = min((group.memory for group in vms), default=0)
-    average_disk = sum(group.count * group.disk for group in vms) // (sum(group.count for group in vms) or 1)
-    unit = rules.whole("workload.memory_unit")
+    vm_count = sum(group.count for group in vms)
+    disk_bytes = sum(group.count * group.disk for group in vms)
+    average_disk = disk_bytes // vm_count if vm_count else 0
+    # Memory comes in binary units, so a size that is round only in MB was probably meant as one of them.
+    binary_unit = rules.whole("workload.memory_unit")
     sizes = {group.memory for group in groups} | {server.memory for server in project.existing.servers}
+    decimal_sizes = [size for size in sizes if size % MB == 0 and size % binary_unit != 0]
     return SizeDoubts(
         tiny_memory=least_memory if 0 < least_memory < rules.whole("workload.memory_minimum") else None,
         tiny_average_disk=average_disk if 0 < average_disk < rules.whole("workload.disk_minimum") else None,
-        decimal_memory=max((size for size in sizes if size % unit and not size % MB), default=None),
+        decimal_memory=max(decimal_sizes, default=None),
     )

@@ -29,9 +29,11 @@ def usage_reserve(workload: Workload, rules: Rulebook) -> Fraction:
 
 def allocated_disk_bytes(groups: Iterable[GuestGroup]) -> int:
     """Return the full size of the disks of some groups, however they are sized [bytes]."""
-    return sum(
-        group.count * (group.allocated_disk if isinstance(group, ResizedGroup) else group.disk) for group in groups
-    )
+    total = 0
+    for group in groups:
+        allocated = group.allocated_disk if isinstance(group, ResizedGroup) else group.disk
+        total += group.count * allocated
+    return total
 
 
 def size_by_usage(groups: tuple[GuestGroup, ...], workload: Workload, rules: Rulebook) -> tuple[GuestGroup, ...]:
@@ -41,33 +43,32 @@ def size_by_usage(groups: tuple[GuestGroup, ...], workload: Workload, rules: Rul
     def resize(group: GuestGroup) -> GuestGroup:
         memory = group.memory
         disk = group.disk
-        used = group.measured and group.measured.memory
+        used = group.measured.memory if group.measured else None
         if used and workload.shrink_memory is None and group.gpu is None:
             memory = min(memory, ceil_exact(used * (1 + reserve)))
         elif used and workload.shrink_memory and may_shrink(group):
             memory = shrunk_memory(memory, used, reserve, rules)
         if group.disk_used is not None:
             disk = min(disk, ceil_exact(group.disk_used * (1 + reserve)))
-        is_same = (memory, disk) == (group.memory, group.disk)
-        if is_same:
+        if memory == group.memory and disk == group.disk:
             return group
-        return ResizedGroup.model_construct(
-            **dict(group) | {"memory": memory, "disk": disk, "allocated_disk": group.disk}
-        )
+        fields = dict(group) | {"memory": memory, "disk": disk, "allocated_disk": group.disk}
+        return ResizedGroup.model_construct(**fields)
 
-    return tuple(map(resize, groups))
+    return tuple(resize(group) for group in groups)
 
 
 def may_shrink(group: GuestGroup) -> bool:
     """Return whether a group's VMs may get less memory. A database uses all of it as a cache, and a GPU pins it."""
-    return not (
-        group.keeps_memory or group.disks_only or group.gpu or any(name.startswith("sql") for name in group.software)
-    )
+    if group.keeps_memory or group.disks_only or group.gpu:
+        return False
+    return not any(name.startswith("sql") for name in group.software)
 
 
 def shrunk_memory(allocated: int, used: int, reserve: Fraction, rules: Rulebook) -> int:
     """Return the memory of a VM that is made smaller [bytes]."""
     step = max(1, ceil_exact(rules("measured.memory_step")))
+    # This is ceil(used * (1 + reserve) / step), in integers.
     steps = ceil_div(used * (reserve.denominator + reserve.numerator), reserve.denominator * step)
     return min(allocated, steps * step)
 
