@@ -51,19 +51,22 @@ class Formula:
         self.text = text
         body = ast.parse(text, mode="eval").body
         name_nodes = [node for node in ast.walk(body) if isinstance(node, ast.Name) and node.id not in _RESERVED_NAMES]
-        self.names = tuple(dict.fromkeys(node.id for node in sorted(name_nodes, key=lambda node: node.col_offset)))
+        name_nodes.sort(key=lambda node: node.col_offset)  # ast.walk() does not follow the order of the text
+        self.names = tuple(dict.fromkeys(node.id for node in name_nodes))
         # The text itself is never run, only the tree that _to_exact_ast() builds from the permitted constructs.
-        inputs = ast.arguments([], [ast.arg(name) for name in self.names], None, [], [], None, [])
-        code = ast.fix_missing_locations(ast.Expression(ast.Lambda(inputs, _to_exact_ast(body))))
-        self.__call__ = eval(
-            compile(code, f"<{text}>", "eval"), {"__builtins__": {}, "Fraction": Fraction, **_FUNCTIONS}
-        )
+        parameters = [ast.arg(name) for name in self.names]
+        signature = ast.arguments(posonlyargs=[], args=parameters, kwonlyargs=[], kw_defaults=[], defaults=[])
+        function = ast.Expression(ast.Lambda(signature, _to_exact_ast(body)))
+        code = compile(ast.fix_missing_locations(function), f"<{text}>", "eval")
+        self.__call__ = eval(code, {"__builtins__": {}, "Fraction": Fraction, **_FUNCTIONS})
 
     def evaluate(self, inputs: Mapping[str, Any]) -> Any:
         """Return the exact value for a calculation's inputs, which may include money and unused names."""
-        return self(
-            *[value if isinstance(value := inputs[name], int) else _to_exact_number(value) for name in self.names]
-        )
+        arguments = []
+        for name in self.names:
+            value = inputs[name]
+            arguments.append(value if isinstance(value, int) else _to_exact_number(value))
+        return self(*arguments)
 
 
 class BoundFormula:
@@ -116,6 +119,7 @@ def _to_exact_ast(node: ast.expr) -> ast.expr:
         case ast.BinOp(left=left, op=ast.Div(), right=right):
             return _fraction_ast(left, right)
         case ast.BinOp(left=left, op=ast.Pow() as op, right=right):
+            # An integer to a negative power would be a float.
             return ast.BinOp(_fraction_ast(left), op, _to_exact_ast(right))
         case ast.BinOp(left=left, op=op, right=right) if isinstance(op, _PLAIN_OPERATORS):
             return ast.BinOp(_to_exact_ast(left), op, _to_exact_ast(right))
@@ -133,12 +137,14 @@ def _fraction_ast(*parts: ast.expr) -> ast.expr:
 def _rounding_ast(mode: str, amount: ast.expr) -> ast.expr:
     numerator, denominator = _split_ratio(amount)
     if mode == "ceil":
+        # ceil(n / d) is -(-n // d).
         return _negate_ast(ast.BinOp(_negate_ast(numerator), ast.FloorDiv(), denominator))
     if mode == "round":
-        doubled = _multiply_ast(ast.Constant(2), denominator)
-        return ast.BinOp(
-            ast.BinOp(_multiply_ast(ast.Constant(2), numerator), ast.Add(), denominator), ast.FloorDiv(), doubled
-        )
+        # round(n / d) is (2n + d) // 2d, so a half is rounded up.
+        doubled_numerator = _multiply_ast(ast.Constant(2), numerator)
+        doubled_denominator = _multiply_ast(ast.Constant(2), denominator)
+        dividend = ast.BinOp(doubled_numerator, ast.Add(), denominator)
+        return ast.BinOp(dividend, ast.FloorDiv(), doubled_denominator)
     return ast.BinOp(numerator, ast.FloorDiv(), denominator)
 
 
@@ -147,9 +153,9 @@ def _split_ratio(amount: ast.expr) -> tuple[ast.expr, ast.expr]:
     match amount:
         case ast.BinOp(left=left, op=ast.Mult() | ast.Div() as op, right=right):
             numerator, denominator = _split_ratio(left)
-            right_numerator, right_denominator = (
-                _split_ratio(right) if isinstance(op, ast.Mult) else reversed(_split_ratio(right))
-            )
+            right_numerator, right_denominator = _split_ratio(right)
+            if isinstance(op, ast.Div):
+                right_numerator, right_denominator = right_denominator, right_numerator
             return _multiply_ast(numerator, right_numerator), _multiply_ast(denominator, right_denominator)
         case ast.Name():
             name = _to_exact_ast(amount)
@@ -158,6 +164,7 @@ def _split_ratio(amount: ast.expr) -> tuple[ast.expr, ast.expr]:
 
 
 def _multiply_ast(left: ast.expr, right: ast.expr) -> ast.expr:
+    """Multiply two expressions, leaving out a factor of 1."""
     match left, right:
         case (ast.Constant(value=1), product) | (product, ast.Constant(value=1)):
             return product
@@ -175,4 +182,6 @@ def _to_exact_number(value: Any) -> Any:
         value = Fraction(value)
     if isinstance(value, Fraction) and value.denominator == 1:
         return value.numerator
-    return list(map(_to_exact_number, value)) if isinstance(value, tuple | list) else value
+    if isinstance(value, tuple | list):
+        return [_to_exact_number(number) for number in value]
+    return value

@@ -29,12 +29,20 @@ def build_calculation(
     checkpoint()
     inputs = input_values(given)
     compiled = compile_formula(formula) if isinstance(formula, str) else formula
-    result = without_provenance(
-        compiled.evaluate(inputs)
-    )  # a single-input formula returns that input, so drop its provenance
+    # A formula of a single input returns that input, so drop its provenance.
+    result = without_provenance(compiled.evaluate(inputs))
     if isinstance(result, Fraction) and result.denominator == 1:
         result = int(result)
-    return Calculation(key, title, compiled.text, inputs, result, unit, rules, input_units(given))
+    return Calculation(
+        key=key,
+        title=title,
+        formula=compiled.text,
+        inputs=inputs,
+        result=result,
+        unit=unit,
+        rules=rules,
+        units=input_units(given),
+    )
 
 
 class Ledger:

@@ -90,9 +90,10 @@ class BackupPlan:
         """Price of the servers, including subscriptions for the whole term [cents]."""
         if self.server is None:
             return 0
-        one_location = self.servers_per_location * self.server.cents
-        second = (self.locations - 1) * one_location if self.offsite is None else self.offsite.cents
-        return one_location + second + self.servers_per_location * self.media.cents
+        first_location = self.servers_per_location * self.server.cents
+        other_locations = (self.locations - 1) * first_location if self.offsite is None else self.offsite.cents
+        media = self.servers_per_location * self.media.cents
+        return first_location + other_locations + media
 
 
 def copied_bytes(stored_bytes: int, sources: int, servers: int) -> int:

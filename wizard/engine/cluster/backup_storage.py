@@ -36,16 +36,21 @@ class Datastore:
     def drive_quantities(self) -> tuple[tuple[Drive, int], ...]:
         """Each drive model with its quantity, including metadata drives."""
         data_drives = (self.drive, self.drive_count)
-        return (data_drives,) if self.special is None else (data_drives, (self.special, self.special_count))
+        if self.special is None:
+            return (data_drives,)
+        return data_drives, (self.special, self.special_count)
 
     def as_layout(self) -> PoolLayout:
         """Return the datastore as a configuration stores it."""
+        special = []
+        if self.special is not None:
+            special.append(Drives(part=self.special, count=self.special_count))
         fields = {
             "medium": "disk" if self.drive.kind == "hdd" else "flash",
             "layout": self.layout,
             "width": self.width,
             "drives": (Drives(part=self.drive, count=self.drive_count),),
-            "special": () if self.special is None else (Drives(part=self.special, count=self.special_count),),
+            "special": tuple(special),
         }
         return PoolLayout.model_validate(fields)
 
@@ -81,12 +86,9 @@ class TapeChoice:
     def cents(self) -> int:
         """Total price of the device, adapters and cartridges [cents]."""
         cleaning = 0 if self.cleaning is None else self.cleaning.cents
-        return (
-            self.device.cents
-            + self.adapter_count * self.adapter.cents
-            + self.cartridge_count * self.media.cents
-            + cleaning
-        )
+        adapters = self.adapter_count * self.adapter.cents
+        cartridges = self.cartridge_count * self.media.cents
+        return self.device.cents + adapters + cartridges + cleaning
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +126,9 @@ class BackupMedia:
     def occupied_bays(self, drive: Drive) -> int:
         """Return the number of bays of this drive's form factor that removable disks occupy."""
         choice = self.removable
-        return choice.per_set if choice is not None and choice.drive.form == drive.form else 0
+        if choice is None or choice.drive.form != drive.form:
+            return 0
+        return choice.per_set
 
     @property
     def cents(self) -> int:

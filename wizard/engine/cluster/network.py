@@ -59,19 +59,22 @@ class SwitchStack:
         fields = {
             "switches": (Switches(part=self.switch, count=self.switch_count),),
             "networks": self.networks,
-            "peer_connector": self.peer_port and self.peer_port.connector,
-            "peer_gbps": self.peer_port and self.peer_port.gbps,
+            "peer_connector": self.peer_port.connector if self.peer_port else None,
+            "peer_gbps": self.peer_port.gbps if self.peer_port else None,
         }
         return SwitchSet.model_validate(fields)
 
     @property
     def inter_switch_cables(self) -> int:
         """Number of cables between the switches of one site."""
-        return self.sets * self.peer_links + (self.sets - 1) * self.width
+        within_pairs = self.sets * self.peer_links
+        between_pairs = (self.sets - 1) * self.width
+        return within_pairs + between_pairs
 
     def uplink_gbps(self, target: str) -> int:
         """Return the total bandwidth of one site's uplinks to ``target`` [Gbit/s]."""
-        return self.sets * self.width * self.kind.gbps * sum(number for name, number in self.uplinks if name == target)
+        ports_per_switch = sum(ports for destination, ports in self.uplinks if destination == target)
+        return self.sets * self.width * ports_per_switch * self.kind.gbps
 
     @property
     def cents(self) -> int:
@@ -105,8 +108,12 @@ class ClusterNetwork:
     @property
     def backup_stack(self) -> SwitchStack | None:
         """The new switches that the backup servers are connected to, if any."""
-        names = (need.name for need, _ in self.ports if need.name == "backup" or need.backup_servers)
-        return next(filter(None, map(self.stack_for, names)), None)
+        for need, _ in self.ports:
+            if need.name == "backup" or need.backup_servers:
+                stack = self.stack_for(need.name)
+                if stack is not None:
+                    return stack
+        return None
 
     def stack_for(self, network: str) -> SwitchStack | None:
         """Return the new switches of a network, if it has any."""

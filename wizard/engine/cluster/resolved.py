@@ -63,16 +63,19 @@ class ClusterPool:
     def is_uniform(self) -> bool:
         """Whether all machines have the same complete groups of drives of one size."""
         sizes = self.first.sizes
-        equal = all(member.drives.sizes == sizes and member.drives.width == self.first.width for member in self.members)
-        complete = (
-            sum(member.machines for member in self.members) == self.machines and not len(sizes) % self.first.width
-        )
-        return equal and complete and sizes[0] == sizes[-1]
+        width = self.first.width
+        are_equal = all(member.drives.sizes == sizes and member.drives.width == width for member in self.members)
+        is_in_every_machine = sum(member.machines for member in self.members) == self.machines
+        has_complete_groups = len(sizes) % width == 0
+        return are_equal and is_in_every_machine and has_complete_groups and sizes[0] == sizes[-1]
 
     @property
     def slowest_drive(self) -> Drive:
         """The drive that limits the pool's speed; one without a rating counts as the slowest of its kind."""
-        drives = (component.part for member in self.members for component in member.drives.drives)
+        drives = []
+        for member in self.members:
+            for component in member.drives.drives:
+                drives.append(component.part)
         return min(drives, key=lambda drive: (_SLOWEST_FIRST.index(drive.kind), drive.write_iops or 0))
 
     @property
@@ -113,7 +116,10 @@ class ResolvedCluster:
         merged: list[NodeKind] = []
         for kind in self.groups:
             for index, (other, capacity) in enumerate(merged):
-                if capacity == kind.capacity and kind.group.changed(site=other.site, count=other.count) == other:
+                is_same_hardware = (
+                    capacity == kind.capacity and kind.group.changed(site=other.site, count=other.count) == other
+                )
+                if is_same_hardware:
                     merged[index] = NodeKind(other.changed(count=other.count + kind.group.count), capacity)
                     break
             else:
@@ -124,16 +130,20 @@ class ResolvedCluster:
     def pools(self) -> tuple[ClusterPool, ...]:
         """The pools of the nodes or of the storage system, flash first."""
         array = self.hardware.array
-        holders = [(1, array.pools)] if array else [(group.count, group.pools) for group, _ in self.kinds]
-        pools = (
-            ClusterPool(
-                medium,
-                1 if array else self.shape.nodes,
-                tuple(PoolMember(n, pool) for n, layouts in holders for pool in layouts if pool.medium == medium),
-            )
-            for medium in STORAGE_MEDIA
-        )
-        return tuple(pool for pool in pools if pool.members)
+        if array:
+            machines = 1
+            holders = [(1, array.pools)]
+        else:
+            machines = self.shape.nodes
+            holders = [(kind.group.count, kind.group.pools) for kind in self.kinds]
+        pools = []
+        for medium in STORAGE_MEDIA:
+            members = []
+            for count, layouts in holders:
+                members += [PoolMember(count, layout) for layout in layouts if layout.medium == medium]
+            if members:
+                pools.append(ClusterPool(medium, machines, tuple(members)))
+        return tuple(pools)
 
     @property
     def node_pools(self) -> tuple[ClusterPool, ...]:
@@ -143,12 +153,18 @@ class ResolvedCluster:
     @cached_property
     def node_capacities(self) -> tuple[Resources, ...]:
         """Cores and memory available to guests, per node."""
-        return tuple(capacity for group, capacity in self.groups for _ in range(group.count))
+        capacities = []
+        for group, capacity in self.groups:
+            capacities += [capacity] * group.count
+        return tuple(capacities)
 
     def surviving_amounts(self, amounts: Sequence[int], failures: int) -> list[int]:
         """Return the amounts of the nodes that survive the worst failure: of the largest nodes, or of a site."""
         if failures and self.shape.sites > 1:
-            return min(([amounts[node] for node in nodes] for nodes in self.survivors_by_lost_site), key=sum)
+            outcomes = []
+            for survivors in self.survivors_by_lost_site:
+                outcomes.append([amounts[node] for node in survivors])
+            return min(outcomes, key=sum)
         return sorted(amounts)[: len(amounts) - failures]
 
     def available(self, resource: ComputeResource, failures: int) -> int:
@@ -160,4 +176,8 @@ class ResolvedCluster:
         """For each site, last first, the indices of the nodes at the other sites."""
         nodes = self.shape.nodes
         sites = self.shape.sites
-        return [[node for node in range(nodes) if node * sites // nodes != lost] for lost in reversed(range(sites))]
+        survivors = []
+        for lost_site in reversed(range(sites)):
+            # The nodes are numbered site by site, so node * sites // nodes is the site of a node.
+            survivors.append([node for node in range(nodes) if node * sites // nodes != lost_site])
+        return survivors
