@@ -36,9 +36,9 @@ def min_ceph_nodes(context: Context) -> int:
 
     A QDevice votes in Corosync but not among the monitors, so it does not make an even count sufficient.
     """
-    return max(
-        required_ceph_copies(context), 2 * context.answers.node_failures + 1, min_cluster_nodes(0, context.rules)
-    )
+    for_copies = required_ceph_copies(context)
+    for_monitors = 2 * context.answers.node_failures + 1
+    return max(for_copies, for_monitors, min_cluster_nodes(0, context.rules))
 
 
 def _check_copy_limit(context: Context) -> Reason | None:
@@ -57,9 +57,10 @@ def _check_copy_limit(context: Context) -> Reason | None:
 
 
 def _switched_exclusions(context: Context, topology: Topology = Topology.HCI_CEPH) -> tuple[Reason, ...]:
+    min_nodes_per_room = ceil_div(min_ceph_nodes(context), planned_rooms(topology, context))
     return collect_reasons(
         _check_copy_limit(context),
-        check_node_limit(context, ceil_div(min_ceph_nodes(context), planned_rooms(topology, context))),
+        check_node_limit(context, min_nodes_per_room),
         *site_exclusions(context, topology),
         check_failover_time(context),
     )
@@ -84,6 +85,9 @@ def _mesh_exclusions(context: Context) -> tuple[Reason, ...]:
 def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
     is_mesh = topology is Topology.HCI_CEPH_MESH
     profiles = erasure.requested_profiles(context)
+    profile = None
+    if not context.answers.survive_rack_loss:  # each chunk would need a rack of its own
+        profile = erasure.widest_profile(profiles, nodes, context.rules)
     return Shape(
         topology,
         nodes=nodes,
@@ -97,7 +101,7 @@ def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
             networks.mesh_network(context, nodes) if is_mesh else networks.ceph_network(context),
         ),
         qdevice=needs_qdevice(nodes),
-        erasure=None if context.answers.survive_rack_loss else erasure.widest_profile(profiles, nodes, context.rules),
+        erasure=profile,
     )
 
 

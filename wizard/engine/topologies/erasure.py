@@ -19,7 +19,9 @@ from wizard.model.values.text import Text
 def standard_profiles(rules: Rulebook) -> tuple[Chunks, ...]:
     """Return the profiles that the search uses, the one with the fewest chunks first."""
     coding = rules.whole("ceph.capacity.min_coding")
-    return tuple(Chunks(rules.whole(f"ceph.erasure.data_{width}"), coding) for width in ("narrow", "wide"))
+    narrow = Chunks(rules.whole("ceph.erasure.data_narrow"), coding)
+    wide = Chunks(rules.whole("ceph.erasure.data_wide"), coding)
+    return narrow, wide
 
 
 def requested_profiles(context: Context) -> tuple[Chunks, ...]:
@@ -44,9 +46,11 @@ def widest_profile(profiles: tuple[Chunks, ...], nodes: int, rules: Rulebook) ->
 
 def request_reason(topology: Topology, rooms: int, max_nodes: int, context: Context) -> Reason | None:
     """Return why a cluster cannot have the erasure coding that the project asks for, if it does."""
-    if not (profiles := requested_profiles(context)):
+    profiles = requested_profiles(context)
+    if not profiles:
         return None
-    return profile_reason(profiles[0], topology, rooms, context) or node_count_reason(profiles[0], max_nodes, context)
+    narrowest = profiles[0]
+    return profile_reason(narrowest, topology, rooms, context) or node_count_reason(narrowest, max_nodes, context)
 
 
 def profile_reason(chunks: Chunks, topology: Topology, rooms: int, context: Context) -> Reason | None:
@@ -58,7 +62,8 @@ def profile_reason(chunks: Chunks, topology: Topology, rooms: int, context: Cont
             "Erasure coding with {chunks:chunk|chunks} is requested; only a Ceph cluster has it.", chunks=chunks.total
         )
         return context.reason("ceph.erasure.data_narrow", text)
-    if chunks.coding < (least := rules.whole("ceph.capacity.min_coding")):
+    least = rules.whole("ceph.capacity.min_coding")
+    if chunks.coding < least:
         text = Text("With 1 coding chunk, a second failure during a rebuild loses data; use at least {n}.", n=least)
         return context.reason("ceph.capacity.min_coding", text)
     if topology is Topology.STRETCH_CEPH:
@@ -70,12 +75,13 @@ def profile_reason(chunks: Chunks, topology: Topology, rooms: int, context: Cont
             "need one of its own. Use replicas."
         )
         return context.reason("ceph.erasure.data_narrow", text.filled(profile=chunks.profile, n=chunks.total))
-    if answers.node_failures > chunks.total - chunks.min_size or answers.disk_failures > chunks.coding:
+    tolerated_nodes = chunks.total - chunks.min_size
+    if answers.node_failures > tolerated_nodes or answers.disk_failures > chunks.coding:
         text = Text(
             "Erasure coding {profile} keeps running through {nodes:node failure|node failures} and loses no data with "
             "{drives:failed drive|failed drives}; the project requires more.",
             profile=chunks.profile,
-            nodes=chunks.total - chunks.min_size,
+            nodes=tolerated_nodes,
             drives=chunks.coding,
         )
         return context.reason("ceph.capacity.min_coding", text)
@@ -84,7 +90,8 @@ def profile_reason(chunks: Chunks, topology: Topology, rooms: int, context: Cont
 
 def node_count_reason(chunks: Chunks, nodes: int, context: Context) -> Reason | None:
     """Return a reason if a cluster of at most this many nodes is too small for a profile."""
-    if nodes >= (needed := nodes_for(chunks, context.rules)):
+    needed = nodes_for(chunks, context.rules)
+    if nodes >= needed:
         return None
     text = Text("Erasure coding {profile} needs {needed:node|nodes}, including one to rebuild on; here there are {n}.")
     return context.reason("ceph.capacity.spare_hosts", text.filled(profile=chunks.profile, needed=needed, n=nodes))

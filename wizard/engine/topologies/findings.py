@@ -69,6 +69,7 @@ def check_rack_layout(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
 
 def check_empty_sites(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about sites that get no compute nodes because they have no guests."""
+    # If one site has all guests, it is listed first.
     for site in context.answers.sites[cluster.shape.sites :]:
         text = Text("{site} has no VMs, so no VM nodes are planned there.", site=site.name)
         yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
@@ -107,10 +108,9 @@ def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Find
         text = Text(
             "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=cluster.shape.nodes, most=max_nodes
         )
-        is_allowed = cluster.shape.nodes <= (enforced_limits(context.answers, context.rules).max_mesh_nodes or 0)
-        yield context.finding(
-            Level.ADVICE if is_allowed else Level.WARNING, "cluster.mesh_nodes_recommended/size", text
-        )
+        allowed_by_standard = enforced_limits(context.answers, context.rules).max_mesh_nodes or 0
+        level = Level.ADVICE if cluster.shape.nodes <= allowed_by_standard else Level.WARNING
+        yield context.finding(level, "cluster.mesh_nodes_recommended/size", text)
     if context.answers.grows and context.answers.years:
         text = Text("Growth is planned, but a mesh is hard to extend: each new node needs a port on every other node.")
         yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended/growth", text)
@@ -135,6 +135,7 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
     if not cluster.shape.qdevice:
         return
     port = context.rules.whole("cluster.qdevice_port")
+    has_other_host = cluster.has_quorum_host or context.answers.qdevice_on_storage
     if context.answers.qdevice_on_storage:
         yield from _check_qdevice_on_storage(cluster, context, port)
     if context.answers.backup_wanted and context.answers.backup.qdevice:
@@ -151,7 +152,7 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
             port=str(port),
         )
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
-    elif not (cluster.has_quorum_host or context.answers.qdevice_on_storage) and context.answers.backup_wanted:
+    elif context.answers.backup_wanted and not has_other_host:
         text = Text(
             "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it "
             "or remove the key after setup (TCP port {port}).",
@@ -169,11 +170,11 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
 
 def check_ceph_monitors(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report how many monitors Ceph needs for the planned failures."""
-    amount = required_monitors(cluster.shape)
+    monitors = required_monitors(cluster.shape)
     rules = context.rules
-    if amount is None or cluster.shape.tie_breaker:
+    if monitors is None or cluster.shape.tie_breaker:
         return
-    required = amount.value(rules)
+    required = monitors.value(rules)
     default = rules("ceph.monitors")
     if required > default:
         text = Text(
@@ -212,11 +213,12 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
     )
     yield context.finding(Level.ADVICE, "cluster.stretch_monitors", text)
     nodes_to_heal = context.rules("cluster.stretch_heal_nodes_per_site")
-    if shape.nodes // shape.sites < nodes_to_heal:
+    nodes_per_site = shape.nodes // shape.sites
+    if nodes_per_site < nodes_to_heal:
         text = Text(
             "With {n:node|nodes} per site, a failed node’s replicas cannot be rebuilt within its site; that requires "
             "{heal:node|nodes}.",
-            n=shape.nodes // shape.sites,
+            n=nodes_per_site,
             heal=nodes_to_heal,
         )
         yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site/stretch", text)

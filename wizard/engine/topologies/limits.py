@@ -26,7 +26,10 @@ def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterat
         least = max(least, context.rules.whole("cluster.nodes_minimum"))
     if shape.nodes < least:
         yield Text("The cluster has {n:node|nodes}; the standard asks for {least}.", n=shape.nodes, least=least)
-    most = None if limits.vms_per_node is None else limits.vms_per_node * shape.survivors
-    if most and context.demand.guests > most and (vms := context.answers.guests.vm_count) > most:
+    if not limits.vms_per_node:
+        return
+    most_vms = limits.vms_per_node * shape.survivors
+    vms = context.answers.guests.vm_count
+    if most_vms and context.demand.guests > most_vms and vms > most_vms:
         text = Text("A node runs up to {n:VM|VMs}; the standard allows {most}.")
         yield text.filled(n=ceil_div(vms, shape.survivors), most=limits.vms_per_node)

@@ -97,15 +97,15 @@ def mesh_network(context: Context, nodes: int) -> NetworkNeed:
 
 def replication_network(context: Context, fabric: Fabric) -> NetworkNeed:
     """Return the dedicated network for replication and live migration."""
-    direct = fabric is Fabric.DIRECT
+    is_direct = fabric is Fabric.DIRECT
     return NetworkNeed(
         name="replication",
-        links=context.rules.whole("network.replication_links_direct" if direct else "network.replication_links"),
+        links=context.rules.whole("network.replication_links_direct" if is_direct else "network.replication_links"),
         gbps=context.rules.whole("network.replication_gbps"),
         fabric=fabric,
         dedicated=True,
-        redundancy="manual" if direct else "lacp",
-        fallback="by-hand" if direct else "bond",
+        redundancy="manual" if is_direct else "lacp",
+        fallback="by-hand" if is_direct else "bond",
         rationale=Text("VM disk replication and live migration, separate from VM traffic."),
     )
 
@@ -119,7 +119,9 @@ def existing_storage_network(context: Context, store: ExternalStorage, fabric: F
     """
     rules = context.rules
     is_block = store.kind in ("fc", "sas", "iscsi")
-    direct = store.kind in ("fc", "sas") or (store.kind in ("iscsi", "ceph") and fabric is Fabric.LAN)
+    has_own_fabric = store.kind in ("fc", "sas")
+    needs_no_switches = store.kind in ("iscsi", "ceph") and fabric is Fabric.LAN
+    is_direct = has_own_fabric or needs_no_switches
     speed_rules = {"fc": "network.fc_gbps", "sas": "network.sas_gbps", "ceph": "network.storage_gbps_ceph"}
     media: dict[str, Medium] = {"fc": "fc", "sas": "sas"}
     bond: RedundancyScheme = "lan-bond" if fabric is Fabric.LAN else "lacp"
@@ -127,7 +129,7 @@ def existing_storage_network(context: Context, store: ExternalStorage, fabric: F
         name="storage",
         links=rules.whole("network.storage_links"),
         gbps=rules.whole(speed_rules.get(store.kind, "network.storage_gbps")),
-        fabric=Fabric.ARRAY if direct else fabric,
+        fabric=Fabric.ARRAY if is_direct else fabric,
         dedicated=True,
         redundancy="switched-multipath" if is_block else bond,
         rationale=Text("VM disks are on the existing storage ({kind}).", kind=STORAGE_LABELS[store.kind]),
@@ -177,8 +179,11 @@ def management_networks(context: Context) -> tuple[NetworkNeed, ...]:
 
 def tie_breaker_networks(context: Context) -> tuple[NetworkNeed, ...]:
     """Return the networks of a tie-breaker, all on the customer's switches. A distant one is no Corosync member."""
-    corosync = () if is_tie_breaker_distant(context) else (corosync_network(context, Fabric.LAN),)
-    return production_network(context, Fabric.LAN), *corosync, *management_networks(context)
+    needs = [production_network(context, Fabric.LAN)]
+    if not is_tie_breaker_distant(context):
+        needs.append(corosync_network(context, Fabric.LAN))
+    needs += management_networks(context)
+    return tuple(needs)
 
 
 def backup_network(context: Context, gbps: int, connector: Connector | None, servers: int, sites: int) -> NetworkNeed:

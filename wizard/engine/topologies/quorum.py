@@ -69,9 +69,8 @@ def required_monitors(shape: Shape) -> BoundFormula | None:
         return None
     if shape.tie_breaker:
         return BoundFormula(STRETCH_MONITORS_FORMULA, monitors="cluster.stretch_monitors")
-    return BoundFormula(
-        MONITORS_FORMULA, {"failures": (shape.failures - shape.rack_failures, "nodes")}, least="ceph.monitors"
-    )
+    failures = shape.failures - shape.rack_failures
+    return BoundFormula(MONITORS_FORMULA, {"failures": (failures, "nodes")}, least="ceph.monitors")
 
 
 def calculate_quorum(shape: Shape, ledger: Ledger) -> Quorum:
@@ -82,15 +81,20 @@ def calculate_quorum(shape: Shape, ledger: Ledger) -> Quorum:
     Quorum
         ``node_failures_tolerated`` assumes that the QDevice is reachable.
     """
-    nodes = shape.nodes
-    tie_breaker = shape.tie_breaker and not shape.far_tie_breaker
-    qdevice = shape.qdevice or shape.far_tie_breaker
+    # A distant tie-breaker is no node: it votes as a QDevice.
+    has_qdevice = shape.qdevice or shape.far_tie_breaker
+    qdevice_votes = 1 if has_qdevice else 0
+    tie_breaker_votes = 1 if shape.tie_breaker and not shape.far_tie_breaker else 0
     votes = ledger.record_figure(
         "quorum.votes",
         Text("Votes"),
         "nodes + qdevice + tie_breaker",
         "votes",
-        {"nodes": (nodes, "votes"), "qdevice": (int(qdevice), "votes"), "tie_breaker": (int(tie_breaker), "votes")},
+        {
+            "nodes": (shape.nodes, "votes"),
+            "qdevice": (qdevice_votes, "votes"),
+            "tie_breaker": (tie_breaker_votes, "votes"),
+        },
     )
     needed = ledger.record_figure(
         "quorum.needed", Text("Votes required"), "floor(votes / 2) + 1", "votes", {"votes": votes}
@@ -107,14 +111,23 @@ def calculate_quorum(shape: Shape, ledger: Ledger) -> Quorum:
         Text("Node failures tolerated with quorum, without the external vote"),
         "max(votes - outside - needed, 0)",
         "nodes",
-        {"votes": votes, "outside": (int(qdevice) + int(tie_breaker), "votes"), "needed": needed},
+        {"votes": votes, "outside": (qdevice_votes + tie_breaker_votes, "votes"), "needed": needed},
     )
     membership_time = _record_membership_time(shape.corosync_members, ledger)
     monitor_amount = required_monitors(shape)
     monitor_count = None
     if monitor_amount is not None:
         monitor_count = ledger.record_amount("quorum.monitors", Text("Ceph monitors"), monitor_amount, "monitors")
-    return Quorum(votes, needed, tolerated, qdevice, shape.tie_breaker, without_witness, membership_time, monitor_count)
+    return Quorum(
+        votes=votes,
+        needed=needed,
+        node_failures_tolerated=tolerated,
+        qdevice=has_qdevice,
+        tie_breaker=shape.tie_breaker,
+        node_failures_without_witness=without_witness,
+        reform_seconds=membership_time,
+        monitors=monitor_count,
+    )
 
 
 def _record_membership_time(members: int, ledger: Ledger) -> Fraction | None:

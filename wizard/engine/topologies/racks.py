@@ -22,22 +22,26 @@ def distribute_over_racks(shapes: Iterable[Shape], context: Context) -> Iterator
     for shape in shapes:
         if not context.answers.survive_rack_loss or shape.sites > 1:  # surviving a site loss covers a rack loss
             yield shape
-        elif _rack_loss_objection(shape, context) is None and shape.nodes % (racks := _rack_count(shape, context)) == 0:
+            continue
+        if _rack_loss_objection(shape, context) is not None:
+            continue
+        racks = _rack_count(shape, context)
+        if shape.nodes % racks == 0:
             lost = max(shape.failures, shape.nodes // racks)
             yield replace(shape, racks=racks, failures=lost, rack_failures=lost - shape.failures)
 
 
 def rack_loss_reason(largest: Shape, context: Context) -> Reason:
     """Return why no shape up to the largest one survives the loss of a rack."""
-    uneven = Text("{nodes:node|nodes} cannot be split evenly across {racks:rack|racks}.")
-    explanation = _rack_loss_objection(largest, context) or uneven.filled(
-        nodes=largest.nodes, racks=_rack_count(largest, context)
-    )
+    explanation = _rack_loss_objection(largest, context)
+    if explanation is None:
+        uneven = Text("{nodes:node|nodes} cannot be split evenly across {racks:rack|racks}.")
+        explanation = uneven.filled(nodes=largest.nodes, racks=_rack_count(largest, context))
     return context.reason("cluster.racks", Text("The loss of 1 rack must be tolerated. {why}", why=explanation))
 
 
 def _rack_count(shape: Shape, context: Context) -> int:
-    if shape.storage is StorageKind.CEPH:
+    if shape.storage is StorageKind.CEPH:  # each rack holds one copy
         return shape.copies
     if shape.storage is StorageKind.ZFS:  # a replica may be on any other node
         return shape.nodes
@@ -47,8 +51,9 @@ def _rack_count(shape: Shape, context: Context) -> int:
 def _rack_loss_objection(shape: Shape, context: Context) -> Text | None:
     if not shape.failures:
         return Text("This requires HA and at least one planned node failure.")
-    if shape.storage is StorageKind.EXTERNAL and (
-        (existing := best_existing_storage(context)) is None or existing.kind != "ceph"
-    ):
-        return Text("A storage system sits in a single rack and would be lost with it.")
-    return None
+    if shape.storage is not StorageKind.EXTERNAL:
+        return None
+    existing = best_existing_storage(context)
+    if existing is not None and existing.kind == "ceph":
+        return None
+    return Text("A storage system sits in a single rack and would be lost with it.")

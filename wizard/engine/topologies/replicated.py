@@ -113,19 +113,27 @@ def _cluster_exclusions(context: Context) -> tuple[Reason, ...]:
 
 
 def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
-    is_pair = nodes == _TWO_NODES
+    if nodes == _TWO_NODES:
+        needs = (
+            networks.production_network(context, Fabric.LAN),
+            networks.corosync_network(context, Fabric.DIRECT),
+            networks.replication_network(context, Fabric.DIRECT),
+        )
+    else:
+        needs = (
+            networks.production_network(context, Fabric.PAIR),
+            networks.corosync_network(context, Fabric.MANAGEMENT),
+            networks.replication_network(context, Fabric.PAIR),
+        )
+    replicas = max(1, context.answers.node_failures)
     return Shape(
         topology,
         nodes=nodes,
         sites=1,
         failures=context.answers.node_failures,
         storage=StorageKind.ZFS,
-        copies=max(1, context.answers.node_failures) + 1,
-        networks=(
-            networks.production_network(context, Fabric.LAN if is_pair else Fabric.PAIR),
-            networks.corosync_network(context, Fabric.DIRECT if is_pair else Fabric.MANAGEMENT),
-            networks.replication_network(context, Fabric.DIRECT if is_pair else Fabric.PAIR),
-        ),
+        copies=1 + replicas,
+        networks=needs,
         qdevice=needs_qdevice(nodes),
     )
 
@@ -135,7 +143,8 @@ def _two_nodes(context: Context) -> range:
 
 
 def _cluster_nodes(context: Context) -> range:
-    return range(min_cluster_nodes(context.answers.node_failures, context.rules), _max_nodes(context) + 1)
+    min_nodes = min_cluster_nodes(context.answers.node_failures, context.rules)
+    return range(min_nodes, _max_nodes(context) + 1)
 
 
 TWO_NODES = TopologySpec(Topology.TWO_NODE_REPLICATED, _two_node_exclusions, _two_nodes, _build_shape)

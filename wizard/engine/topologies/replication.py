@@ -24,15 +24,17 @@ def replication_transfer(context: Context, interval: Fraction) -> BoundFormula:
     """
     gbps = context.rules("network.replication_gbps")
     if _spans_rooms(context):
-        gbps = min(gbps, slowest_site_gbps(context) or gbps)
-    link = gbps * GB / BITS_PER_BYTE * SECONDS_PER_MINUTE
+        site_gbps = slowest_site_gbps(context)
+        if site_gbps:
+            gbps = min(gbps, site_gbps)
+    bytes_per_minute = gbps * GB / BITS_PER_BYTE * SECONDS_PER_MINUTE
     return BoundFormula(
         TRANSFER_FORMULA,
         {
             "change": (context.demand.disk_bytes * context.answers.daily_change, "bytes"),
             "minutes_per_day": (HOURS_PER_DAY * MINUTES_PER_HOUR, "minutes"),
             "interval": (interval, "minutes"),
-            "link": (link, "bytes/min"),
+            "link": (bytes_per_minute, "bytes/min"),
             # All guests may end up on one node, for example during maintenance of the others.
             "guests": (context.demand.grown_guests, "guests"),
             "minute": (SECONDS_PER_MINUTE, "s"),
@@ -54,8 +56,8 @@ def replication_rpo(context: Context) -> Fraction | None:
     """
     answers = context.answers
     rpo = context.rules("replication.interval_default") if answers.assumes_no_data_loss else answers.rpo_minutes
-    limits = (rpo, answers.site_rpo_minutes if _spans_rooms(context) else None)
-    return min((limit for limit in limits if limit is not None), default=None)
+    site_rpo = answers.site_rpo_minutes if _spans_rooms(context) else None
+    return min((limit for limit in (rpo, site_rpo) if limit is not None), default=None)
 
 
 def transfer_minutes(context: Context, interval: Fraction) -> Fraction:
@@ -81,7 +83,8 @@ def replication_interval_minutes(context: Context) -> Fraction | None:
     interval = rules("replication.interval_default")
     while interval >= rules("replication.interval_minimum"):
         duration = transfer_minutes(context, interval)
-        if duration < interval and (rpo is None or interval + duration <= rpo):
+        meets_rpo = rpo is None or interval + duration <= rpo
+        if duration < interval and meets_rpo:
             return interval
         interval -= 1
     return None

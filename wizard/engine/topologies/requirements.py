@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from fractions import Fraction
-from functools import partial
 
 from wizard.engine.capacity import external
 from wizard.engine.requirements.context import Context
@@ -175,11 +174,14 @@ def _is_single_point_of_failure(storage: ExternalStorage, context: Context) -> b
 
 def existing_capacity(storage: ExternalStorage, context: Context) -> external.SharedStorageCapacity:
     """Return what an existing storage is planned to hold: up to the fill limit, or all of it if the VMs need more."""
-    capacity = partial(
-        external.shared_storage_capacity, storage.kind, storage.usable, context.rules, None, storage.other_data or 0
+    rules = context.rules
+    other_bytes = storage.other_data or 0
+    within_limit = external.shared_storage_capacity(storage.kind, storage.usable, rules, other_bytes=other_bytes)
+    if within_limit.usable_bytes >= context.demand.disk_bytes:
+        return within_limit
+    return external.shared_storage_capacity(
+        storage.kind, storage.usable, rules, other_bytes=other_bytes, keeps_headroom=False
     )
-    within_limit = capacity()
-    return within_limit if within_limit.usable_bytes >= context.demand.disk_bytes else capacity(keeps_headroom=False)
 
 
 def existing_usable_bytes(storage: ExternalStorage, context: Context) -> int:

@@ -31,7 +31,8 @@ def start_duration(guests: int, restore_minutes: int | None = None) -> BoundForm
 def restart_minutes(shape: Shape, context: Context) -> BoundFormula:
     """Return the time until the guests of the failed nodes run again, restarted manually or by HA [minutes]."""
     if context.answers.restarts_manually:
-        return start_duration(ceil_div(context.demand.surviving_guests * shape.failures, shape.nodes))
+        failed_guests = ceil_div(context.demand.surviving_guests * shape.failures, shape.nodes)
+        return start_duration(failed_guests)
     return ha_restart_minutes(shape, context)
 
 

@@ -43,12 +43,15 @@ def check_site_latency(context: Context, topology: Topology) -> Reason | None:
     supported = context.rules("cluster.latency_supported_ms")
     maximum = context.rules("cluster.latency_maximum_ms")
     worst = max((pair.rtt_ms for pair in data_site_pairs(context) if pair.rtt_ms is not None), default=0)
-    if worst <= (maximum if context.answers.pinned is topology else supported):
+    # A pinned topology may exceed the documented limit, up to the time at which a cluster is unlikely to work.
+    allowed = maximum if context.answers.pinned is topology else supported
+    if worst <= allowed:
         return None
-    return context.reason(
-        "cluster.latency_maximum_ms" if worst > maximum else "cluster.latency_supported_ms",
-        Text("The sites are {rtt} ms apart; Corosync is documented for up to {limit} ms.", rtt=worst, limit=supported),
+    rule_id = "cluster.latency_maximum_ms" if worst > maximum else "cluster.latency_supported_ms"
+    text = Text(
+        "The sites are {rtt} ms apart; Corosync is documented for up to {limit} ms.", rtt=worst, limit=supported
     )
+    return context.reason(rule_id, text)
 
 
 def check_ceph_bandwidth(context: Context, topology: Topology) -> Reason | None:
@@ -85,16 +88,17 @@ def check_guests_restart(context: Context) -> Reason | None:
 def _check_one_copy_per_room(context: Context) -> Reason | None:
     answers = context.answers
     rooms = len(context.answers.sites)
-    spare = rooms - context.rules.whole("ceph.min_size")
-    if answers.node_failures <= spare and answers.disk_failures < rooms:
-        return None
-    text = Text("With one replica in each of {rooms:room|rooms}, Ceph tolerates {most:node failure|node failures}.")
-    if answers.node_failures <= spare:
+    tolerated_nodes = rooms - context.rules.whole("ceph.min_size")
+    tolerated_drives = rooms - 1
+    if answers.node_failures > tolerated_nodes:
+        text = Text("With one replica in each of {rooms:room|rooms}, Ceph tolerates {most:node failure|node failures}.")
+        return context.reason("ceph.min_size", text.filled(rooms=rooms, most=tolerated_nodes))
+    if answers.disk_failures > tolerated_drives:
         text = Text(
             "With one replica in each of {rooms:room|rooms}, Ceph tolerates {most:drive failure|drive failures}."
         )
-        spare = rooms - 1
-    return context.reason("ceph.min_size", text.filled(rooms=rooms, most=spare))
+        return context.reason("ceph.min_size", text.filled(rooms=rooms, most=tolerated_drives))
+    return None
 
 
 def _check_qdevice_location(context: Context) -> Reason | None:
@@ -112,7 +116,8 @@ def _check_qdevice_location(context: Context) -> Reason | None:
 
 
 def _check_mirrored_storage(context: Context) -> Reason | None:
-    if (storage := best_existing_storage(context)) is not None and storage.mirrored:
+    storage = best_existing_storage(context)
+    if storage is not None and storage.mirrored:
         return None
     text = Text(
         "The loss of 1 site must be tolerated: this needs existing storage that is mirrored across both sites and "

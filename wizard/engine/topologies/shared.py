@@ -32,8 +32,9 @@ def _two_node_exclusions(context: Context) -> tuple[Reason, ...]:
 
 def _cluster_exclusions(context: Context) -> tuple[Reason, ...]:
     rooms = planned_rooms(Topology.CLUSTER_SHARED, context)
+    min_nodes = min_cluster_nodes(context.answers.node_failures, context.rules)
     return collect_reasons(
-        check_node_limit(context, ceil_div(min_cluster_nodes(context.answers.node_failures, context.rules), rooms)),
+        check_node_limit(context, ceil_div(min_nodes, rooms)),
         *site_exclusions(context, Topology.CLUSTER_SHARED),
         check_failover_time(context),
     )
@@ -42,6 +43,7 @@ def _cluster_exclusions(context: Context) -> tuple[Reason, ...]:
 def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
     is_pair = nodes == _TWO_NODES
     production = networks.production_network(context, Fabric.LAN if is_pair else Fabric.PAIR)
+    corosync = networks.corosync_network(context, Fabric.DIRECT if is_pair else Fabric.MANAGEMENT)
     return Shape(
         topology,
         nodes=nodes,
@@ -49,10 +51,7 @@ def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
         failures=context.answers.node_failures,
         storage=StorageKind.EXTERNAL,
         copies=1,
-        networks=(
-            production,
-            networks.corosync_network(context, Fabric.DIRECT if is_pair else Fabric.MANAGEMENT),
-        ),
+        networks=(production, corosync),
         qdevice=needs_qdevice(nodes),
     )
 
@@ -62,8 +61,9 @@ def _two_nodes(context: Context) -> range:
 
 
 def _cluster_nodes(context: Context) -> range:
-    most = max_cluster_nodes(Topology.CLUSTER_SHARED, context)
-    return range(min_cluster_nodes(context.answers.node_failures, context.rules), most + 1)
+    max_nodes = max_cluster_nodes(Topology.CLUSTER_SHARED, context)
+    min_nodes = min_cluster_nodes(context.answers.node_failures, context.rules)
+    return range(min_nodes, max_nodes + 1)
 
 
 TWO_NODES = TopologySpec(Topology.TWO_NODE_SHARED, _two_node_exclusions, _two_nodes, _build_shape)

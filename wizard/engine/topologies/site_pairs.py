@@ -29,8 +29,10 @@ class SitePair:
 
 def all_site_pairs(context: Context) -> tuple[SitePair, ...]:
     """Return all pairs among the data sites and the tie-breaker's site; Corosync needs low latency on each."""
+    sites = list(context.answers.sites)
     witness = tie_breaker_site(context)
-    sites = (*context.answers.sites, *(() if witness is None else (witness,)))
+    if witness is not None:
+        sites.append(witness)
     return _attach_links(combinations(sites, 2), context)
 
 
@@ -38,21 +40,29 @@ def _attach_links(site_pairs: Iterable[tuple[Site, Site]], context: Context) -> 
     """Attach its link to each pair of sites, preferring the first link with a known round-trip time."""
     links_by_ends: dict[frozenset[str], SiteLink] = {}
     for link in context.answers.links:
-        earlier = links_by_ends.setdefault(frozenset(link.between), link)
+        ends = frozenset(link.between)
+        earlier = links_by_ends.setdefault(ends, link)
         if earlier.rtt_ms is None and link.rtt_ms is not None:
-            links_by_ends[frozenset(link.between)] = link
-    return tuple(
-        SitePair(first, second, links_by_ends.get(frozenset((first.name, second.name)))) for first, second in site_pairs
-    )
+            links_by_ends[ends] = link
+    pairs = []
+    for first, second in site_pairs:
+        ends = frozenset((first.name, second.name))
+        pairs.append(SitePair(first, second, links_by_ends.get(ends)))
+    return tuple(pairs)
+
+
+def _pairs_with(witness: Site, context: Context) -> tuple[SitePair, ...]:
+    return _attach_links(((site, witness) for site in context.answers.sites), context)
 
 
 def tie_breaker_site(context: Context) -> Site | None:
     """Return the third location nearest to both sites; one with unknown round-trip times ranks last."""
 
     def latency_key(witness: Site) -> tuple[bool, Fraction]:
-        times = [pair.rtt_ms for pair in _attach_links(((site, witness) for site in context.answers.sites), context)]
+        times = [pair.rtt_ms for pair in _pairs_with(witness, context)]
         known = [time for time in times if time is not None]
-        return len(known) < len(times), max(known, default=Fraction(0))
+        has_unknown = len(known) < len(times)
+        return has_unknown, max(known, default=Fraction(0))
 
     return min(context.answers.witnesses, key=latency_key, default=None)
 
@@ -65,7 +75,7 @@ def data_site_pairs(context: Context) -> tuple[SitePair, ...]:
 def witness_site_pairs(context: Context) -> tuple[SitePair, ...]:
     """Return the pairs of each data site with the tie-breaker's site."""
     witness = tie_breaker_site(context)
-    return () if witness is None else _attach_links(((site, witness) for site in context.answers.sites), context)
+    return () if witness is None else _pairs_with(witness, context)
 
 
 def link_gbps(first: str, second: str, context: Context) -> Fraction | None:
@@ -77,22 +87,29 @@ def link_gbps(first: str, second: str, context: Context) -> Fraction | None:
 def slowest_site_gbps(context: Context) -> Fraction | None:
     """Return the lowest specified bandwidth between the sites with guests [Gbit/s]."""
     names = {site.name for site in context.answers.sites}
-    ends = dict.fromkeys(link.between for link in context.answers.links if set(link.between) <= names)
-    return min(filter(None, (link_gbps(*pair, context) for pair in ends)), default=None)
+    linked = dict.fromkeys(link.between for link in context.answers.links if set(link.between) <= names)
+    speeds = [link_gbps(first, second, context) for first, second in linked]
+    return min((gbps for gbps in speeds if gbps), default=None)
 
 
 def witness_location(context: Context) -> str:
     """Return the location of a tie-breaker."""
     site = tie_breaker_site(context)
-    return (site and site.name) or THIRD_SITE
+    if site is None or not site.name:
+        return THIRD_SITE
+    return site.name
 
 
 def qdevice_location(configuration: Configuration, context: Context) -> str | None:
     """Return the location of the QDevice: the main one, unless there is a witness site or a need for it."""
-    shares_machine = context.answers.backup.qdevice or context.answers.qdevice_on_storage
-    has_witness = bool(context.answers.witnesses) and not (shares_machine and configuration.quorum_host is None)
-    is_apart = has_witness or any(cluster.rooms > 1 for cluster in configuration.clusters)
-    return witness_location(context) if is_apart else backup_location(0, context)
+    answers = context.answers
+    may_share_machine = answers.backup.qdevice or answers.qdevice_on_storage
+    shares_machine = may_share_machine and configuration.quorum_host is None
+    if answers.witnesses and not shares_machine:
+        return witness_location(context)
+    if any(cluster.rooms > 1 for cluster in configuration.clusters):
+        return witness_location(context)
+    return backup_location(0, context)
 
 
 def backup_location(index: int, context: Context) -> str | None:

@@ -25,8 +25,9 @@ class TopologySpec:
 
     def exclusion_reasons(self, context: Context) -> tuple[Reason, ...]:
         """Return the reasons why the requirements rule the topology out."""
-        reason = self.erasure_reason(context) if context.answers.guests.asks_for_erasure else None
-        return (*filter(None, (reason, _check_one_cluster(context))), *self.own_exclusions(context))
+        erasure_reason = self.erasure_reason(context) if context.answers.guests.asks_for_erasure else None
+        reasons = (erasure_reason, _check_one_cluster(context), *self.own_exclusions(context))
+        return tuple(reason for reason in reasons if reason is not None)
 
     def erasure_reason(self, context: Context) -> Reason | None:
         """Return why the topology cannot have the requested erasure coding."""
@@ -52,8 +53,12 @@ def planned_rooms(topology: Topology, context: Context) -> int:
     """
     answers = context.answers
     rooms = ROOM_COUNTS.get(topology, 1)
-    is_called_for = answers.survive_site_loss and [site.role for site in answers.sites] == ["data"] * rooms
-    return rooms if is_called_for or topology is Topology.STRETCH_CEPH else 1
+    if topology is Topology.STRETCH_CEPH:
+        return rooms
+    if not answers.survive_site_loss:
+        return 1
+    has_matching_sites = len(answers.sites) == rooms and all(site.role == "data" for site in answers.sites)
+    return rooms if has_matching_sites else 1
 
 
 def across_rooms(shape: Shape, rooms: int, context: Context) -> Shape:
@@ -69,7 +74,7 @@ def across_rooms(shape: Shape, rooms: int, context: Context) -> Shape:
         sites=rooms,
         failures=lost,
         rack_failures=lost - 1,
-        copies=rooms if shape.storage is not StorageKind.EXTERNAL else shape.copies,
+        copies=shape.copies if shape.storage is StorageKind.EXTERNAL else rooms,
         networks=tuple(_between_rooms(need, context) for need in shape.networks),
         qdevice=rooms == 2,
         erasure=None,
@@ -79,10 +84,12 @@ def across_rooms(shape: Shape, rooms: int, context: Context) -> Shape:
 def _between_rooms(need: NetworkNeed, context: Context) -> NetworkNeed:
     if need.name == "corosync":
         return replace(need, fabric=Fabric.MANAGEMENT, uplink_targets=("lan", "site"))
+    if need.name == "production":
+        return need
     if need.name == "replication":
         links = context.rules.whole("network.replication_links")
         need = replace(need, links=links, fabric=Fabric.PAIR, redundancy="lacp", fallback="bond")
-    return need if need.name == "production" else replace(need, uplink_targets=("site",))
+    return replace(need, uplink_targets=("site",))
 
 
 def _check_one_cluster(context: Context) -> Reason | None:

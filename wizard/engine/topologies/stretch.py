@@ -65,41 +65,43 @@ def _check_concurrent_failures(context: Context, nodes_per_site: int) -> Reason 
     Ceph documentation, Stretch Clusters: Stretch Peering Rule; degraded stretch mode.
     """
     required = context.answers.node_failures
-    copies = context.rules.whole("cluster.stretch_copies") // _SITE_COUNT
-    if required < copies or required == copies == nodes_per_site:
+    copies_per_site = context.rules.whole("cluster.stretch_copies") // _SITE_COUNT
+    if required < copies_per_site:
+        return None
+    if required == copies_per_site and nodes_per_site == copies_per_site:
         return None
     text = Text(
         "The project must tolerate {asked:node failure|node failures}; a stretch cluster tolerates {most} with exactly "
         "{most:node|nodes} per site, and otherwise {usual}.",
         asked=required,
-        most=copies,
-        usual=copies - 1,
+        most=copies_per_site,
+        usual=copies_per_site - 1,
     )
     return context.reason("cluster.stretch_copies", text)
 
 
 def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
     """Return the reasons that exclude a stretch cluster."""
+    min_nodes_per_site = context.rules.whole("cluster.stretch_nodes_per_site")
+    nodes_per_site = context.answers.pins.nodes_per_site or min_nodes_per_site
     return collect_reasons(
         _check_two_sites(context),
         check_witness_site(context),
         check_site_latency(context, Topology.STRETCH_CEPH) or _check_witness_latency(context),
         check_ceph_bandwidth(context, Topology.STRETCH_CEPH),
-        _check_concurrent_failures(
-            context, context.answers.pins.nodes_per_site or context.rules.whole("cluster.stretch_nodes_per_site")
-        ),
+        _check_concurrent_failures(context, nodes_per_site),
         check_guests_restart(context),
-        check_node_limit(context, context.rules.whole("cluster.stretch_nodes_per_site")),
+        check_node_limit(context, min_nodes_per_site),
         check_failover_time(context),
     )
 
 
 def _stretch_nodes(context: Context) -> range:
-    min_nodes = context.rules.whole("cluster.stretch_nodes_per_site")
-    max_nodes = min(context.answers.nodes_maximum, context.rules.whole("cluster.nodes_reported") // _SITE_COUNT)
-    if _check_concurrent_failures(context, min_nodes + 1):
-        max_nodes = min(max_nodes, min_nodes)
-    return range(_SITE_COUNT * min_nodes, _SITE_COUNT * max_nodes + 1, _SITE_COUNT)
+    min_per_site = context.rules.whole("cluster.stretch_nodes_per_site")
+    max_per_site = min(context.answers.nodes_maximum, context.rules.whole("cluster.nodes_reported") // _SITE_COUNT)
+    if _check_concurrent_failures(context, min_per_site + 1):  # a larger site would not survive the failures
+        max_per_site = min(max_per_site, min_per_site)
+    return range(_SITE_COUNT * min_per_site, _SITE_COUNT * max_per_site + 1, _SITE_COUNT)
 
 
 def _build_shape(context: Context, topology: Topology, nodes: int) -> Shape:
