@@ -7,6 +7,7 @@ per site sees all hosts as one site.
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from itertools import chain
 from math import lcm
 
 HostOsds = tuple[int, ...]
@@ -27,13 +28,21 @@ class CopyPlacement:
         return self.copies // self.per_site
 
 
+def all_hosts(sites: Sequence[SiteOsds]) -> list[HostOsds]:
+    """Return the hosts of all sites."""
+    return list(chain.from_iterable(sites))
+
+
+def all_osds(sites: Sequence[SiteOsds]) -> list[int]:
+    """Return the sizes of the OSDs of all sites [bytes]."""
+    return list(chain.from_iterable(all_hosts(sites)))
+
+
 def exact_capacity_bound(capacities: Iterable[int | Fraction], copies: int) -> Fraction:
     """Return the largest D such that sum(min(c, D)) reaches copies × D, with one copy per failure domain."""
     denominator = lcm(*range(1, copies + 1))  # with a common denominator only the minimum is divided
-    return Fraction(
-        min((rest * (denominator // copies_left) for rest, copies_left in bound_terms(capacities, copies)), default=0),
-        denominator,
-    )
+    numerators = (rest * (denominator // copies_left) for rest, copies_left in bound_terms(capacities, copies))
+    return Fraction(min(numerators, default=0), denominator)
 
 
 def bound_terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple[int | Fraction, int]]:
@@ -45,11 +54,11 @@ def bound_terms(capacities: Iterable[int | Fraction], copies: int) -> list[tuple
     if len(ordered) < copies:
         return []
     rest: int | Fraction = sum(ordered)
-    result = []
+    terms = []
     for excluded in range(copies):
-        result.append((rest, copies - excluded))
+        terms.append((rest, copies - excluded))
         rest -= ordered[excluded]
-    return result
+    return terms
 
 
 def cluster_capacity_bound(sites: Sequence[SiteOsds], placement: CopyPlacement) -> Fraction:
@@ -59,15 +68,14 @@ def cluster_capacity_bound(sites: Sequence[SiteOsds], placement: CopyPlacement) 
 
 def _bound_from_host_totals(totals: Sequence[Sequence[int]], placement: CopyPlacement) -> Fraction:
     site_bounds = [exact_capacity_bound(hosts, placement.per_site) for hosts in totals]
-    return placement.data * (
-        site_bounds[0]
-        if placement.site_count == len(site_bounds) == 1
-        else exact_capacity_bound(site_bounds, placement.site_count)
-    )
+    if placement.site_count == 1 and len(site_bounds) == 1:
+        return placement.data * site_bounds[0]
+    return placement.data * exact_capacity_bound(site_bounds, placement.site_count)
 
 
 def _host_totals(sites: Sequence[SiteOsds]) -> list[list[int]]:
-    return [[sum(host) for host in site] for site in sites]
+    """Return the size of each host, by site [bytes]."""
+    return [list(map(sum, site)) for site in sites]
 
 
 def recoverable_host_losses(hosts: int, copies: int, failures: int) -> int:
@@ -86,7 +94,8 @@ def bound_after_host_loss(sites: Sequence[SiteOsds], placement: CopyPlacement, f
         lost = recoverable_host_losses(len(hosts), placement.per_site, failures)
         if not lost:
             continue
-        remaining = [*totals[:site_index], sorted(hosts)[:-lost], *totals[site_index + 1 :]]
+        remaining = list(totals)
+        remaining[site_index] = sorted(hosts)[:-lost]
         bound = _bound_from_host_totals(remaining, placement)
         worst = bound if worst is None else min(worst, bound)
     return worst
@@ -103,12 +112,16 @@ def bound_after_osd_loss(sites: Sequence[SiteOsds], placement: CopyPlacement) ->
     for site_index, site in enumerate(sites):
         seen: set[tuple[int, int]] = set()
         for index, host in enumerate(site):
-            if (signature := (sum(host), max(host))) in seen:
+            host_bytes = sum(host)
+            largest_osd = max(host)
+            if (host_bytes, largest_osd) in seen:  # such a host gives the same bound
                 continue
-            seen.add(signature)
+            seen.add((host_bytes, largest_osd))
             hosts = list(totals[site_index])
             if len(host) > 1 or recoverable_host_losses(len(site), placement.per_site, 1):
-                hosts[index] = sum(host) - max(host)
-            bound = _bound_from_host_totals([*totals[:site_index], hosts, *totals[site_index + 1 :]], placement)
+                hosts[index] = host_bytes - largest_osd
+            remaining = list(totals)
+            remaining[site_index] = hosts
+            bound = _bound_from_host_totals(remaining, placement)
             worst = bound if worst is None else min(worst, bound)
     return Fraction(0) if worst is None else worst

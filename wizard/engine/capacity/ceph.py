@@ -9,6 +9,7 @@ from wizard.engine.capacity import ceph_findings, ceph_report, crush
 from wizard.engine.capacity.bounds import (
     CopyPlacement,
     SiteOsds,
+    all_osds,
     cluster_capacity_bound,
     exact_capacity_bound,
     recoverable_host_losses,
@@ -105,7 +106,8 @@ def homogeneous_usable_bytes(
     cluster = (site,) * sites
     placement = CopyPlacement(copies, copies // sites, data)
     terms = ceph_capacity_terms(cluster, placement, failures, rules)
-    balanced = balanced_bytes_equal_hosts(terms.ideal, hosts * osds, copies, osd_bytes, hosts * osds * osd_bytes, rules)
+    osd_count = hosts * osds
+    balanced = balanced_bytes_equal_hosts(terms.ideal, osd_count, copies, osd_bytes, osd_count * osd_bytes, rules)
     return int(terms.usable_amount(balanced).value(rules))
 
 
@@ -117,12 +119,17 @@ def max_usable_share(hosts: int, copies: int, sites: int, rules: Rulebook, failu
     if site_hosts < site_copies:
         return Fraction(0)
     backfill = rules("ceph.full.backfillfull")
-    surviving_share = Fraction(site_hosts - recoverable_host_losses(site_hosts, site_copies, failures), site_hosts)
-    max_fill = min(
-        rules("ceph.full.nearfull") * rules("ceph.balance.equal"),
-        backfill * rules(osd_recovery_rule_id(site_copies, site_hosts == site_copies, True, rules)),
-        backfill * rules("ceph.heal.host_equal") * surviving_share if surviving_share < 1 else Fraction(1),
+    before_failure = rules("ceph.full.nearfull") * rules("ceph.balance.equal")
+    osd_rule = osd_recovery_rule_id(
+        site_copies, copies_equal_hosts=site_hosts == site_copies, equal_osds=True, rules=rules
     )
+    after_osd_loss = backfill * rules(osd_rule)
+    after_host_loss = Fraction(1)
+    lost_hosts = recoverable_host_losses(site_hosts, site_copies, failures)
+    if lost_hosts:
+        surviving_share = Fraction(site_hosts - lost_hosts, site_hosts)
+        after_host_loss = backfill * rules("ceph.heal.host_equal") * surviving_share
+    max_fill = min(before_failure, after_osd_loss, after_host_loss)
     return (1 - rules("ceph.capacity.bluestore_reserve")) * max_fill / copies
 
 
@@ -166,19 +173,18 @@ def ceph_capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
     """
     placement = copy_placement_of(layout)
     installed, remaining = group_hosts_by_site(layout)
-    sites = tuple(tuple(host.osds for host in site if host.osds) for site in remaining)
-    sites = tuple(site for site in sites if site)
+    sites = _remaining_osds(remaining)
     ideal = floor_exact(cluster_capacity_bound(sites, placement))
-    balanced, equal = _balanced_capacity(layout, installed, remaining, sites, ideal, placement, rules)
+    balanced, is_homogeneous = _balanced_capacity(layout, installed, remaining, sites, ideal, placement, rules)
     figures = ceph_report.CephFigures(
         layout=layout,
         placement=placement,
         sites=sites,
-        raw=sum(osd for host in layout.hosts for osd in host.osds),
-        remaining=sum(osd for site in sites for host in site for osd in host),
+        raw=sum(all_osds(installed)),
+        remaining=sum(all_osds(sites)),
         ideal=ideal,
         balanced=balanced,
-        is_homogeneous=equal,
+        is_homogeneous=is_homogeneous,
         terms=ceph_capacity_terms(sites, placement, layout.host_failures, rules),
     )
     calculations = ceph_report.build_calculations(figures, rules)
@@ -196,6 +202,16 @@ def ceph_capacity(layout: CephLayout, rules: Rulebook) -> CephCapacity:
     )
 
 
+def _remaining_osds(remaining: Sequence[Sequence[crush.CrushHost]]) -> tuple[SiteOsds, ...]:
+    """Return the OSD sizes by site and host, without the hosts and sites that have none left."""
+    sites = []
+    for hosts in remaining:
+        site = tuple(host.osds for host in hosts if host.osds)
+        if site:
+            sites.append(site)
+    return tuple(sites)
+
+
 def copy_placement_of(layout: CephLayout) -> CopyPlacement:
     """Return how the pool places the copies or chunks of each block.
 
@@ -206,9 +222,10 @@ def copy_placement_of(layout: CephLayout) -> CopyPlacement:
     """
     pool = layout.pool
     if isinstance(pool, ErasurePool):
-        return CopyPlacement(pool.data + pool.coding, pool.data + pool.coding, pool.data)
+        chunks = pool.data + pool.coding
+        return CopyPlacement(copies=chunks, per_site=chunks, data=pool.data)
     if pool.copies_per_site is None:
-        return CopyPlacement(pool.copies, pool.copies)
+        return CopyPlacement(copies=pool.copies, per_site=pool.copies)
     if pool.copies % pool.copies_per_site:
         raise InputFault(
             Text(
@@ -221,7 +238,7 @@ def copy_placement_of(layout: CephLayout) -> CopyPlacement:
         if host.site is None:
             message = Text("hosts.{n}.site: the pool places replicas by site, but this host has no site", n=str(index))
             raise InputFault(message)
-    return CopyPlacement(pool.copies, pool.copies_per_site)
+    return CopyPlacement(copies=pool.copies, per_site=pool.copies_per_site)
 
 
 def group_hosts_by_site(layout: CephLayout) -> tuple[tuple[SiteOsds, ...], tuple[tuple[crush.CrushHost, ...], ...]]:
@@ -232,6 +249,25 @@ def group_hosts_by_site(layout: CephLayout) -> tuple[tuple[SiteOsds, ...], tuple
     ValueError
         If two hosts share a name, or a lost host or OSD does not exist.
     """
+    _check_references(layout)
+    lost_osds = set(layout.lost.osds)
+    ignores_sites = isinstance(layout.pool, ErasurePool) or layout.pool.copies_per_site is None
+    installed: dict[str | None, list[tuple[int, ...]]] = {}
+    remaining: dict[str | None, list[crush.CrushHost]] = {}
+    for host in layout.hosts:
+        site = None if ignores_sites else host.site
+        live_osds: tuple[int, ...] = ()
+        if host.name not in layout.lost.hosts:
+            live_osds = tuple(osd for position, osd in enumerate(host.osds) if (host.name, position) not in lost_osds)
+        installed.setdefault(site, []).append(host.osds)
+        remaining.setdefault(site, []).append(crush.CrushHost(weight=sum(host.osds), osds=live_osds))
+    installed_sites = tuple(tuple(hosts) for hosts in installed.values())
+    remaining_sites = tuple(tuple(hosts) for hosts in remaining.values())
+    return installed_sites, remaining_sites
+
+
+def _check_references(layout: CephLayout) -> None:
+    """Raise an input fault if two hosts share a name, or a lost host or OSD does not exist."""
     names = [host.name for host in layout.hosts]
     for index, name in enumerate(names):
         if name in names[:index]:
@@ -239,11 +275,11 @@ def group_hosts_by_site(layout: CephLayout) -> tuple[tuple[SiteOsds, ...], tuple
     for index, name in enumerate(layout.lost.hosts):
         if name not in names:
             raise InputFault(Text("lost.hosts.{n}: there is no host “{name}”", n=str(index), name=name))
-    lost_osds: set[tuple[str, int]] = set()
     for index, (name, position) in enumerate(layout.lost.osds):
         if name not in names:
             raise InputFault(Text("lost.osds.{n}: there is no host “{name}”", n=str(index), name=name))
-        if not 0 <= position < len(layout.hosts[names.index(name)].osds):
+        host = layout.hosts[names.index(name)]
+        if not 0 <= position < len(host.osds):
             raise InputFault(
                 Text(
                     "lost.osds.{n}: host “{name}” has no OSD number {position}",
@@ -252,17 +288,6 @@ def group_hosts_by_site(layout: CephLayout) -> tuple[tuple[SiteOsds, ...], tuple
                     position=position,
                 )
             )
-        lost_osds.add((name, position))
-    ignore_sites = isinstance(layout.pool, ErasurePool) or layout.pool.copies_per_site is None
-    installed: dict[str | None, list[tuple[int, ...]]] = {}
-    remaining: dict[str | None, list[crush.CrushHost]] = {}
-    for host in layout.hosts:
-        site = None if ignore_sites else host.site
-        host_is_up = host.name not in layout.lost.hosts
-        live_osds = tuple(osd for i, osd in enumerate(host.osds) if host_is_up and (host.name, i) not in lost_osds)
-        installed.setdefault(site, []).append(host.osds)
-        remaining.setdefault(site, []).append(crush.CrushHost(sum(host.osds), live_osds))
-    return tuple(map(tuple, installed.values())), tuple(map(tuple, remaining.values()))
 
 
 def _balanced_capacity(
@@ -279,22 +304,28 @@ def _balanced_capacity(
     If full redundancy cannot be kept after a loss, return the capacity with the copies that can still be placed,
     provided that the pool accepts writes with them.
     """
-    osds = [osd for site in sites for host in site for osd in host]
-    degraded = len(osds) < sum(len(host) for site in installed for host in site)
-    if not degraded and is_homogeneous_cluster(sites, placement):
+    osds = all_osds(sites)
+    is_degraded = len(osds) < len(all_osds(installed))
+    if not is_degraded and is_homogeneous_cluster(sites, placement):
         return balanced_bytes_equal_hosts(ideal, len(osds), placement.copies, min(osds), sum(osds), rules), True
-    if not ideal and not (degraded and _accepts_writes(layout, sites, placement)):
-        return 0, False
-    predicted = floor_exact(
-        crush.predict_balanced_capacity(remaining, placement, isinstance(layout.pool, ErasurePool), rules)
-    )
-    return (min(predicted, ideal) if ideal else predicted), False
+    if not ideal:
+        runs_degraded = is_degraded and _accepts_writes(layout, sites, placement)
+        if not runs_degraded:
+            return 0, False
+    is_erasure = isinstance(layout.pool, ErasurePool)
+    predicted = floor_exact(crush.predict_balanced_capacity(remaining, placement, is_erasure, rules))
+    if ideal:
+        predicted = min(predicted, ideal)
+    return predicted, False
 
 
 def _accepts_writes(layout: CephLayout, sites: tuple[SiteOsds, ...], placement: CopyPlacement) -> bool:
     """Return whether enough copies can be placed for writes; erasure coding needs data + 1 chunks if it can."""
-    placed = sum(sorted((min(len(site), placement.per_site) for site in sites), reverse=True)[: placement.site_count])
+    copies_by_site = [min(len(site), placement.per_site) for site in sites]
+    copies_by_site.sort(reverse=True)
+    placed = sum(copies_by_site[: placement.site_count])
     pool = layout.pool
     if isinstance(pool, ErasurePool):
-        return placed >= pool.data + (1 if pool.coding > 1 else 0)
+        min_size = pool.data + 1 if pool.coding > 1 else pool.data
+        return placed >= min_size
     return placed >= pool.min_size

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from fractions import Fraction
 
+from wizard.engine.capacity.bounds import all_hosts, all_osds
 from wizard.engine.capacity.ceph_report import CephFigures
 from wizard.engine.requirements.context import build_finding
 from wizard.model.results.findings import Finding
@@ -30,107 +31,84 @@ def check_ceph_layout(figures: CephFigures, rules: Rulebook) -> tuple[Finding, .
 
 def _check_pool_redundancy(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     pool = figures.layout.pool
-    if isinstance(pool, ErasurePool):
-        if pool.coding < rules("ceph.capacity.min_coding"):
-            yield (
-                Level.BLOCKER,
-                "ceph.capacity.min_coding",
-                Text(
-                    "{coding} coding chunk: a second failure during recovery causes data loss; use {least} or more",
-                    coding=pool.coding,
-                    least=rules.whole("ceph.capacity.min_coding"),
-                ),
-            )
-        return
-    yield from _check_replica_counts(pool, rules)
+    if not isinstance(pool, ErasurePool):
+        yield from _check_replica_counts(pool, rules)
+    elif pool.coding < rules("ceph.capacity.min_coding"):
+        text = Text(
+            "{coding} coding chunk: a second failure during recovery causes data loss; use {least} or more",
+            coding=pool.coding,
+            least=rules.whole("ceph.capacity.min_coding"),
+        )
+        yield Level.BLOCKER, "ceph.capacity.min_coding", text
 
 
 def _check_replica_counts(pool: ReplicatedPool, rules: Rulebook) -> Iterator[RawFinding]:
     min_copies = rules.whole("ceph.capacity.min_copies")
     if pool.copies < min_copies:
-        yield (
-            Level.BLOCKER,
-            "ceph.capacity.min_copies",
-            Text(
-                "{copies:replica|replicas}: one failure leaves {left}; use {least}",
-                copies=pool.copies,
-                left=pool.copies - 1,
-                least=min_copies,
-            ),
+        text = Text(
+            "{copies:replica|replicas}: one failure leaves {left}; use {least}",
+            copies=pool.copies,
+            left=pool.copies - 1,
+            least=min_copies,
         )
+        yield Level.BLOCKER, "ceph.capacity.min_copies", text
     lowest_min_size = rules.whole("ceph.capacity.min_min_size")
     if pool.min_size < lowest_min_size:
-        yield (
-            Level.BLOCKER,
-            "ceph.capacity.min_min_size",
-            Text(
-                "min_size {min_size}: writes accepted with so few replicas can be lost; set it to at least {least}",
-                min_size=pool.min_size,
-                least=lowest_min_size,
-            ),
+        text = Text(
+            "min_size {min_size}: writes accepted with so few replicas can be lost; set it to at least {least}",
+            min_size=pool.min_size,
+            least=lowest_min_size,
         )
+        yield Level.BLOCKER, "ceph.capacity.min_min_size", text
     if pool.min_size > pool.copies:
-        yield (
-            Level.BLOCKER,
-            "ceph.capacity.min_min_size",
-            Text(
-                "min_size {min_size} exceeds the {copies:replica|replicas}: no writes would be accepted",
-                min_size=pool.min_size,
-                copies=pool.copies,
-            ),
+        text = Text(
+            "min_size {min_size} exceeds the {copies:replica|replicas}: no writes would be accepted",
+            min_size=pool.min_size,
+            copies=pool.copies,
         )
+        yield Level.BLOCKER, "ceph.capacity.min_min_size", text
 
 
 def _check_host_count(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     placement = figures.placement
     if not figures.ideal:
-        yield (
-            Level.BLOCKER,
-            "ceph.capacity.spare_hosts",
-            Text(
-                "{hosts:host remains|hosts remain} at {sites:site|sites} for {copies:replica|replicas} or chunks "
-                "({per_site} per site): full redundancy cannot be maintained",
-                hosts=figures.host_count,
-                sites=len(figures.sites),
-                copies=placement.copies,
-                per_site=placement.per_site,
-            ),
+        text = Text(
+            "{hosts:host remains|hosts remain} at {sites:site|sites} for {copies:replica|replicas} or chunks "
+            "({per_site} per site): full redundancy cannot be maintained",
+            hosts=figures.host_count,
+            sites=len(figures.sites),
+            copies=placement.copies,
+            per_site=placement.per_site,
         )
+        yield Level.BLOCKER, "ceph.capacity.spare_hosts", text
         return
     needed = placement.per_site + rules.whole("ceph.capacity.spare_hosts")
     short_sites = [site for site in figures.sites if len(site) < needed]
     if short_sites:
-        yield (
-            Level.WARNING,
-            "ceph.capacity.spare_hosts",
-            Text(
-                "A failed host’s replicas are not rebuilt until it is repaired or replaced. Rebuilding them on other "
-                "hosts would require {needed:host|hosts}; {hosts:is|are} planned.",
-                needed=needed,
-                hosts=min(len(site) for site in short_sites),
-            ),
+        text = Text(
+            "A failed host’s replicas are not rebuilt until it is repaired or replaced. Rebuilding them on other "
+            "hosts would require {needed:host|hosts}; {hosts:is|are} planned.",
+            needed=needed,
+            hosts=min(len(site) for site in short_sites),
         )
+        yield Level.WARNING, "ceph.capacity.spare_hosts", text
     else:
         yield from _check_mark_out_limit(figures, rules)
 
 
 def _check_mark_out_limit(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
-    max_out = (
-        floor_exact((1 - rules("ceph.heal.min_in_ratio")) * sum(len(host) for site in figures.sites for host in site))
-        + 1
-    )
-    largest = max(len(host) for site in figures.sites for host in site)
+    osd_counts = [len(host) for host in all_hosts(figures.sites)]
+    # Ceph checks the ratio before marking each OSD out, so one more OSD goes out than the ratio allows.
+    max_out = floor_exact((1 - rules("ceph.heal.min_in_ratio")) * sum(osd_counts)) + 1
+    largest = max(osd_counts)
     if largest > max_out:
-        yield (
-            Level.WARNING,
-            "ceph.heal.min_in_ratio",
-            Text(
-                "The monitors mark only {out:OSD|OSDs} out automatically, but the largest host has {largest}: if it "
-                "fails, the rest must be marked out manually",
-                out=max_out,
-                largest=largest,
-            ),
+        text = Text(
+            "The monitors mark only {out:OSD|OSDs} out automatically, but the largest host has {largest}: if it "
+            "fails, the rest must be marked out manually",
+            out=max_out,
+            largest=largest,
         )
+        yield Level.WARNING, "ceph.heal.min_in_ratio", text
 
 
 def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
@@ -138,71 +116,55 @@ def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding
     for site in figures.sites:
         sizes = [sum(host) for host in site]
         if max(sizes) > ratio * min(sizes):
-            yield (
-                Level.WARNING,
-                "ceph.balance.unequal_hosts",
-                Text(
-                    "Host sizes range from {least:size} to {most:size}: the balancer cannot even them out; that takes "
-                    "equal hosts or suitable CRUSH weights",
-                    least=min(sizes),
-                    most=max(sizes),
-                ),
+            text = Text(
+                "Host sizes range from {least:size} to {most:size}: the balancer cannot even them out; that takes "
+                "equal hosts or suitable CRUSH weights",
+                least=min(sizes),
+                most=max(sizes),
             )
+            yield Level.WARNING, "ceph.balance.unequal_hosts", text
     if figures.placement.site_count > 1:
-        totals = [sum(sum(host) for host in site) for site in figures.sites]
+        totals = [sum(all_osds([site])) for site in figures.sites]
         if len(set(totals)) > 1:
-            yield (
-                Level.WARNING,
-                "ceph.balance.unequal/sites",
-                Text(
-                    "Unequal sites, {least:size} and {most:size}: the smaller one limits the capacity, and its "
-                    "OSDs fill unevenly",
-                    least=min(totals),
-                    most=max(totals),
-                ),
+            text = Text(
+                "Unequal sites, {least:size} and {most:size}: the smaller one limits the capacity, and its "
+                "OSDs fill unevenly",
+                least=min(totals),
+                most=max(totals),
             )
+            yield Level.WARNING, "ceph.balance.unequal/sites", text
     elif figures.ideal:
         yield from _check_unusable_space(figures)
 
 
 def _check_unusable_space(figures: CephFigures) -> Iterator[RawFinding]:
     cap = figures.ideal // figures.placement.data
-    unused = sum(max(0, sum(host) - cap) for site in figures.sites for host in site)
+    unused = sum(max(0, sum(host) - cap) for host in all_hosts(figures.sites))
     if unused:
-        yield (
-            Level.WARNING,
-            "ceph.balance.unequal/unusable",
-            Text(
-                "{unused:size} can never be used: a host stores one replica of each block, at most {cap:size}",
-                unused=unused,
-                cap=cap,
-            ),
+        text = Text(
+            "{unused:size} can never be used: a host stores one replica of each block, at most {cap:size}",
+            unused=unused,
+            cap=cap,
         )
+        yield Level.WARNING, "ceph.balance.unequal/unusable", text
 
 
 def _check_osd_sizes(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     max_share = rules("ceph.capacity.osd_share_of_host")
-    worst = max((host for site in figures.sites for host in site), key=lambda host: max(host) / sum(host), default=None)
+    worst = max(all_hosts(figures.sites), key=lambda host: max(host) / sum(host), default=None)
     if worst is not None and max(worst) > max_share * sum(worst):
-        yield (
-            Level.WARNING,
-            "ceph.capacity.osd_share_of_host",
-            Text(
-                "One {osd:size} OSD is {share:percent} of its host; above {most:percent}, losing it overfills the "
-                "others",
-                osd=max(worst),
-                share=Fraction(max(worst), sum(worst)),
-                most=max_share,
-            ),
+        text = Text(
+            "One {osd:size} OSD is {share:percent} of its host; above {most:percent}, losing it overfills the others",
+            osd=max(worst),
+            share=Fraction(max(worst), sum(worst)),
+            most=max_share,
         )
-    osds = [osd for site in figures.sites for host in site for osd in host]
+        yield Level.WARNING, "ceph.capacity.osd_share_of_host", text
+    osds = all_osds(figures.sites)
     if osds and max(osds) > rules("ceph.capacity.osd_size_ratio") * min(osds):
-        yield (
-            Level.WARNING,
-            "ceph.capacity.osd_size_ratio",
-            Text(
-                "OSD sizes range from {least:size} to {most:size}: the largest carry several times the load",
-                least=min(osds),
-                most=max(osds),
-            ),
+        text = Text(
+            "OSD sizes range from {least:size} to {most:size}: the largest carry several times the load",
+            least=min(osds),
+            most=max(osds),
         )
+        yield Level.WARNING, "ceph.capacity.osd_size_ratio", text

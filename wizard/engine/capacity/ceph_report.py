@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from wizard.engine.calculation.ledger import build_calculation
 from wizard.engine.capacity import crush
-from wizard.engine.capacity.bounds import CopyPlacement, SiteOsds, bound_terms
+from wizard.engine.capacity.bounds import CopyPlacement, SiteOsds, all_osds, bound_terms
 from wizard.engine.capacity.ceph_terms import BALANCED_FORMULA, CephCapacityTerms
 from wizard.model.results.layout import CephLayout
 from wizard.model.values.calculation import Calculation, record_calculation
@@ -89,39 +89,31 @@ def build_calculations(figures: CephFigures, rules: Rulebook) -> tuple[Calculati
     raw = build_calculation("storage.raw", Text("Raw capacity"), "sum(hosts)", "bytes", hosts)
     ideal = _ideal_calculation(figures)
     balanced = _balanced_calculation(figures, raw, ideal, rules)
-    return (
-        raw,
-        build_calculation(
-            "storage.nominal",
-            Text("Raw capacity divided by the redundancy factor; not the usable capacity"),
-            "raw*data//copies",
-            "bytes",
-            {
-                "raw": raw.figure,
-                "data": (figures.placement.data, "copies"),
-                "copies": (figures.placement.copies, "copies"),
-            },
-        ),
-        ideal,
-        balanced,
-        build_calculation(
-            "storage.nearfull",
-            Text("Ceph warning level: the first OSD is nearly full"),
-            "floor(nearfull*balanced)",
-            "bytes",
-            {"nearfull": (rules("ceph.full.nearfull"), "share"), "balanced": balanced.figure},
-            ("ceph.full.nearfull",),
-        ),
-        build_calculation(
-            "storage.full",
-            Text("Writes stop: the first OSD is full"),
-            "floor(full*balanced)",
-            "bytes",
-            {"full": (rules("ceph.full.full"), "share"), "balanced": balanced.figure},
-            ("ceph.full.full",),
-        ),
-        _usable_calculation(figures, ideal, balanced, rules),
+    nominal = build_calculation(
+        "storage.nominal",
+        Text("Raw capacity divided by the redundancy factor; not the usable capacity"),
+        "raw*data//copies",
+        "bytes",
+        {"raw": raw.figure, "data": (figures.placement.data, "copies"), "copies": (figures.placement.copies, "copies")},
     )
+    nearfull = build_calculation(
+        "storage.nearfull",
+        Text("Ceph warning level: the first OSD is nearly full"),
+        "floor(nearfull*balanced)",
+        "bytes",
+        {"nearfull": (rules("ceph.full.nearfull"), "share"), "balanced": balanced.figure},
+        rules=("ceph.full.nearfull",),
+    )
+    full = build_calculation(
+        "storage.full",
+        Text("Writes stop: the first OSD is full"),
+        "floor(full*balanced)",
+        "bytes",
+        {"full": (rules("ceph.full.full"), "share"), "balanced": balanced.figure},
+        rules=("ceph.full.full",),
+    )
+    usable = _usable_calculation(figures, ideal, balanced, rules)
+    return raw, nominal, ideal, balanced, nearfull, full, usable
 
 
 def _host_sizes(figures: CephFigures) -> list[int]:
@@ -132,22 +124,24 @@ def _ideal_calculation(figures: CephFigures) -> Calculation:
     """Build the bound's calculation: per site, capacity without the j largest hosts over remaining copies."""
     placement = figures.placement
     inputs: dict[str, tuple[int | Fraction, str]] = {"data": (placement.data, "copies")}
-    formula = "0"
-    if figures.ideal and placement.site_count == len(figures.sites):
-        quotients = []
-        for site_number, site in enumerate(figures.sites, 1):
-            for excluded, (rest, copies_left) in enumerate(
-                bound_terms([sum(host) for host in site], placement.per_site)
-            ):
-                name = f"without_{excluded}" if placement.site_count == 1 else f"site_{site_number}_without_{excluded}"
-                inputs |= {name: (rest, "bytes"), f"copies_{excluded}": (copies_left, "copies")}
-                quotients.append(f"data*{name}//copies_{excluded}")
-        formula = f"min({', '.join(quotients)})" if len(quotients) > 1 else quotients[0]
-    elif figures.ideal:
+    if not figures.ideal:
+        inputs["hosts"] = (figures.host_count, "nodes")
+        inputs["copies"] = (placement.copies, "copies")
+        formula = "0"
+    elif placement.site_count != len(figures.sites):
         inputs["ideal_of_sites"] = (Fraction(figures.ideal, placement.data), "bytes")
         formula = "floor(data*ideal_of_sites)"
     else:
-        inputs |= {"hosts": (figures.host_count, "nodes"), "copies": (placement.copies, "copies")}
+        quotients = []
+        for site_number, site in enumerate(figures.sites, 1):
+            prefix = "" if placement.site_count == 1 else f"site_{site_number}_"
+            terms = bound_terms([sum(host) for host in site], placement.per_site)
+            for excluded, (rest, copies_left) in enumerate(terms):
+                name = f"{prefix}without_{excluded}"
+                inputs[name] = (rest, "bytes")
+                inputs[f"copies_{excluded}"] = (copies_left, "copies")
+                quotients.append(f"data*{name}//copies_{excluded}")
+        formula = f"min({', '.join(quotients)})" if len(quotients) > 1 else quotients[0]
     return record_calculation(
         "storage.ideal",
         Text(
@@ -163,9 +157,10 @@ def _ideal_calculation(figures: CephFigures) -> Calculation:
 
 def _balanced_calculation(figures: CephFigures, raw: Calculation, ideal: Calculation, rules: Rulebook) -> Calculation:
     title = Text("Capacity with CRUSH and the upmap balancer until the first OSD is full")
-    osds = [osd for site in figures.sites for host in site for osd in host]
+    placement = figures.placement
     if figures.is_homogeneous:
-        groups = crush.placement_group_count(len(osds), figures.placement.copies, rules)
+        osds = all_osds(figures.sites)
+        groups = crush.placement_group_count(len(osds), placement.copies, rules)
         return record_calculation(
             "storage.balanced",
             title,
@@ -173,7 +168,7 @@ def _balanced_calculation(figures: CephFigures, raw: Calculation, ideal: Calcula
             {
                 "ideal": ideal.figure,
                 "groups": (groups, ""),
-                "copies": (figures.placement.copies, "copies"),
+                "copies": (placement.copies, "copies"),
                 "smallest": (min(osds), "bytes"),
                 "deviation": (rules.whole("ceph.crush.deviation"), ""),
                 "raw": (raw.figure if figures.remaining == figures.raw else figures.remaining, "bytes"),
@@ -182,20 +177,17 @@ def _balanced_calculation(figures: CephFigures, raw: Calculation, ideal: Calcula
             "bytes",
             ("ceph.crush.placement_groups", "ceph.crush.placement_groups_per_osd", "ceph.crush.deviation"),
         )
+    # The capacity is predicted, not calculated by a formula, so the share is derived from it.
+    reached_share = Fraction(figures.balanced * placement.copies, max(1, figures.remaining) * placement.data)
     return record_calculation(
         "storage.balanced",
         title,
         "floor(left*data/copies*share)",
         {
             "left": (Fraction(figures.remaining), "bytes"),
-            "data": (figures.placement.data, "copies"),
-            "copies": (figures.placement.copies, "copies"),
-            "share": (
-                Fraction(
-                    figures.balanced * figures.placement.copies, max(1, figures.remaining) * figures.placement.data
-                ),
-                "share",
-            ),
+            "data": (placement.data, "copies"),
+            "copies": (placement.copies, "copies"),
+            "share": (reached_share, "share"),
         },
         figures.balanced,
         "bytes",
@@ -207,7 +199,9 @@ def _usable_calculation(
     figures: CephFigures, ideal: Calculation, balanced: Calculation, rules: Rulebook
 ) -> Calculation:
     amount = figures.terms.usable_amount(balanced.figure)
-    inputs = {**amount.given, **{name: (rules(id), rules[id].unit) for name, id in amount.rules.items()}}
+    inputs = dict(amount.given)
+    for name, rule_id in amount.rules.items():
+        inputs[name] = (rules(rule_id), rules[rule_id].unit)
     if figures.terms.uniformity != "unequal":
         inputs["ideal"] = (ideal.figure, "bytes")
     titles: Mapping[str, Text] = {

@@ -7,6 +7,8 @@ from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity.bounds import (
     CopyPlacement,
     SiteOsds,
+    all_hosts,
+    all_osds,
     bound_after_host_loss,
     bound_after_osd_loss,
     cluster_capacity_bound,
@@ -30,7 +32,8 @@ BALANCED_FORMULA = Formula("ideal*groups*copies*smallest//(groups*copies*smalles
 
 
 def _min_of_limits(*names: str) -> Formula:
-    return Formula(f"floor((1-reserve)*min({', '.join(LIMIT_FORMULAS[name].text for name in names)}))")
+    limits = ", ".join(LIMIT_FORMULAS[name].text for name in names)
+    return Formula(f"floor((1-reserve)*min({limits}))")
 
 
 USABLE_FORMULA = _min_of_limits(*LIMIT_FORMULAS)
@@ -62,10 +65,11 @@ class CephCapacityTerms:
             "backfillfull": "ceph.full.backfillfull",
             "heal_osd": self.osd_recovery_rule,
         }
+        formula = USABLE_NO_SPARE_HOST_FORMULA
         if self.after_host_loss is not None:
+            formula = USABLE_FORMULA
             sizes["after_host"] = self.after_host_loss
             rules["heal_host"] = self.host_recovery_rule
-        formula = USABLE_NO_SPARE_HOST_FORMULA if self.after_host_loss is None else USABLE_FORMULA
         return BoundFormula(formula, {name: (size, "bytes") for name, size in sizes.items()}, **rules)
 
     def limiting_term(self, balanced: int, rules: Rulebook) -> str:
@@ -73,19 +77,24 @@ class CephCapacityTerms:
         if not self.ideal:
             return "hosts"
         inputs = self.usable_amount(balanced).resolve_inputs(rules)
-        names = ["nearfull", "osd", *(["host"] if "after_host" in inputs else []), "balanced"]
+        names = ["nearfull", "osd", "host", "balanced"]
+        if self.after_host_loss is None:
+            names.remove("host")
         return min(names, key=lambda name: LIMIT_FORMULAS[name].evaluate(inputs))
 
 
 def is_homogeneous_cluster(sites: Sequence[SiteOsds], placement: CopyPlacement) -> bool:
     """Return whether hosts are equal in size, sites are equal in host count, and there are enough of both."""
-    return (
-        bool(sites)
-        and len(sites) == placement.site_count
-        and len({len(site) for site in sites}) == 1
-        and len(sites[0]) >= placement.per_site
-        and len({sum(host) for site in sites for host in site}) == 1
-    )
+    if not sites or len(sites) != placement.site_count:
+        return False
+    if not _have_equal_host_counts(sites) or len(sites[0]) < placement.per_site:
+        return False
+    host_sizes = {sum(host) for host in all_hosts(sites)}
+    return len(host_sizes) == 1
+
+
+def _have_equal_host_counts(sites: Sequence[SiteOsds]) -> bool:
+    return len({len(site) for site in sites}) == 1
 
 
 def ceph_capacity_terms(
@@ -115,35 +124,38 @@ def ceph_capacity_terms(
     """
     if not _hosts_nearly_equal(sites, rules):
         return _build_terms(sites, placement, "unequal", failures, rules)
-    sizes = {osd for site in sites for host in site for osd in host}
-    return _build_terms(sites, placement, "mixed" if len(sizes) > 1 else "equal", failures, rules)
+    osd_sizes = set(all_osds(sites))
+    uniformity = "mixed" if len(osd_sizes) > 1 else "equal"
+    return _build_terms(sites, placement, uniformity, failures, rules)
 
 
 def _hosts_nearly_equal(sites: Sequence[SiteOsds], rules: Rulebook) -> bool:
-    totals = [sum(host) for site in sites for host in site]
-    same_host_count = bool(totals) and len({len(site) for site in sites}) == 1
-    return same_host_count and max(totals) <= min(totals) * rules("ceph.balance.unequal_hosts")
+    host_sizes = [sum(host) for host in all_hosts(sites)]
+    if not host_sizes or not _have_equal_host_counts(sites):
+        return False
+    return max(host_sizes) <= min(host_sizes) * rules("ceph.balance.unequal_hosts")
 
 
 def _build_terms(
     sites: Sequence[SiteOsds], placement: CopyPlacement, uniformity: str, failures: int, rules: Rulebook
 ) -> CephCapacityTerms:
     ideal = cluster_capacity_bound(sites, placement)
-    unequal = uniformity == "unequal"
-    if unequal:
+    is_unequal = uniformity == "unequal"
+    if is_unequal:
         ideal = min(ideal, expected_crush_capacity(sites, placement, rules))
     host_loss_bound = bound_after_host_loss(sites, placement, failures)
+    hosts_lost = max((recoverable_host_losses(len(site), placement.per_site, failures) for site in sites), default=0)
+    copies_equal_hosts = all(len(site) == placement.per_site for site in sites)
+    equal_osds = uniformity == "equal"
     return CephCapacityTerms(
         uniformity=uniformity,
         ideal=floor_exact(ideal),
-        balance_rule="ceph.balance.unequal" if unequal else "ceph.balance.equal",
+        balance_rule="ceph.balance.unequal" if is_unequal else "ceph.balance.equal",
         after_host_loss=None if host_loss_bound is None else floor_exact(host_loss_bound),
-        hosts_lost=max((recoverable_host_losses(len(site), placement.per_site, failures) for site in sites), default=0),
-        host_recovery_rule="ceph.heal.host_unequal" if unequal else "ceph.heal.host_equal",
+        hosts_lost=hosts_lost,
+        host_recovery_rule="ceph.heal.host_unequal" if is_unequal else "ceph.heal.host_equal",
         after_osd_loss=floor_exact(bound_after_osd_loss(sites, placement)),
-        osd_recovery_rule=osd_recovery_rule_id(
-            placement.per_site, all(len(site) == placement.per_site for site in sites), uniformity == "equal", rules
-        ),
+        osd_recovery_rule=osd_recovery_rule_id(placement.per_site, copies_equal_hosts, equal_osds, rules),
     )
 
 

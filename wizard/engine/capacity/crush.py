@@ -12,6 +12,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from itertools import chain
 from math import exp, sqrt
 from statistics import NormalDist
 
@@ -50,13 +51,19 @@ class _OsdClass:
 
     def fullest_osd_pgs(self, deviations: float) -> float:
         """Return the placement group count of the fullest OSD, ``deviations`` above the mean."""
-        scatter = deviations * sqrt(max(0.0, self.drawn_pgs * (1 - self.drawn_pgs / self.total_pgs)))
-        above = self.drawn_pgs - self.target_pgs
-        if above <= 0:
-            return min(self.balanced_pgs + scatter, max(self.target_pgs, self.balanced_pgs) + 1)
-        return max(
-            self.balanced_pgs + min(1, scatter), self.stuck_share * (self.balanced_pgs + min(scatter, above + 1))
-        )
+        scatter = deviations * _binomial_deviation(self.drawn_pgs, self.total_pgs)
+        excess = self.drawn_pgs - self.target_pgs
+        if excess <= 0:
+            balancer_limit = max(self.target_pgs, self.balanced_pgs) + 1
+            return min(self.balanced_pgs + scatter, balancer_limit)
+        after_moves = self.balanced_pgs + min(1, scatter)
+        unmovable = self.stuck_share * (self.balanced_pgs + min(scatter, excess + 1))
+        return max(after_moves, unmovable)
+
+
+def _binomial_deviation(mean: float, draws: float) -> float:
+    """Return the standard deviation of a count that has this mean in so many independent draws."""
+    return sqrt(max(0.0, mean * (1 - mean / draws)))
 
 
 def placement_group_count(osds: int, copies: int, rules: Rulebook) -> int:
@@ -69,7 +76,8 @@ def placement_group_count(osds: int, copies: int, rules: Rulebook) -> int:
     (1024, 32768)
     """
     wanted = ceil_div(osds * rules.whole("ceph.crush.placement_groups_per_osd"), copies)
-    return max(rules.whole("ceph.crush.placement_groups"), 1 << max(0, wanted - 1).bit_length())
+    next_power_of_two = 1 << max(0, wanted - 1).bit_length()
+    return max(rules.whole("ceph.crush.placement_groups"), next_power_of_two)
 
 
 def inclusion_probabilities(weights: Sequence[float], draws: int, max_states: int) -> list[float]:
@@ -99,7 +107,8 @@ def inclusion_probabilities(weights: Sequence[float], draws: int, max_states: in
     positive = [weight for weight in weights if weight > 0]
     if len(positive) <= draws:
         return [1.0 if weight > 0 else 0.0 for weight in weights]
-    kinds = sorted(Counter(positive).items())
+    kinds = sorted(Counter(positive).items())  # each weight with its number of hosts
+    # A state of the exact calculation says how many hosts of each weight have been drawn.
     states = 1
     for _, hosts in kinds:
         states *= min(hosts, draws) + 1
@@ -130,15 +139,22 @@ def _exact_inclusion(kinds: list[tuple[float, int]], draws: int) -> dict[float, 
 
 def _approximate_inclusion(kinds: list[tuple[float, int]], draws: int) -> dict[float, float]:
     """Approximate inclusion by independent draws, at the rate that gives ``draws`` hosts on average."""
+
+    def expected_hosts(rate: float) -> float:
+        return sum(hosts * (1 - exp(-weight * rate)) for weight, hosts in kinds)
+
     low = 0.0
     high = 1.0 / min(weight for weight, _ in kinds)
-    while sum(hosts * (1 - exp(-weight * high)) for weight, hosts in kinds) < draws:
+    while expected_hosts(high) < draws:
         high *= 2
-    while low < (middle := (low + high) / 2) < high:
-        if sum(hosts * (1 - exp(-weight * middle)) for weight, hosts in kinds) < draws:
+    # Bisect until no float lies between the two ends.
+    middle = (low + high) / 2
+    while low < middle < high:
+        if expected_hosts(middle) < draws:
             low = middle
         else:
             high = middle
+        middle = (low + high) / 2
     return {weight: 1 - exp(-weight * high) for weight, _ in kinds}
 
 
@@ -210,25 +226,26 @@ def predict_balanced_capacity(
     >>> round(float(predict_balanced_capacity((hosts,), CopyPlacement(3, 3), False, bundled_rulebook())) / 16, 2)
     0.93
     """
-    osds = [osd for site in sites for host in site for osd in host.osds]
-    if not osds:
+    hosts = list(chain.from_iterable(sites))
+    osd_count = sum(len(host.osds) for host in hosts)
+    if not osd_count:
         return Fraction(0)
-    installed = sum(len(host.osds) for site in sites for host in site)
-    pgs = placement_group_count(installed, placement.copies, rules)
-    pgs_per_byte = pgs * placement.copies / sum(osds)
-    max_states = rules.whole("ceph.crush.exact_states")
-    weights = [float(sum(host.size for host in site)) for site in sites]
-    site_shares = zip(sites, inclusion_probabilities(weights, placement.site_count, max_states), strict=True)
-    osd_classes = [
-        osd_class
-        for site, share in site_shares
-        for osd_class in _site_osd_classes(tuple(site), placement.per_site, erasure, pgs * share, pgs_per_byte, rules)
-        if osd_class.drawn_pgs
-    ]
-    capacity_bytes = min(
-        osd_class.size * pgs / osd_class.fullest_osd_pgs(_expected_max_deviations(osd_class.osd_count, rules))
-        for osd_class in osd_classes
-    )
+    pgs = placement_group_count(osd_count, placement.copies, rules)
+    pgs_per_byte = pgs * placement.copies / sum(host.size for host in hosts)
+    site_weights = []
+    for site in sites:
+        site_weights.append(float(sum(host.size for host in site)))
+    site_shares = inclusion_probabilities(site_weights, placement.site_count, rules.whole("ceph.crush.exact_states"))
+    osd_classes: list[_OsdClass] = []
+    for site, share in zip(sites, site_shares, strict=True):
+        osd_classes += _site_osd_classes(tuple(site), placement.per_site, erasure, pgs * share, pgs_per_byte, rules)
+    # The pool is full as soon as the fullest OSD of any class is.
+    capacities = []
+    for osd_class in osd_classes:
+        if osd_class.drawn_pgs:
+            deviations = _expected_max_deviations(osd_class.osd_count, rules)
+            capacities.append(osd_class.size * pgs / osd_class.fullest_osd_pgs(deviations))
+    capacity_bytes = min(capacities)
     return placement.data * Fraction(capacity_bytes)
 
 
@@ -243,21 +260,39 @@ def _site_osd_classes(
 ) -> Iterator[_OsdClass]:
     """Yield a site's OSD classes, by size and kind of host, with their placement groups after balancing."""
     tries = rules.whole("ceph.crush.leaf_tries") if erasure else 1
-    accepted = [host.weight * (1 - (1 - host.size / host.weight) ** tries) if host.weight else 0.0 for host in site]
-    drawn = [pgs * share for share in inclusion_probabilities(accepted, draws, rules.whole("ceph.crush.exact_states"))]
-    shares = [host.size * pgs_per_byte for host in site]
-    balanced, stuck = _simulate_upmap(site, drawn, shares, pgs, float(rules("ceph.crush.tolerance")))
-    osd_counts: Counter[tuple[int, float, float, float]] = Counter()
-    for (host, mean, after), hosts in Counter(zip(site, drawn, balanced, strict=True)).items():
-        for osd, number in Counter(host.osds).items():
-            part = osd / host.size
-            osd_counts[osd, osd * pgs_per_byte, mean * part, after * part] += hosts * number
-    for (size, share, mean, after), number in osd_counts.items():
-        yield _OsdClass(size, number, share, mean, after, stuck, pgs)
+    weights = [_effective_weight(host, tries) for host in site]
+    probabilities = inclusion_probabilities(weights, draws, rules.whole("ceph.crush.exact_states"))
+    drawn = [pgs * probability for probability in probabilities]
+    targets = [host.size * pgs_per_byte for host in site]
+    balanced, stuck_share = _simulate_upmap(site, drawn, targets, pgs, float(rules("ceph.crush.tolerance")))
+    equal_hosts = Counter(zip(site, drawn, balanced, strict=True))
+    osd_counts: Counter[tuple[int, float, float]] = Counter()
+    for (host, host_drawn, host_balanced), host_count in equal_hosts.items():
+        for size, osds_per_host in Counter(host.osds).items():
+            share_of_host = size / host.size
+            osd_counts[size, host_drawn * share_of_host, host_balanced * share_of_host] += host_count * osds_per_host
+    for (size, drawn_pgs, balanced_pgs), osd_count in osd_counts.items():
+        yield _OsdClass(
+            size=size,
+            osd_count=osd_count,
+            target_pgs=size * pgs_per_byte,
+            drawn_pgs=drawn_pgs,
+            balanced_pgs=balanced_pgs,
+            stuck_share=stuck_share,
+            total_pgs=pgs,
+        )
+
+
+def _effective_weight(host: CrushHost, tries: int) -> float:
+    """Return a host's weight times the probability that one of ``tries`` draws in it finds an OSD that is ``in``."""
+    if not host.weight:
+        return 0.0
+    lost_share = 1 - host.size / host.weight
+    return host.weight * (1 - lost_share**tries)
 
 
 def _simulate_upmap(
-    site: tuple[CrushHost, ...], drawn: list[float], shares: list[float], pgs: float, tolerance: float
+    site: tuple[CrushHost, ...], drawn: list[float], targets: list[float], pgs: float, tolerance: float
 ) -> tuple[list[float], float]:
     """Move placement groups from OSDs above their share to those below, at most one copy per host.
 
@@ -266,39 +301,42 @@ def _simulate_upmap(
     """
     deficits = []
     excesses = []
-    cache = {}
-    for host, mean, share in zip(site, drawn, shares, strict=True):
+    deficit_cache = {}
+    for host, mean, target in zip(site, drawn, targets, strict=True):
         key = (host, mean)
-        if key not in cache:
-            cache[key] = _expected_deficit(host, mean, share, pgs)
-        deficit = cache[key]
-        deficits.append(min(deficit, max(0.0, pgs - mean)))
-        excesses.append(deficit + mean - share)
-    amount = min(sum(deficits), sum(excesses))
-    if amount <= 0:
+        if key not in deficit_cache:
+            deficit_cache[key] = _expected_deficit(host, mean, target, pgs)
+        deficit = deficit_cache[key]
+        groups_without_copy = max(0.0, pgs - mean)
+        deficits.append(min(deficit, groups_without_copy))
+        excesses.append(deficit + mean - target)
+    moved = min(sum(deficits), sum(excesses))
+    if moved <= 0:
         return drawn, 1.0
-    filled = amount / sum(deficits)
-    emptied = amount / sum(excesses)
+    filled_share = moved / sum(deficits)
+    emptied_share = moved / sum(excesses)
     balanced = [
-        mean + filled * deficit - emptied * excess
+        mean + filled_share * deficit - emptied_share * excess
         for mean, deficit, excess in zip(drawn, deficits, excesses, strict=True)
     ]
-    if emptied < 1 - tolerance:
+    if emptied_share < 1 - tolerance:
         return balanced, 1.0
-    below = [after / pgs for mean, share, after in zip(drawn, shares, balanced, strict=True) if mean < share]
-    return balanced, max(below, default=0.0)
+    # A group cannot move to a host with room if that host already holds one of its copies.
+    held_shares = [after / pgs for mean, target, after in zip(drawn, targets, balanced, strict=True) if mean < target]
+    return balanced, max(held_shares, default=0.0)
 
 
-def _expected_deficit(host: CrushHost, mean: float, share: float, pgs: float) -> float:
+def _expected_deficit(host: CrushHost, mean: float, host_target: float, pgs: float) -> float:
     """Return the expected placement group deficit of a host's OSDs, each scattering around its mean."""
     deficit = 0.0
     for osd, number in Counter(host.osds).items():
         expectation = mean * osd / host.size
-        target = share * osd / host.size
-        deviation = sqrt(max(0.0, expectation * (1 - expectation / pgs)))
+        target = host_target * osd / host.size
+        deviation = _binomial_deviation(expectation, pgs)
         if not deviation:
             deficit += number * max(0.0, target - expectation)
             continue
+        # The mean shortfall of a normal distribution below the target, which lies ``distance`` deviations above it.
         distance = (target - expectation) / deviation
         deficit += number * deviation * (_NORMAL.pdf(distance) + distance * _NORMAL.cdf(distance))
     return deficit

@@ -79,18 +79,17 @@ def shared_storage_capacity(
         )
     else:
         limited_by = Text("the storage is filled to {fill:percent}", fill=fill)
-    other_input = {"other": (Fraction(other_bytes), "bytes")} if other_bytes else {}
+    inputs: dict[str, tuple[int | Fraction, str]] = {
+        "stated": (Fraction(stated_bytes), "bytes"),
+        "fill": (fill, "share"),
+        "snapshots": (snapshot_count, ""),
+    }
+    formula = "floor(stated*fill/(1+snapshots))"
+    if other_bytes:
+        inputs["other"] = (Fraction(other_bytes), "bytes")
+        formula = "floor(max(0, stated*fill-other)/(1+snapshots))"
+    title = Text("VM data within the fill limit, including each disk’s snapshots")
     calculation = build_calculation(
-        "storage.usable",
-        Text("VM data within the fill limit, including each disk’s snapshots"),
-        "floor(max(0, stated*fill-other)/(1+snapshots))" if other_input else "floor(stated*fill/(1+snapshots))",
-        "bytes",
-        {
-            "stated": (Fraction(stated_bytes), "bytes"),
-            "fill": (fill, "share"),
-            "snapshots": (snapshot_count, ""),
-            **other_input,
-        },
-        ("lvm.external.fill_limit", "lvm.chain.snapshots"),
+        "storage.usable", title, formula, "bytes", inputs, rules=("lvm.external.fill_limit", "lvm.chain.snapshots")
     )
     return SharedStorageCapacity(stated_bytes, int(calculation.figure), limited_by, (calculation,))

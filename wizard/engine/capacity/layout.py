@@ -36,4 +36,6 @@ def calculate_layout_capacity(layout: CephLayout | ZfsLayout, rules: Rulebook) -
     wizard.model.values.faults.InputFault: layout: unknown layout “raidz9”: use "mirror", "raidz1", "raidz2", "raidz3" \
 or, for dRAID, a form such as "draid2:8d:24c:2s"
     """
-    return ceph.ceph_capacity(layout, rules) if isinstance(layout, CephLayout) else zfs.zfs_capacity(layout, rules)
+    if isinstance(layout, CephLayout):
+        return ceph.ceph_capacity(layout, rules)
+    return zfs.zfs_capacity(layout, rules)

@@ -40,7 +40,8 @@ def min_raid_drives(level: str, rules: Rulebook, groups: int = 2) -> int:
     if level == "raid0":
         return 1
     if level in ("raid50", "raid60"):
-        return groups * rules.whole(f"raid.minimum.{level[:-1]}")
+        group_level = level.removesuffix("0")  # a stripe over groups of RAID 5 or 6
+        return groups * rules.whole(f"raid.minimum.{group_level}")
     if f"raid.minimum.{level}" not in rules:
         raise ValueError(f'level: "{level[:20]}" is not known: {", ".join(RAID_LEVELS)}')
     return rules.whole(f"raid.minimum.{level}")
@@ -54,15 +55,19 @@ def tolerated_raid_failures(level: str, drives: int) -> int:
     >>> [tolerated_raid_failures(level, 8) for level in RAID_LEVELS]
     [0, 7, 1, 2, 1, 1, 2]
     """
+    if level == "raid0":
+        return 0
     if level == "raid1":
         return drives - 1
-    return {"raid0": 0, "raid6": 2, "raid60": 2}.get(level, 1)
+    return 2 if level in ("raid6", "raid60") else 1
 
 
 def raid_data_drives(level: str, drives: int, groups: int = 2) -> int:
     """Return the capacity of a RAID set in units of one drive [count]."""
-    parity = {"raid0": 0, "raid1": drives - 1, "raid5": 1, "raid6": 2, "raid50": groups, "raid60": 2 * groups}
-    return drives // 2 if level == "raid10" else drives - parity[level]
+    if level == "raid10":
+        return drives // 2
+    redundant = {"raid0": 0, "raid1": drives - 1, "raid5": 1, "raid6": 2, "raid50": groups, "raid60": 2 * groups}
+    return drives - redundant[level]
 
 
 @lru_cache(maxsize=4096)
@@ -80,10 +85,9 @@ def dedicated_thin_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
     >>> dedicated_thin_pool(100 * 2**30, bundled_rulebook()).pool_bytes // 2**30
     98
     """
-    metadata = min(
-        max(floor_exact(disk_bytes * rules("lvm.thin.metadata_share")), rules.whole("lvm.thin.metadata_min")),
-        rules.whole("lvm.thin.metadata_max"),
-    )
+    metadata = floor_exact(disk_bytes * rules("lvm.thin.metadata_share"))
+    metadata = max(metadata, rules.whole("lvm.thin.metadata_min"))
+    metadata = min(metadata, rules.whole("lvm.thin.metadata_max"))
     pool = build_calculation(
         "storage.pool",
         Text("Thin pool: the whole set minus metadata and spare metadata"),
@@ -97,7 +101,12 @@ def dedicated_thin_pool(disk_bytes: int, rules: Rulebook) -> ThinPool:
         ("lvm.thin.metadata_share", "lvm.thin.metadata_min", "lvm.thin.metadata_max"),
     )
     usable = _usable_calculation(pool, rules)
-    return ThinPool(metadata, int(pool.figure), int(usable.figure), (pool, usable))
+    return ThinPool(
+        metadata_bytes=metadata,
+        pool_bytes=int(pool.figure),
+        usable_bytes=int(usable.figure),
+        calculations=(pool, usable),
+    )
 
 
 @lru_cache(maxsize=256)
@@ -111,12 +120,15 @@ def system_drive_thin_pool(drive_bytes: int, rules: Rulebook) -> ThinPool:
     757
     """
     system = {"boot": "zfs.boot.reserve", "root": "lvm.boot.root", "swap": "lvm.boot.swap", "free": "lvm.boot.free"}
+    inputs = {"drive": (drive_bytes, "bytes")}
+    for name, rule in system.items():
+        inputs[name] = (rules.whole(rule), "bytes")
     data = build_calculation(
         "storage.data",
         Text("The drive minus boot partitions, system, swap and unallocated space"),
         "max(0, drive-boot-root-swap-free)",
         "bytes",
-        {"drive": (drive_bytes, "bytes"), **{name: (rules.whole(rule), "bytes") for name, rule in system.items()}},
+        inputs,
         tuple(system.values()),
     )
     pool = dedicated_thin_pool(int(data.figure), rules)

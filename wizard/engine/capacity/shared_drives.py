@@ -32,5 +32,9 @@ def mixed_capacity(replicated_bytes: int, coded_bytes: int, coded_share: Fractio
     >>> mixed_capacity(100 * 10**12, 200 * 10**12, Fraction(1, 2)).value(bundled_rulebook()) // 10**12
     133
     """
-    inputs = {"replicated": (replicated_bytes, "bytes"), "coded": (coded_bytes, "bytes")}
-    return BoundFormula(_MIXED_FORMULA, {**inputs, "share": (coded_share, "share")}, metadata="ceph.erasure.metadata")
+    inputs = {
+        "replicated": (replicated_bytes, "bytes"),
+        "coded": (coded_bytes, "bytes"),
+        "share": (coded_share, "share"),
+    }
+    return BoundFormula(_MIXED_FORMULA, inputs, metadata="ceph.erasure.metadata")

@@ -69,17 +69,21 @@ def allocated_block_bytes(vdev: Vdev, block: int, rules: Rulebook) -> int:
 def _vdev_bytes(vdev: Vdev, disk_bytes: int, rules: Rulebook) -> int:
     """Return the size of one vdev without labels; dRAID is rounded down to whole rows and groups."""
     alignment = rules.whole("zfs.label_alignment")
-    disk = disk_bytes // alignment * alignment - rules.whole("zfs.labels")
+    disk = _round_down(disk_bytes, alignment) - rules.whole("zfs.labels")
     if disk <= 0:
         return 0
     if vdev.kind == "mirror":
         return disk
     if vdev.kind == "raidz":
         return disk * vdev.disks
-    row = rules.whole("zfs.draid.row_height")
-    rows = (disk - rules.whole("zfs.draid.expansion_reserve")) // row * row
-    group = (vdev.data + vdev.parity) * row
-    return max(0, rows * (vdev.disks - vdev.spares) // group * group)
+    row_bytes = rules.whole("zfs.draid.row_height")
+    usable_per_disk = _round_down(disk - rules.whole("zfs.draid.expansion_reserve"), row_bytes)
+    group_bytes = (vdev.data + vdev.parity) * row_bytes
+    return max(0, _round_down(usable_per_disk * (vdev.disks - vdev.spares), group_bytes))
+
+
+def _round_down(amount: int, step: int) -> int:
+    return amount // step * step
 
 
 def _metaslab_bytes(vdev_bytes: int, rules: Rulebook) -> int:
@@ -101,17 +105,23 @@ def _metaslab_bytes(vdev_bytes: int, rules: Rulebook) -> int:
 
 
 def _next_power_of_two(amount: int) -> int:
+    """Return the smallest power of two above ``amount``."""
     return 1 << amount.bit_length()
 
 
 def _metaslab_space(vdev: Vdev, size: int, count: int, rules: Rulebook) -> tuple[int, int]:
     """Return the space of the first metaslab and of all; dRAID aligns both ends of each to whole stripes."""
+    if not count:
+        return 0, 0
     if vdev.kind != "draid":
-        return size if count else 0, size * count
+        return size, size * count
     stripe = (vdev.data + vdev.parity) * rules.whole("zfs.sector")
-    starts = (index * size for index in range(count))
-    aligned = [(size - (-start % stripe)) // stripe * stripe for start in starts]
-    return sum(aligned[:1]), sum(aligned)
+    aligned = []
+    for index in range(count):
+        start = index * size
+        gap_to_next_stripe = -start % stripe
+        aligned.append(_round_down(size - gap_to_next_stripe, stripe))
+    return aligned[0], sum(aligned)
 
 
 def empty_pool_space(layout: str, disks: int, vdevs: int, disk_bytes: int, rules: Rulebook) -> ZfsPoolSpace:
@@ -154,18 +164,37 @@ def empty_pool_space(layout: str, disks: int, vdevs: int, disk_bytes: int, rules
 @lru_cache(maxsize=4096)
 def _cached_pool_space(vdev: Vdev, vdevs: int, disk_bytes: int, rules: Rulebook) -> ZfsPoolSpace:
     vdev_bytes = _vdev_bytes(vdev, disk_bytes, rules)
-    size = _metaslab_bytes(vdev_bytes, rules)
-    slabs = vdev_bytes // size
-    first_slab, all_slabs = _metaslab_space(vdev, size, slabs, rules)
-    reference = rules.whole("zfs.deflate_block")
-    deflate = reference // (allocated_block_bytes(vdev, reference, rules) // SECTOR_BYTES)
+    slab_bytes = _metaslab_bytes(vdev_bytes, rules)
+    slabs = vdev_bytes // slab_bytes
+    first_slab, all_slabs = _metaslab_space(vdev, slab_bytes, slabs, rules)
+    # ZFS reports space as if every block had this size.
+    reference_block = rules.whole("zfs.deflate_block")
+    reference_sectors = allocated_block_bytes(vdev, reference_block, rules) // SECTOR_BYTES
+    deflate = reference_block // reference_sectors
     # The first metaslab of a vdev holds the embedded intent log, unless the vdev has very few.
-    has_log = slabs > rules.whole("zfs.embedded_log.min_metaslabs")
-    log = (first_slab if has_log else 0) // SECTOR_BYTES * deflate * vdevs
+    log = 0
+    if slabs > rules.whole("zfs.embedded_log.min_metaslabs"):
+        log = first_slab // SECTOR_BYTES * deflate * vdevs
     normal = all_slabs // SECTOR_BYTES * deflate * vdevs - log
-    slop = min(normal // rules.whole("zfs.slop.divisor"), rules.whole("zfs.slop.max_bytes"))
-    slop = max(slop - min(log, slop // 2), min(normal // 2, rules.whole("zfs.slop.min_bytes")))
-    return ZfsPoolSpace(vdev_bytes, size, slabs, deflate, normal, log, slop, normal - slop)
+    slop = _slop_bytes(normal, log, rules)
+    return ZfsPoolSpace(
+        vdev_bytes=vdev_bytes,
+        metaslab_bytes=slab_bytes,
+        metaslabs=slabs,
+        deflate=deflate,
+        normal_bytes=normal,
+        log_bytes=log,
+        slop_bytes=slop,
+        pool_bytes=normal - slop,
+    )
+
+
+def _slop_bytes(normal_bytes: int, log_bytes: int, rules: Rulebook) -> int:
+    """Return the space that ZFS reserves for itself. The intent log counts towards at most half of it."""
+    slop = min(normal_bytes // rules.whole("zfs.slop.divisor"), rules.whole("zfs.slop.max_bytes"))
+    slop -= min(log_bytes, slop // 2)
+    minimum = min(normal_bytes // 2, rules.whole("zfs.slop.min_bytes"))
+    return max(slop, minimum)
 
 
 class ZfsPoolSizes(NamedTuple):
@@ -289,7 +318,7 @@ def zfs_capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
         raise InputFault(Text("boot_reserve: takes up the whole disk"))
     disk = layout.disk - layout.boot_reserve
     space = _cached_pool_space(vdev, layout.vdevs, disk, rules)
-    _, pool_bytes, zvol, usable_bytes = _cached_pool_sizes(vdev, layout.vdevs, disk, layout.volblocksize_kib, rules)
+    sizes = _cached_pool_sizes(vdev, layout.vdevs, disk, layout.volblocksize_kib, rules)
     block = allocated_block_bytes(vdev, layout.volblocksize_kib * KIB, rules)
     figures = zfs_report.ZfsFigures(
         vdev=vdev,
@@ -302,16 +331,16 @@ def zfs_capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
         deflate=space.deflate,
         normal=space.normal_bytes,
         slop=space.slop_bytes,
-        pool=pool_bytes,
-        zvol=zvol,
-        usable=usable_bytes,
+        pool=sizes.pool_bytes,
+        zvol=sizes.zvol_bytes,
+        usable=sizes.usable_bytes,
         min_disks=min_vdev_disks(layout.layout, rules),
     )
     return ZfsCapacity(
         raw_bytes=vdev.disks * layout.vdevs * layout.disk,
-        pool_bytes=pool_bytes,
-        zvol_bytes=zvol,
-        usable_bytes=usable_bytes,
+        pool_bytes=sizes.pool_bytes,
+        zvol_bytes=sizes.zvol_bytes,
+        usable_bytes=sizes.usable_bytes,
         limited_by=zfs_report.describe_limit(figures, rules),
         findings=zfs_report.check_zfs_layout(figures, rules),
         calculations=zfs_report.build_calculations(figures, rules),

@@ -9,7 +9,9 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 _RAIDZ_PATTERN = re.compile(r"raidz([1-3])?")
+"""Matches ``raidz2``, or ``raidz`` for single parity."""
 _DRAID_PATTERN = re.compile(r"draid([1-3])?((?::\d+[dcs])*)")
+"""Matches ``draid2:8d:24c:2s``; the groups are the parity ``2`` and the options ``:8d:24c:2s``."""
 _LAYOUT_HINT = Text('use "mirror", "raidz1", "raidz2", "raidz3" or, for dRAID, a form such as "draid2:8d:24c:2s"')
 
 
@@ -57,7 +59,7 @@ def parse_vdev(layout: str, disks: int | None) -> Vdev:
     Vdev(kind='draid', disks=12, data=8, parity=2, spares=1)
     """
     if layout == "mirror":
-        return Vdev("mirror", disks or 1, 1, 0)
+        return Vdev("mirror", disks=disks or 1, data=1, parity=0)
     if match := _RAIDZ_PATTERN.fullmatch(layout):
         parity = int(match[1] or 1)
         width = disks or 0
@@ -70,14 +72,16 @@ def parse_vdev(layout: str, disks: int | None) -> Vdev:
                     width=width,
                 )
             )
-        return Vdev("raidz", width, width - parity, parity)
+        return Vdev("raidz", disks=width, data=width - parity, parity=parity)
     if match := _DRAID_PATTERN.fullmatch(layout):
-        return _parse_draid(layout, int(match[1] or 1), match[2], disks)
+        parity = int(match[1] or 1)
+        return _parse_draid(layout, parity, options=match[2], disks=disks)
     raise InputFault(Text("layout: unknown layout “{layout}”: {known}", layout=layout[:40], known=_LAYOUT_HINT))
 
 
 def _parse_draid(layout: str, parity: int, options: str, disks: int | None) -> Vdev:
     """Parse the dRAID options: data disks per stripe, children and distributed spares."""
+    # "8d" becomes {"d": 8}.
     numbers = {option[-1]: int(option[:-1]) for option in options.split(":") if option}
     if len(numbers) != options.count(":"):
         raise InputFault(Text("layout: {layout} specifies an option twice", layout=layout))

@@ -77,19 +77,13 @@ def check_zfs_layout(figures: ZfsFigures, rules: Rulebook) -> tuple[Finding, ...
 def _check_vdev(figures: ZfsFigures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
     vdev = figures.vdev
     if vdev.kind == "mirror" and vdev.disks == 1:
-        yield (
-            Level.WARNING,
-            "zfs.minimum.mirror",
-            Text("Single drive without redundancy: if it fails, the entire pool must be restored from backup"),
-        )
+        text = Text("Single drive without redundancy: if it fails, the entire pool must be restored from backup")
+        yield Level.WARNING, "zfs.minimum.mirror", text
     elif vdev.disks < figures.min_disks:
-        yield (
-            Level.BLOCKER,
-            _min_disks_rule(vdev),
-            Text(
-                "{disks:disk|disks} in a vdev; this layout needs {minimum}", disks=vdev.disks, minimum=figures.min_disks
-            ),
+        text = Text(
+            "{disks:disk|disks} in a vdev; this layout needs {minimum}", disks=vdev.disks, minimum=figures.min_disks
         )
+        yield Level.BLOCKER, _min_disks_rule(vdev), text
     if vdev.kind != "mirror":
         yield from _check_parity_vdev(figures, rules)
     if vdev.kind == "draid":
@@ -102,58 +96,43 @@ def _min_disks_rule(vdev: Vdev) -> str:
 
 def _check_parity_vdev(figures: ZfsFigures, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
     mirror_efficiency = 1 / rules("zfs.mirror_ways")
-    yield (
-        Level.WARNING,
-        "zfs.mirror_ways",
-        Text(
-            "A parity vdev of {disks:disk|disks} delivers about the random IOPS of a single disk: mirrors are "
-            "recommended for virtual machines",
-            disks=figures.vdev.disks,
-        ),
+    text = Text(
+        "A parity vdev of {disks:disk|disks} delivers about the random IOPS of a single disk: mirrors are "
+        "recommended for virtual machines",
+        disks=figures.vdev.disks,
     )
+    yield Level.WARNING, "zfs.mirror_ways", text
     if figures.efficiency < mirror_efficiency:
-        yield (
-            Level.WARNING,
-            "zfs.sector",
-            Text(
-                "With {block:size} blocks, only {efficiency:percent} of the disk space stores data: mirrors reach "
-                "{mirror:percent} and are faster",
-                block=figures.volblock,
-                efficiency=figures.efficiency,
-                mirror=mirror_efficiency,
-            ),
+        text = Text(
+            "With {block:size} blocks, only {efficiency:percent} of the disk space stores data: mirrors reach "
+            "{mirror:percent} and are faster",
+            block=figures.volblock,
+            efficiency=figures.efficiency,
+            mirror=mirror_efficiency,
         )
+        yield Level.WARNING, "zfs.sector", text
     elif figures.efficiency < figures.ideal_efficiency:
-        yield (
-            Level.ADVICE,
-            "zfs.sector",
-            Text(
-                "With {block:size} blocks, {efficiency:percent} of the disk space stores data, not {ideal:percent}: "
-                "the rest is short-stripe parity and padding",
-                block=figures.volblock,
-                efficiency=figures.efficiency,
-                ideal=figures.ideal_efficiency,
-            ),
+        text = Text(
+            "With {block:size} blocks, {efficiency:percent} of the disk space stores data, not {ideal:percent}: "
+            "the rest is short-stripe parity and padding",
+            block=figures.volblock,
+            efficiency=figures.efficiency,
+            ideal=figures.ideal_efficiency,
         )
+        yield Level.ADVICE, "zfs.sector", text
 
 
 def _check_draid(vdev: Vdev, rules: Rulebook) -> Iterator[tuple[Level, str, Text]]:
     if vdev.spares == 0:
-        yield (
-            Level.ADVICE,
-            "zfs.draid.advised_disks",
-            Text("dRAID without distributed spares rebuilds no faster than raidz"),
-        )
+        text = Text("dRAID without distributed spares rebuilds no faster than raidz")
+        yield Level.ADVICE, "zfs.draid.advised_disks", text
     if vdev.disks < rules("zfs.draid.advised_disks"):
-        yield (
-            Level.ADVICE,
-            "zfs.draid.advised_disks",
-            Text(
-                "dRAID is intended for {advised:disk|disks} or more; this layout has {disks}",
-                advised=rules.whole("zfs.draid.advised_disks"),
-                disks=vdev.disks,
-            ),
+        text = Text(
+            "dRAID is intended for {advised:disk|disks} or more; this layout has {disks}",
+            advised=rules.whole("zfs.draid.advised_disks"),
+            disks=vdev.disks,
         )
+        yield Level.ADVICE, "zfs.draid.advised_disks", text
 
 
 def build_calculations(figures: ZfsFigures, rules: Rulebook) -> tuple[Calculation, ...]:
@@ -170,27 +149,24 @@ def build_calculations(figures: ZfsFigures, rules: Rulebook) -> tuple[Calculatio
         ("zfs.deflate_block", "zfs.metaslab.default_count", "zfs.slop.divisor", "zfs.slop.max_bytes"),
     )
     zvol = _zvol_calculation(figures, pool)
-    return (
-        record_calculation(
-            "storage.raw",
-            Text("Raw capacity"),
-            "vdevs*disks*disk",
-            {"vdevs": (figures.vdevs, ""), "disks": (vdev.disks, "drives"), "disk": (figures.disk_bytes, "bytes")},
-            figures.vdevs * vdev.disks * figures.disk_bytes,
-            "bytes",
-        ),
-        pool,
-        zvol,
-        record_calculation(
-            "storage.usable",
-            Text("VM data within the fill limit"),
-            USABLE_FORMULA.text,
-            {"zvol": zvol.figure, "fill": (fill, "share")},
-            figures.usable,
-            "bytes",
-            ("zfs.fill_limit",),
-        ),
+    raw = record_calculation(
+        "storage.raw",
+        Text("Raw capacity"),
+        "vdevs*disks*disk",
+        {"vdevs": (figures.vdevs, ""), "disks": (vdev.disks, "drives"), "disk": (figures.disk_bytes, "bytes")},
+        figures.vdevs * vdev.disks * figures.disk_bytes,
+        "bytes",
     )
+    usable = record_calculation(
+        "storage.usable",
+        Text("VM data within the fill limit"),
+        USABLE_FORMULA.text,
+        {"zvol": zvol.figure, "fill": (fill, "share")},
+        figures.usable,
+        "bytes",
+        ("zfs.fill_limit",),
+    )
+    return raw, pool, zvol, usable
 
 
 def _zvol_calculation(figures: ZfsFigures, pool: Calculation) -> Calculation:
