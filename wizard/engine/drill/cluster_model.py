@@ -158,7 +158,10 @@ class ClusterModel:
 
     def erasure_on(self, pool: int) -> Chunks | None:
         """Return the profile of the erasure-coded pool on one set of drives, if there is one."""
-        return next((chunks_of(one.erasure) for one in self.pools_on(pool) if one.erasure), None)
+        for storage in self.pools_on(pool):
+            if storage.erasure:
+                return chunks_of(storage.erasure)
+        return None
 
     @property
     def storage_is_unspecified(self) -> bool:
@@ -207,7 +210,9 @@ class ClusterModel:
     @cached_property
     def witness(self) -> str | None:
         """The key of the external vote (tie-breaker or QDevice), if there is one."""
-        return "tie-breaker" if self.design.quorum.tie_breaker else "qdevice" if self.design.quorum.qdevice else None
+        if self.design.quorum.tie_breaker:
+            return "tie-breaker"
+        return "qdevice" if self.design.quorum.qdevice else None
 
     @cached_property
     def external_storage(self) -> str | None:
@@ -225,12 +230,15 @@ class ClusterModel:
     @cached_property
     def assumed_cables(self) -> list[CableLink]:
         """The assumed cables, which never fail. One that names no side of a redundant pair reaches both."""
-        runs = (
-            replace(run, end=replace(run.end, path=path))
-            for run in self.design.assumed_cabling
-            for path in ((run.end.path,) if run.end.path else SIDES)
-        )
-        return list(dict.fromkeys(map(self._cable_link, runs)))
+        links = []
+        for run in self.design.assumed_cabling:
+            if run.end.path:
+                links.append(self._cable_link(run))
+                continue
+            for side in SIDES:
+                run_to_side = replace(run, end=replace(run.end, path=side))
+                links.append(self._cable_link(run_to_side))
+        return list(dict.fromkeys(links))
 
     def _cable_link(self, run: CableRun) -> CableLink:
         start = self._endpoint_key(run.start, run)
@@ -292,19 +300,24 @@ class ClusterModel:
     @cached_property
     def drives(self) -> dict[str, DriveLocation]:
         """The location of each guest data drive."""
-        system = self.design.storage_system
+        if self.external_storage:
+            return self._drives_of(self.external_storage)
         locations = dict[str, DriveLocation]()
-        for host in [self.external_storage] if self.external_storage else self.nodes:
-            slots = [
-                DriveLocation(host, pool, slot)
-                for pool, hosts in enumerate(self.pool_drives)
-                if (drives := hosts.get(host))
-                for slot in range(
-                    system.drives[pool].count if system else drives.groups * drives.width + drives.specials
-                )
-            ]
-            locations |= {f"{host}/drive-{number}": slot for number, slot in enumerate(slots, start=1)}
+        for node in self.nodes:
+            locations |= self._drives_of(node)
         return locations
+
+    def _drives_of(self, host: str) -> dict[str, DriveLocation]:
+        """Return the drives of a node or storage system by key; they are numbered across its pools."""
+        system = self.design.storage_system
+        locations: list[DriveLocation] = []
+        for pool, drives_by_host in enumerate(self.pool_drives):
+            drives = drives_by_host.get(host)
+            if not drives:
+                continue
+            count = system.drives[pool].count if system else drives.groups * drives.width + drives.specials
+            locations += [DriveLocation(host, pool, slot) for slot in range(count)]
+        return {f"{host}/drive-{number}": location for number, location in enumerate(locations, start=1)}
 
     @cached_property
     def devices(self) -> dict[str, Device]:
@@ -347,8 +360,9 @@ class ClusterModel:
             yield Device(f"site-{site + 1}", "site", title)
             for key in pair_keys("feed-", site):
                 yield Device(key, "power-feed", Text("Power feed {n}", n=key.removeprefix("feed-")))
-        for rack in range(self.design.racks) if self.design.racks > 1 else ():
-            yield Device(f"rack-{rack + 1}", "power-feed", Text("Rack {n}", n=rack + 1))
+        if self.design.racks > 1:
+            for number in range(1, self.design.racks + 1):
+                yield Device(f"rack-{number}", "power-feed", Text("Rack {n}", n=number))
 
     def _devices_at_site(self, site: int) -> set[str]:
         keys = {node for node, node_site in self.nodes.items() if node_site == site}

@@ -79,25 +79,35 @@ class _NetworkGraph:
         for key, _, start, end in self._cables:
             if key in off or start in off or end in off:
                 continue
-            via = end if end not in self._endpoints else start if start not in self._endpoints else key
+            # A segment is named after a device that forwards; a cable between two machines is a segment of its own.
+            if end not in self._endpoints:
+                via = end
+            elif start not in self._endpoints:
+                via = start
+            else:
+                via = key
             attachments.setdefault(start, []).append(via)
             attachments.setdefault(end, []).append(via)
             if start not in self._endpoints and end not in self._endpoints:
                 merged = components.get(start, {start}) | components.get(end, {end})
                 components.update(dict.fromkeys(merged, merged))
         names = {via: self._name + min(component) for via, component in components.items()}
-        return {
-            key: frozenset([names.get(via) or self._name + via for via in vias]) for key, vias in attachments.items()
-        }
+        segments = {}
+        for device, vias in attachments.items():
+            segments[device] = frozenset([names.get(via) or self._name + via for via in vias])
+        return segments
 
 
 def _leaf_cables(cables: Sequence[CableLink], endpoints: Set[str]) -> dict[str, list[CableLink]]:
     """Return the cables of each machine that is connected only to switches."""
     by_machine: dict[str, list[CableLink]] = {}
-    for cable in (cable for cable in cables if cable.start in endpoints and cable.key):
-        by_machine.setdefault(cable.start, []).append(cable)
-    others = {end for cable in cables if cable.end in endpoints or not cable.key for end in (cable.start, cable.end)}
-    return {machine: own for machine, own in by_machine.items() if machine not in others}
+    excluded: set[str] = set()
+    for cable in cables:
+        if cable.start in endpoints and cable.key:
+            by_machine.setdefault(cable.start, []).append(cable)
+        if cable.end in endpoints or not cable.key:
+            excluded.update((cable.start, cable.end))
+    return {machine: machine_cables for machine, machine_cables in by_machine.items() if machine not in excluded}
 
 
 def _customer_links(model: ClusterModel) -> list[CableLink]:
@@ -137,6 +147,12 @@ def best_partition(segments: Mapping[str, DeviceKeys], score: Callable[[DeviceKe
     return max(partitions, key=score, default=_EMPTY)
 
 
+def _data_network_name(model: ClusterModel) -> str:
+    if model.uses_ceph:
+        return "ceph"
+    return "storage" if model.external_storage else "replication"
+
+
 class ClusterNetworks:
     """The networks of one cluster.
 
@@ -150,22 +166,23 @@ class ClusterNetworks:
         self._model = model
         self._production = _NetworkGraph("production", model, ("lan/",))
         self._corosync = _NetworkGraph("corosync", model, ("lan/", "site/"))
-        self._data = _NetworkGraph(
-            "ceph" if model.uses_ceph else "storage" if model.external_storage else "replication", model, ("site/",)
-        )
+        self._data = _NetworkGraph(_data_network_name(model), model, ("site/",))
         self._lan_switches = [key for key in model.switches if key.startswith("lan/")]
         self._witness_cables = [cable for cable in model.cables if cable.start == model.witness]
+        cables = (*model.cables, *model.assumed_cables)
         sides = pair_keys(f"{model.external_storage}/")
-        ends = {end for cable in (*model.cables, *model.assumed_cables) for end in (cable.start, cable.end)}
-        self._storage_targets = self._lan_switches if ends.isdisjoint(sides) else sides
+        has_cabled_sides = any(cable.start in sides or cable.end in sides for cable in cables)
+        self._storage_targets = sides if has_cabled_sides else self._lan_switches
         # Storage that is assumed, not described, has no network of its own; it is reached over the VM network.
-        self._has_storage_cables = any(cable.network == "storage" for cable in (*model.cables, *model.assumed_cables))
+        self._has_storage_cables = any(cable.network == "storage" for cable in cables)
 
     def connectivity(self, off: DeviceKeys) -> Connectivity:
         """Return the connectivity that remains while the given devices are down."""
         model = self._model
         running = [node for node in model.nodes if node not in off]
-        production, corosync, data = (net.segments(off) for net in (self._production, self._corosync, self._data))
+        production = self._production.segments(off)
+        corosync = self._corosync.segments(off)
+        data = self._data.segments(off)
         client_reachable = _nodes_reaching(running, self._lan_switches, production, off)
         routed_to_witness = client_reachable if self._witness_is_up(off) else _EMPTY
         reaches_witness = routed_to_witness
@@ -178,35 +195,37 @@ class ClusterNetworks:
             reaches_witness = reaches_witness.intersection(chosen)
 
         def count_votes(partition: DeviceKeys) -> int:
-            return len(partition) + bool(partition & reaches_witness)
+            if partition & reaches_witness:
+                return len(partition) + 1
+            return len(partition)
 
         def count_monitors(partition: DeviceKeys) -> int:
-            return len(partition & model.monitor_nodes) + (
-                model.design.quorum.tie_breaker and bool(partition & routed_to_witness)
-            )
+            monitors = len(partition & model.monitor_nodes)
+            if model.design.quorum.tie_breaker and partition & routed_to_witness:
+                return monitors + 1
+            return monitors
 
         links = {node: production.get(node, _EMPTY) | corosync.get(node, _EMPTY) for node in running}
         members = best_partition(links, lambda partition: (count_votes(partition),))
-        storage = data_partition = frozenset(running)
         if model.external_storage:
-            reaching = _nodes_reaching(
-                running, self._storage_targets, data if self._has_storage_cables else production, off
-            )
-            storage = _EMPTY if model.external_storage in off else reaching
+            data_partition = frozenset(running)
+            storage_network = data if self._has_storage_cables else production
+            reaching = _nodes_reaching(running, self._storage_targets, storage_network, off)
+            storage_connected = _EMPTY if model.external_storage in off else reaching
         else:
             links = {node: data.get(node, _EMPTY) for node in running}
             data_partition = best_partition(
                 links, lambda partition: (count_monitors(partition), len(partition & members))
             )
-            storage = data_partition if model.uses_ceph else storage
-        quorate = members if count_votes(members) >= model.design.quorum.needed else _EMPTY
+            storage_connected = data_partition if model.uses_ceph else frozenset(running)
+        votes = count_votes(members)
         return Connectivity(
-            count_votes(members),
-            quorate,
-            client_reachable,
-            storage,
-            count_monitors(data_partition),
-            len(data_partition) == len(running),
+            votes=votes,
+            quorate_nodes=members if votes >= model.design.quorum.needed else _EMPTY,
+            client_reachable=client_reachable,
+            storage_connected=storage_connected,
+            monitors=count_monitors(data_partition),
+            replicating=len(data_partition) == len(running),
         )
 
     def _witness_is_up(self, off: DeviceKeys) -> bool:

@@ -251,17 +251,18 @@ def estimate_downtime(simulator: ClusterSimulator) -> Downtime:
         texts.append(Text("More nodes barely reduce it; they provide headroom for maintenance."))
     if model.has_ha and model.demand.non_ha_guests:
         texts.append(Text("It does not apply to VMs without HA, which stay down until their node is repaired."))
+    left_out = list(_EXCLUDED_CAUSES)
+    if len(model.known_switches) < len(model.switches):
+        left_out.append(Text("Switches with unknown cabling"))
+    if model.storage_is_unspecified:
+        left_out.append(Text("Unspecified storage"))
     calculations = tuple(estimate.ledger.calculations)
     used_rules = dict.fromkeys(rule for calculation in calculations for rule in calculation.rules)
     return Downtime(
         minutes_per_year=minutes,
         text=join_sentences(texts),
         causes=tuple(sorted(estimate.causes.values(), key=lambda cause: cause.minutes, reverse=True)),
-        left_out=(
-            *_EXCLUDED_CAUSES,
-            *([Text("Switches with unknown cabling")] if len(model.known_switches) < len(model.switches) else ()),
-            *([Text("Unspecified storage")] if model.storage_is_unspecified else ()),
-        ),
+        left_out=tuple(left_out),
         parameters=tuple(
             rule
             for rule in {**used_rules, "recovery.repair_minutes": None}

@@ -288,10 +288,15 @@ class FailureExplainer:
         storage = self.model.design.storage
         if storage.erasure is None:
             yield Text("Remaining replicas: {left} of {n}.", left=copies, n=storage.copies)
-        for state in self.outcome.pools if storage.erasure_profile else ():
-            if (chunks := self.model.erasure_on(state.pool)) is not None and state.copies <= chunks.coding:
+        if not storage.erasure_profile:
+            return
+        for state in self.outcome.pools:
+            chunks = self.model.erasure_on(state.pool)
+            if chunks is not None and state.copies <= chunks.coding:
+                # A block counts as one copy with its data chunks, and as one more for each further chunk.
+                chunks_left = max(state.copies, copies) + chunks.data - 1
                 text = Text("Erasure coding: at worst {left} of {n:chunk|chunks} left; {data} needed.")
-                yield text.filled(left=max(state.copies, copies) + chunks.data - 1, n=chunks.total, data=chunks.data)
+                yield text.filled(left=chunks_left, n=chunks.total, data=chunks.data)
                 return
 
     def _data_loss_answer(self) -> Answer:

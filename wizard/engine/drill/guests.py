@@ -88,8 +88,10 @@ def _restart_cluster(model: ClusterModel, ids: Sequence[int] | None) -> RestartC
 
 
 def _gpu_quotas(model: ClusterModel, vms: Iterable[Vm]) -> Iterator[GpuQuota]:
+    if not model.design.gpu:
+        return
     counts = Counter((vm.gpu, vm.restarts) for vm in vms if vm.gpu)
-    for use in model.design.gpu.uses if model.design.gpu else ():
+    for use in model.design.gpu.uses:
         with_ha = sum(counts[need, True] for need in use.needs)
         without_ha = sum(counts[need, False] for need in use.needs)
         yield from quotas_of(use, with_ha, without_ha)
@@ -109,14 +111,22 @@ class GuestPlacement:
 
     def _batches(self, indices: Iterable[int]) -> list[GuestBatch]:
         """Group equal guests of the same node, the largest first."""
-        names: dict[GuestBatch, list[str]] = {}
+        names_by_kind: dict[GuestBatch, list[str]] = {}
         for index in indices:
             vm = self.plan.cluster.vms[index]
             home = self.plan.homes[index]
-            key = "" if home is None else self._keys[home]
-            kind = GuestBatch(vm.memory_bytes, vm.restarts, vm.apart, self._pools[vm.medium], vm.site, vm.gpu, key, ())
-            names.setdefault(kind, []).append(vm.name)
-        batches = (kind._replace(names=tuple(own)) for kind, own in names.items())
+            kind = GuestBatch(
+                memory=vm.memory_bytes,
+                ha=vm.restarts,
+                apart=vm.apart,
+                pool=self._pools[vm.medium],
+                site=vm.site,
+                gpu=vm.gpu,
+                home="" if home is None else self._keys[home],
+                names=(),
+            )
+            names_by_kind.setdefault(kind, []).append(vm.name)
+        batches = (kind._replace(names=tuple(names)) for kind, names in names_by_kind.items())
         return sorted(batches, key=lambda batch: -batch.memory)
 
     def simulate_failover(self, lost: DeviceKeys, serving: tuple[DeviceKeys, ...]) -> FailoverResult:
@@ -124,10 +134,16 @@ class GuestPlacement:
         failover = FailoverResult(down=[("no-room", batch) for batch in self.unplaced])
         serving = tuple(nodes & hosts for nodes, hosts in zip(serving, self._model.pool_nodes, strict=True))
         for node, batches in self.batches_by_node.items():
-            for batch in batches if any(node not in nodes for nodes in serving) else ():
+            if all(node in nodes for nodes in serving):
+                continue
+            for batch in batches:
+                if node in serving[batch.pool]:
+                    continue
                 could_restart = node in lost and bool(serving[batch.pool])
-                if node not in serving[batch.pool] and not (could_restart and batch.ha):
-                    failover.down.append(("planned" if could_restart else "stuck", batch))
+                if not could_restart:
+                    failover.down.append(("stuck", batch))
+                elif not batch.ha:
+                    failover.down.append(("planned", batch))
         if lost and any(serving):
             self._restart_guests(lost, serving, failover)
         return failover

@@ -47,9 +47,8 @@ class FailureOutcome:
     @property
     def severity(self) -> tuple[int, ...]:
         """Sort key that is higher for worse outcomes."""
-        down, moved = (
-            sum(len(batch.names) for _, batch in batches) for batches in (self.failover.down, self.failover.moved)
-        )
+        down = sum(len(batch.names) for _, batch in self.failover.down)
+        moved = sum(len(batch.names) for _, batch in self.failover.moved)
         copies = min(pool.copies for pool in self.pools)
         return (
             list(SERVICE_STATE_LABELS).index(self.state),

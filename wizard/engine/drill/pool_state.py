@@ -154,23 +154,31 @@ def pool_fill(model: ClusterModel, state: PoolState) -> BoundFormula | None:
 
     The result is None if the pool is lost or its size is unknown.
     """
-    storage = (model.design.storage.pools or (model.design.storage,))[state.pool]
-    data = {"data": (int(storage.needed_bytes), "bytes")}
     if not state.copies or model.storage_is_unspecified:
         return None
+    all_pools = model.design.storage.pools or (model.design.storage,)
+    storage = all_pools[state.pool]
+    data = {"data": (int(storage.needed_bytes), "bytes")}
     if not model.uses_ceph:
         space = int(storage.nominal_bytes)
         return BoundFormula(_FILL_UNCHANGED, data | {"space": (space, "bytes")}) if space else None
-    sizes = [[host.surviving * host.osd_bytes for host in hosts if host.surviving] for hosts in state.surviving_domains]
+    sizes_by_domain = []
+    for hosts in state.surviving_domains:
+        sizes_by_domain.append([host.surviving * host.osd_bytes for host in hosts if host.surviving])
     pools = model.pools_on(state.pool)
-    spaces = [floor_exact(min(_space_on(hosts, one, model) for hosts in sizes)) for one in pools]
+    spaces = []
+    for pool in pools:
+        smallest_domain = min(_space_on(sizes, pool, model) for sizes in sizes_by_domain)
+        spaces.append(floor_exact(smallest_domain))
     if not all(spaces):
         return None
     inputs = data | {"space": (spaces[0], "bytes")}
+    formula = _FILL_AFTER_RECOVERY
     if len(pools) > 1:
+        formula = _FILL_OF_SHARED_DRIVES
         inputs |= {"coded": (int(pools[1].needed_bytes), "bytes"), "coded_space": (spaces[1], "bytes")}
     return BoundFormula(
-        _FILL_OF_SHARED_DRIVES if len(pools) > 1 else _FILL_AFTER_RECOVERY,
+        formula,
         inputs,
         reserve="ceph.capacity.bluestore_reserve",
         balance=_balance_rule_id(model, state),

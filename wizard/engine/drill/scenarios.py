@@ -120,21 +120,40 @@ def _network_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[Failur
 
 
 def _machine_scenarios(model: ClusterModel, nodes: list[str], *, are_alike: bool) -> Iterator[FailureScenario]:
-    for feed in pair_keys("feed-") if model.known_switches else ():  # a feed takes a switch down with it
-        yield Text("One power feed"), (feed,)
-    for node in nodes if are_alike else model.nodes:
+    if model.known_switches:  # a feed takes a switch down with it
+        for feed in pair_keys("feed-"):
+            yield Text("One power feed"), (feed,)
+    yield from _node_scenarios(model, nodes, are_alike=are_alike)
+    yield from _witness_scenarios(model, nodes)
+    yield from _facility_scenarios(model)
+
+
+def _node_scenarios(model: ClusterModel, nodes: list[str], *, are_alike: bool) -> Iterator[FailureScenario]:
+    all_nodes = list(model.nodes)
+    failing_alone = nodes if are_alike else all_nodes
+    for node in failing_alone:
         yield Text("One node"), (node,)
-    paired = [*list(model.nodes)[:2], *nodes]
+    paired = [*all_nodes[:2], *nodes]
     if not are_alike and model.design.compute.failures_tolerated > 1:
-        paired += model.nodes
+        paired += all_nodes
     for node_pair in combinations(dict.fromkeys(paired), 2):
         yield Text("Another node during the repair"), node_pair
-    if model.witness:
-        yield ROLE_LABELS[model.witness], (model.witness,)
-        for node in nodes[:1] if model.has_equal_nodes else nodes:
-            yield Text("One node while the witness is down"), (node, model.witness)
+
+
+def _witness_scenarios(model: ClusterModel, nodes: list[str]) -> Iterator[FailureScenario]:
+    if not model.witness:
+        return
+    yield ROLE_LABELS[model.witness], (model.witness,)
+    for node in nodes:
+        yield Text("One node while the witness is down"), (node, model.witness)
+        if model.has_equal_nodes:  # one of them stands for all
+            return
+
+
+def _facility_scenarios(model: ClusterModel) -> Iterator[FailureScenario]:
     for key, device in model.devices.items():
         if key.startswith("rack"):
             yield Text("One rack"), (key,)
         elif device.what == "site":
-            yield Text("One site") if len(model.sites) > 1 else device.title, (key,)
+            title = Text("One site") if len(model.sites) > 1 else device.title
+            yield title, (key,)

@@ -98,16 +98,22 @@ class FailureDrill:
     def _twins(self) -> dict[str, list[str]]:
         """The keys that a device has in all clusters of its site, if they share it: room, power, line or switch."""
         hardware = dict(zip(self._simulators, self._design.configuration.clusters, strict=False))
-        sharing = {cluster.site for cluster in hardware.values() if cluster.name}
-        same: dict[tuple[str | None, str], list[str]] = {}
+        shared_sites = {cluster.site for cluster in hardware.values() if cluster.name}
+        keys_by_place: dict[tuple[str | None, str], list[str]] = {}
         for prefix, cluster in hardware.items():
+            if cluster.site not in shared_sites:
+                continue
             switches = switch_devices(cluster)
-            for device in fleet_devices(self._simulators[prefix].model) if cluster.site in sharing else ():
+            for device in fleet_devices(self._simulators[prefix].model):
                 place = (cluster.site, device.key)
-                is_shared_switch = device.key in switches and (switches[device.key].shared or place not in same)
+                is_first = place not in keys_by_place
+                is_shared_switch = device.key in switches and (switches[device.key].shared or is_first)
                 if is_shared_switch or device.what in _SITE_WIDE or device.key.startswith("lan/"):
-                    same.setdefault(place, []).append(prefix + device.key)
-        return {key: keys for keys in same.values() for key in keys}
+                    keys_by_place.setdefault(place, []).append(prefix + device.key)
+        twins: dict[str, list[str]] = {}
+        for keys in keys_by_place.values():
+            twins |= dict.fromkeys(keys, keys)
+        return twins
 
     def _is_same_site(self, prefix: str | None, other: str) -> bool:
         return prefix is not None and self._clusters[prefix].site == self._clusters[other].site
@@ -127,10 +133,13 @@ class FailureDrill:
     @cached_property
     def devices(self) -> dict[str, Device]:
         """All devices that can fail, by key."""
-        devices = list(map(cable_device, self._design.cabling)) if self._simulators else []
+        devices: list[Device] = []
+        if self._simulators:
+            devices += [cable_device(run) for run in self._design.cabling]
         for prefix, simulator in self._simulators.items():
             model = simulator.model
-            for device in fleet_devices(model) if prefix else model.devices.values():
+            local_devices = fleet_devices(model) if prefix else model.devices.values()
+            for device in local_devices:
                 is_named = device.key == _QDEVICE or (device.what == "site" and len(model.sites) > 1)
                 title = device.title if is_named else self._with_site_name(prefix, device.title)
                 devices.append(Device(_fleet_key(prefix, device.key), device.what, title))
@@ -207,9 +216,12 @@ class FailureDrill:
         """Yield the outcome of every cluster. Further identical branches are affected only by devices elsewhere."""
         for prefix, simulator in self._simulators.items():
             yield simulator, outcomes[prefix]
-            if others := simulator.model.count - 1:
-                elsewhere = frozenset(key for key in failed if not key.startswith(prefix))
-                yield from [(simulator, self._simulate_cluster(prefix, elsewhere))] * others
+            other_branches = simulator.model.count - 1
+            if other_branches:
+                failed_elsewhere = frozenset(key for key in failed if not key.startswith(prefix))
+                outcome = self._simulate_cluster(prefix, failed_elsewhere)
+                for _ in range(other_branches):
+                    yield simulator, outcome
 
     def _lost_backup_servers(self, failed: DeviceKeys) -> list[str]:
         sites = {
@@ -417,8 +429,11 @@ class FailureDrill:
             return None
         if not self._design.per_site:
             return estimate_downtime(self._simulators[""])
-        simulators = self._distinct_simulators.items()
-        return fleet_downtime({self._clusters[prefix].name: estimate_downtime(one) for prefix, one in simulators})
+        downtimes = {
+            self._clusters[prefix].name: estimate_downtime(simulator)
+            for prefix, simulator in self._distinct_simulators.items()
+        }
+        return fleet_downtime(downtimes)
 
 
 def _fleet_key(prefix: str, key: str) -> str:

@@ -41,7 +41,9 @@ def basis_scenario(project: Project, basis: SizingBasis) -> Scenario:
 
 def basis_options(runner: ScenarioRunner, rules: Rulebook) -> Iterator[BasisOption]:
     """Yield both bases with their designs; nothing if the project has no measurement."""
-    for basis in get_args(SizingBasis) if can_size_by_usage(runner.project, rules) else ():
+    if not can_size_by_usage(runner.project, rules):
+        return
+    for basis in get_args(SizingBasis):
         yield priced_basis(runner, basis, rules)
 
 
@@ -82,12 +84,14 @@ def _cores_with_reason(demand: Demand, answers: Answers, rules: Rulebook) -> tup
     def cores(demand: Demand) -> int:
         return int(CORES_NEEDED_FORMULA(vcpus=demand.weighted_vcpus, ratio=demand.vcpus_per_core))
 
-    if (not answers.branches or answers.occupied == 1) and not answers.needs_further_clusters:
+    has_branch_clusters = answers.branches and answers.occupied != 1
+    if not has_branch_clusters and not answers.needs_further_clusters:
         return cores(demand), _cores_reason(demand, answers, rules)
-    sites = ((one.count, one.answers.with_groups(one.own_groups, rules)) for one in plan_clusters(answers, rules))
-    return sum(count * cores(project_demand(own, Ledger(rules))) for count, own in sites), Text(
-        "The sum of all clusters"
-    )
+    total = 0
+    for request in plan_clusters(answers, rules):
+        normal_operation = request.answers.with_groups(request.own_groups, rules)
+        total += request.count * cores(project_demand(normal_operation, Ledger(rules)))
+    return total, Text("The sum of all clusters")
 
 
 def _cores_reason(demand: Demand, answers: Answers, rules: Rulebook) -> Text:

@@ -13,7 +13,7 @@ from wizard.engine.explore.baseline import Baseline
 from wizard.model.inputs.project import Keep
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.results.exploration import Sensitivity
-from wizard.model.results.scenario import Scenario
+from wizard.model.results.scenario import Comparison, Scenario
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact, floor_exact, percent_to_share
 
@@ -54,17 +54,19 @@ def _impact_sort_key(sensitivity: Sensitivity) -> tuple[bool, Decimal]:
 
 
 def _measure_sensitivity(scalable: _ScalableInput, variation: Fraction, baseline: Baseline) -> Sensitivity:
-    lower, higher = (
-        baseline.runner.run(Scenario(scalable.field, scalable.title, {scalable.path: scalable.scaled(factor)}))
-        for factor in (1 - variation, 1 + variation)
-    )
+    def run_scaled(factor: Fraction) -> Comparison:
+        changes = {scalable.path: scalable.scaled(factor)}
+        return baseline.runner.run(Scenario(scalable.field, scalable.title, changes))
+
+    lower = run_scaled(1 - variation)
+    higher = run_scaled(1 + variation)
     return Sensitivity(
-        scalable.field,
-        scalable.title,
-        lower.price_difference,
-        higher.price_difference,
-        None if lower.design is None else lower.design.topology,
-        None if higher.design is None else higher.design.topology,
+        input=scalable.field,
+        title=scalable.title,
+        less_net=lower.price_difference,
+        more_net=higher.price_difference,
+        less_topology=None if lower.design is None else lower.design.topology,
+        more_topology=None if higher.design is None else higher.design.topology,
     )
 
 

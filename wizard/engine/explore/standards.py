@@ -17,10 +17,13 @@ from wizard.model.values.text import Text
 
 def standard_options(baseline: Baseline) -> Iterator[StandardOption]:
     """Yield the recommendation for each standard, which the budget may lower."""
+    if not baseline.answers.groups:
+        return
     runner = replace(baseline.runner, baseline=None)
-    for standard in DESIGN_STANDARDS if baseline.answers.groups else ():
+    for standard in DESIGN_STANDARDS:
         comparison = runner.run(Scenario(standard, STANDARD_LABELS[standard], {"preferences.standard": standard}))
-        if (summary := summarise_design(comparison.design, comparison.total_net)) is not None:
+        summary = summarise_design(comparison.design, comparison.total_net)
+        if summary is not None:
             difference = baseline.difference(summary, f"exploration.standard.{standard}")
             yield StandardOption(standard, summary, difference, baseline.budget_shortfall(summary.total_net))
 
