@@ -7,7 +7,6 @@ from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 from functools import cached_property
-from itertools import accumulate, pairwise
 from typing import NamedTuple
 
 from wizard.engine.requirements.defaults import resolve_answers
@@ -47,18 +46,22 @@ def propose_within_budget(
     that none of these changes the hardware. With ``fits_total``, it is the offer's whole total.
     If nothing fits, nothing is lowered.
     """
-    search = _BudgetSearch(project, proposer, extension_for, proposer.total if fits_total else proposer.unedited_price)
+    price_of = proposer.total if fits_total else proposer.unedited_price
+    search = _BudgetSearch(project, proposer, extension_for, price_of)
     standard = search.propose(NOTHING_LOWERED)
     if search.budget is None or (project.has_fixed_servers and not fits_total):
         return BudgetedProposal(standard)
-    if (design := search.offered(NOTHING_LOWERED)) is None or search.fitting(NOTHING_LOWERED):
+    standard_design = search.offered(NOTHING_LOWERED)
+    if standard_design is None or search.fitting(NOTHING_LOWERED):
         return BudgetedProposal(standard)
-    if (lowered := search.least_lowered()) is not None:
-        relaxation = _relaxation_of(search.offered(lowered) or design, lowered, design)
+    lowered = search.least_lowered()
+    if lowered is not None:
+        relaxation = _relaxation_of(search.offered(lowered) or standard_design, lowered, standard_design)
         return BudgetedProposal(_with_relaxation_named(search.propose(lowered), relaxation), relaxation)
     if extension_for(standard) is not None:
         return BudgetedProposal(standard)
-    return BudgetedProposal(standard, BudgetRelaxation((), design), search.propose(search.lowest))
+    nothing_relaxed = BudgetRelaxation(rules=(), standard_design=standard_design)
+    return BudgetedProposal(standard, nothing_relaxed, cheapest=search.propose(search.lowest))
 
 
 def with_side_answers(budgeted: BudgetedProposal, proposer: Proposer) -> BudgetedProposal:
@@ -105,11 +108,14 @@ class _BudgetSearch:
 
     def offered(self, lowered: LoweredRules) -> Design | None:
         proposal = self.propose(lowered)
-        return self._extension_for(proposal) or (proposal.best.design if proposal.best else None)
+        return self._extension_for(proposal) or proposal.best_design
 
     def fitting(self, lowered: LoweredRules) -> Design | None:
+        """Return the offered design if it is within the budget."""
         design = self.offered(lowered)
-        return design if design and self.budget is not None and self._price_of(design) <= self.budget else None
+        if design is None or self.budget is None:
+            return None
+        return design if self._price_of(design) <= self.budget else None
 
     @cached_property
     def _economy(self) -> LoweredRules:
@@ -121,25 +127,30 @@ class _BudgetSearch:
     @cached_property
     def lowest(self) -> LoweredRules:
         """Every rule lowered, and the assumed RPO too if the cheapest design then replicates."""
-        is_assumed = any(
-            one.key == "availability.rpo_minutes" for one in self.propose(NOTHING_LOWERED).answers.assumptions
-        )
+        assumptions = self.propose(NOTHING_LOWERED).answers.assumptions
+        is_rpo_assumed = any(assumption.key == "availability.rpo_minutes" for assumption in assumptions)
+        if not is_rpo_assumed or _replicates(self.offered(NOTHING_LOWERED)):
+            return self._economy
         with_loss = self._economy._replace(allows_data_loss=True)
-        is_new = is_assumed and not _replicates(self.offered(NOTHING_LOWERED))
-        return with_loss if is_new and _replicates(self.offered(with_loss)) else self._economy
+        return with_loss if _replicates(self.offered(with_loss)) else self._economy
 
     def least_lowered(self) -> LoweredRules | None:
         """Return the least that must yield for a design to fit the budget; None if none fits."""
         without_loss = self._restored(allows_data_loss=False)
         if without_loss is not None and not self._misses_last_rules(without_loss):
             return without_loss
-        with_loss = self._restored(allows_data_loss=True) if self.lowest.allows_data_loss else None
-        if with_loss is None or without_loss is None:
-            return with_loss or without_loss
+        if not self.lowest.allows_data_loss:
+            return without_loss
+        with_loss = self._restored(allows_data_loss=True)
+        if with_loss is None:
+            return without_loss
+        if without_loss is None:
+            return with_loss
         is_better = self._misses_last_rules(with_loss) < self._misses_last_rules(without_loss)
         return with_loss if is_better else without_loss
 
     def _restored(self, *, allows_data_loss: bool) -> LoweredRules | None:
+        """Lower all rules, to standard first and then to economy, and raise those again that the budget allows."""
         economy = self._economy._replace(allows_data_loss=allows_data_loss)
         for step in (economy._replace(to_economy=()), economy):
             if (found := self.fitting(step)) is not None:
@@ -149,14 +160,20 @@ class _BudgetSearch:
     def _misses_last_rules(self, lowered: LoweredRules) -> int:
         """Return how many of the rules that yield last the budget has lowered to economy."""
         design = self.offered(lowered)
-        deviations = design.deviations if design else ()
-        return len(
-            {one.rule for one in deviations if one.lowered_to == "economy" and one.cause == "budget"} & _LAST_RULES
-        )
+        if design is None:
+            return 0
+        lowered_by_budget = {
+            deviation.rule
+            for deviation in design.deviations
+            if deviation.lowered_to == "economy" and deviation.cause == "budget"
+        }
+        return len(lowered_by_budget & _LAST_RULES)
 
 
 def _replicates(design: Design | None) -> bool:
-    return design is not None and any(one.topology in REPLICATED_TOPOLOGIES for one in design.configuration.clusters)
+    if design is None:
+        return False
+    return any(cluster.topology in REPLICATED_TOPOLOGIES for cluster in design.configuration.clusters)
 
 
 def _restore_rules(
@@ -167,7 +184,7 @@ def _restore_rules(
     ``design`` fits with ``lowered``. A rule that it meets anyway is raised without a search.
     """
     is_economy = bool(lowered.to_economy)
-    known = lowered
+    known_to_fit = lowered
     for rule in reversed(lowered.to_economy or lowered.to_standard):
         if is_economy:
             trial = lowered._replace(to_economy=tuple(other for other in lowered.to_economy if other != rule))
@@ -177,9 +194,9 @@ def _restore_rules(
             lowered = trial
         elif (found := fitting(trial)) is not None:
             lowered = trial
-            known = trial
+            known_to_fit = trial
             design = found
-    return lowered if fitting(lowered) else known
+    return lowered if fitting(lowered) else known_to_fit
 
 
 def _relaxation_of(offered: Design, lowered: LoweredRules, standard_design: Design) -> BudgetRelaxation:
@@ -212,7 +229,7 @@ def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:
     budget = Fraction(answers.budget_net or 0)
 
     def price(proposal: Proposal) -> Fraction | None:
-        design = proposal.best.design if proposal.best else None
+        design = proposal.best_design
         return None if design is None else Fraction(proposer.total(design))
 
     fitting = 0
@@ -223,7 +240,9 @@ def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:
         share = Fraction(1, 2)
         if exceeding_price is not None and exceeding_price > fitting_price:
             share = (budget - fitting_price) / (exceeding_price - fitting_price)
-        step = min(max(fitting + round(share * (exceeding - fitting)), fitting + 1), exceeding - 1)
+        estimate = fitting + round(share * (exceeding - fitting))
+        # A step strictly between the two bounds always narrows them.
+        step = min(max(estimate, fitting + 1), exceeding - 1)
         groups = _sample_guests(answers.groups, total * step // steps, total)
         sample = proposer.propose(answers.with_groups(groups, proposer.rules))
         if sample.fits_budget:
@@ -237,16 +256,23 @@ def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:
 
 def _sample_guests(groups: tuple[GuestGroup, ...], count: int, total: int) -> tuple[GuestGroup, ...]:
     """Return ``count`` of the ``total`` guests, taken evenly from the smallest to the largest."""
-    by_size = sorted(
-        (group for group in groups if not group.disks_only), key=lambda group: (group.memory, group.disk, group.vcpus)
-    )
-    # Rounding to the nearest guest favours neither the small nor the large ones.
-    bounds = ((2 * seen * count + total) // (2 * total) for seen in accumulate((g.count for g in by_size), initial=0))
-    taken = (end - start for start, end in pairwise(bounds))
-    # Unchanged groups stay the same objects, which the caches compare much faster than copies.
-    sample = tuple(
-        group if n == group.count else group.model_copy(update={"count": n})
-        for group, n in zip(by_size, taken, strict=True)
-        if n
-    )
-    return (*sample, *(group for group in groups if group.disks_only))
+    running = (group for group in groups if not group.disks_only)
+    by_size = sorted(running, key=lambda group: (group.memory, group.disk, group.vcpus))
+    sample = []
+    seen = 0
+    taken = 0
+    for group in by_size:
+        seen += group.count
+        # Rounding seen * count / total to the nearest guest favours neither the small nor the large ones.
+        due = (2 * seen * count + total) // (2 * total)
+        from_group = due - taken
+        taken = due
+        if not from_group:
+            continue
+        if from_group == group.count:
+            # Unchanged groups stay the same objects, which the caches compare much faster than copies.
+            sample.append(group)
+        else:
+            sample.append(group.model_copy(update={"count": from_group}))
+    sample.extend(group for group in groups if group.disks_only)
+    return tuple(sample)

@@ -9,7 +9,6 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
-from operator import itemgetter
 from typing import NamedTuple, TypeVar
 
 from wizard.checkpoint import with_checkpoints
@@ -52,14 +51,18 @@ def find_closest_candidate(
     ``shapes`` ascend by node count. The search stops once two more nodes per site brought no improvement.
     """
     caches = cache.by_server(cache.node_variants(must_fit=False))
-    best: tuple[_Distance, Candidate] | None = None
+    best: Candidate | None = None
+    best_distance: _Distance | None = None
     for shape in with_checkpoints(shapes):
-        if best is not None and shape.nodes > best[1].shape.nodes + 2 * shape.sites:
+        if best is not None and shape.nodes > best.shape.nodes + 2 * shape.sites:
             break
         array = next((array for array in arrays if array.part.id == shape.array), None)
-        found = (measured for own in caches for measured in _measured_candidates(shape, array, own))
-        best = min((*filter(None, [best]), *found), key=itemgetter(0), default=None)
-    return None if best is None else _enlarge_for_placement(best[1], cache)
+        for server_cache in caches:
+            for distance, candidate in _measured_candidates(shape, array, server_cache):
+                if best_distance is None or distance < best_distance:
+                    best = candidate
+                    best_distance = distance
+    return None if best is None else _enlarge_for_placement(best, cache)
 
 
 def _measured_candidates(
@@ -89,6 +92,7 @@ def for_largest_share(
 
     if not find_for(0):
         return Fraction(0), ()
+    # The steps begin at 1, so the index of the first one without results is the last step that has some.
     largest = bisect_left(range(1, steps), True, key=lambda step: not find_for(step))
     return Fraction(largest, steps), find_for(largest)
 
@@ -107,8 +111,8 @@ def _with_storage_share(context: Context, share: Fraction) -> Context:
         disk_bytes=total.disk_bytes,
         iops=total.iops,
         largest_disk_bytes=total.largest_bytes,
-        flash=demand.flash and scale(demand.flash),
-        disk=demand.disk and scale(demand.disk),
+        flash=None if demand.flash is None else scale(demand.flash),
+        disk=None if demand.disk is None else scale(demand.disk),
     )
     return replace(context, demand=scaled)
 
@@ -125,13 +129,17 @@ def _closest_storage(
     bays = max_platform_bays(context.catalogue)
     if shape.storage is StorageKind.CEPH:  # a pool with more replicas than nodes holds nothing
         copies = min(shape.copies, shape.nodes, context.rules.whole("ceph.copies_maximum"))
-        shape = replace(shape, copies=copies, failures=shape.failures if copies == shape.copies else 0)
+        failures = shape.failures if copies == shape.copies else 0
+        shape = replace(shape, copies=copies, failures=failures)
 
     def any_options(relaxed: Context) -> list[StorageOption]:
         return find_storage_options(shape, relaxed, bays)
 
+    def fits_a_platform(option: StorageOption) -> bool:
+        return any(_has_room(variant, option) for variant in variants)
+
     def fitting_options(relaxed: Context) -> list[StorageOption]:
-        return [option for option in any_options(relaxed) if any(_has_room(variant, option) for variant in variants)]
+        return [option for option in any_options(relaxed) if fits_a_platform(option)]
 
     for find in (fitting_options, any_options):
         for relaxed in _relax_storage_requirements(context):
@@ -165,9 +173,12 @@ def _build_candidate(
 ) -> Candidate | None:
     """Return a node with the cheapest sufficient part of each kind, or else with the largest."""
     context = cache.context
-    option = min(
-        options, key=lambda other: (not _has_room(variant, other), other.onboard_drives > variant.platform.sata_ports)
-    )
+
+    def misfit(option: StorageOption) -> tuple[bool, bool]:
+        lacks_sata_ports = option.onboard_drives > variant.platform.sata_ports
+        return not _has_room(variant, option), lacks_sata_ports
+
+    option = min(options, key=misfit)
     shape = with_ceph_port_speed(shape, option.nvme_drives, context)
     if (network := _closest_cabling(shape, variant, option, cache)) is None:
         return None
@@ -192,7 +203,10 @@ def _closest_cabling(
     unlimited = sum(need.links for need in shape.networks)
     for wired in (shape, with_any_switch(shape)):
         wiring = cache.wiring_for(wired)
-        if cabling := wiring.cheapest_cabling(pcie, variant.ocp_slots) or wiring.cheapest_cabling(unlimited, 0):
+        cabling = wiring.cheapest_cabling(pcie, variant.ocp_slots)
+        if cabling is None:
+            cabling = wiring.cheapest_cabling(unlimited, 0)
+        if cabling is not None:
             return cabling
     return None
 
@@ -205,7 +219,10 @@ def _measure(candidate: Candidate, missing_storage: Fraction, context: Context) 
         (need.memory_bytes, candidate.guest_memory),
         (context.demand.largest_vcpus, candidate.cpu.threads * candidate.variant.sockets),
     )
-    shortfall = sum((Fraction(needed - there, needed) for needed, there in amounts if needed > there), missing_storage)
+    shortfall = missing_storage
+    for needed, available in amounts:
+        if needed > available:
+            shortfall += Fraction(needed - available, needed)
     node = candidate.node_group()
     cards = candidate.variant.gpus
     if cards is not None:
@@ -220,12 +237,12 @@ def _enlarge_for_placement(candidate: Candidate, cache: SearchCache) -> Candidat
     need = node_requirement(candidate.shape, cache.context.demand)
     if candidate.guest_cores < need.cores or candidate.guest_memory < need.memory_bytes:
         return candidate
-    larger = (
-        replace(candidate, cpu=cpu, memory=memory)
-        for cpu in variant.cpus
-        if cpu.full_cores >= candidate.cpu.full_cores and cpu.threads >= candidate.cpu.threads
-        for memory in variant.memories
-        if candidate.memory.bytes <= memory.bytes <= cpu.maximum_memory * variant.sockets
-    )
+    larger: list[Candidate] = []
+    for cpu in variant.cpus:
+        if cpu.full_cores < candidate.cpu.full_cores or cpu.threads < candidate.cpu.threads:
+            continue
+        max_memory = cpu.maximum_memory * variant.sockets
+        memories = (memory for memory in variant.memories if candidate.memory.bytes <= memory.bytes <= max_memory)
+        larger.extend(replace(candidate, cpu=cpu, memory=memory) for memory in memories)
     by_price = sorted(larger, key=lambda other: other.memory.cents + variant.sockets * other.cpu.cents)
     return next((other for other in by_price if find_unplaced_guest(other, cache) is None), candidate)

@@ -38,9 +38,14 @@ def shortfall_rank(design: Design, context: Context, preferred: Sequence[Topolog
     comes first, unless the pins rule it out.
     """
     kind = SPEC_BY_TOPOLOGY.get(design.topology or Topology.FLEET)
-    is_ruled_out = kind is not None and bool(design.blockers and kind.exclusion_reasons(context))
-    is_ruled_out |= kind is not None and kind.id not in preferred and assumed_rpo_reason(kind.id, context) is not None
-    is_preferred = kind is not None and kind.id in preferred and not pin_exclusion_reasons(kind, context)
+    is_ruled_out = False
+    is_preferred = False
+    if kind is not None:
+        is_ruled_out = bool(design.blockers and kind.exclusion_reasons(context))
+        if kind.id in preferred:
+            is_preferred = not pin_exclusion_reasons(kind, context)
+        elif assumed_rpo_reason(kind.id, context) is not None:
+            is_ruled_out = True
     blockers = len(design.blockers)
     return is_ruled_out, bool(blockers), not is_preferred, blockers, _missing_share(design), design.comparison_net
 
@@ -53,7 +58,7 @@ def _missing_share(design: Design) -> float:
         (compute.memory_needed_bytes, compute.memory_after_failure_bytes),
         (storage.needed_bytes, storage.usable_bytes),
     )
-    return sum(1 - there / needed for needed, there in amounts if needed > there)
+    return sum(1 - available / needed for needed, available in amounts if needed > available)
 
 
 def closest_cluster(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None) -> ClusterConfiguration | None:
@@ -69,20 +74,25 @@ def closest_cluster(kind: TopologySpec, cache: SearchCache, backup: BackupPlan |
     candidate = None
     if not arrays or arrays == loosest.arrays:
         candidate = find_cheapest_design(filter(_can_hold_replicas, shapes), loosest).candidate
-    if (candidate := candidate or find_closest_candidate(shapes, loosest, arrays)) is None:
+    if candidate is None:
+        candidate = find_closest_candidate(shapes, loosest, arrays)
+    if candidate is None:
         return None
     cluster = candidate.as_configuration([site.name for site in context.answers.sites], context.catalogue)
-    if candidate.shape.tie_breaker and (witness := cheapest_tie_breaker(loosest)) is not None:
+    witness = cheapest_tie_breaker(loosest) if candidate.shape.tie_breaker else None
+    if witness is not None:
         cluster = cluster.changed(tie_breaker=witness.machine)
-    return _with_pinned_switch(with_enough_gpus(cluster, context), candidate.shape, cache.context, backup)
+    cluster = with_enough_gpus(cluster, context)
+    return _with_pinned_switch(cluster, candidate.shape, cache.context, backup)
 
 
 def _with_networks(shapes: Sequence[Shape], cache: SearchCache, backup: BackupPlan | None) -> list[Shape]:
     """Return the shapes with the standard's port speeds if the catalogue has the parts, and with the pins."""
     context = cache.context
     shapes = with_separate_networks(shapes, backup, context)
-    ports = replace(context, limits=NO_LIMITS.with_rule("ports", enforced_limits(context.answers, context.rules)))
-    planned = list(with_pinned_ports(with_planned_networks(shapes, ports, local_server_count(backup)), context))
+    port_limits = NO_LIMITS.with_rule("ports", enforced_limits(context.answers, context.rules))
+    at_standard_speed = with_planned_networks(shapes, replace(context, limits=port_limits), local_server_count(backup))
+    planned = list(with_pinned_ports(at_standard_speed, context))
     if planned and cache.best_case_cabling(planned[0]) is not None:
         return planned
     return list(with_pinned_ports(shapes, context))
@@ -118,7 +128,8 @@ def _formable_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
         shape = replace(shape, failures=min(shape.failures, nodes - 1))
         if shape.has_adjustable_copies and answers.pins.copies is not None:
             shape = replace(shape, copies=answers.pins.copies)
-            if not answers.pins.nodes_per_site and nodes < answers.pins.copies <= allowed.stop - 1:
+            can_add_nodes_for_copies = not answers.pins.nodes_per_site and nodes < answers.pins.copies < allowed.stop
+            if can_add_nodes_for_copies:
                 continue
         if answers.pins.copies in (None, shape.copies):
             yield shape
@@ -134,7 +145,9 @@ def _with_closest_external_storage(
         attached = list(attach_external_storage(shapes, arrays, reduced))
         return [(attached, arrays)] if attached else []
 
-    _, found = for_largest_share(context, attach) if shapes else (0, ())
+    if not shapes:
+        return [], ()
+    _, found = for_largest_share(context, attach)
     return found[0] if found else ([], ())
 
 
@@ -146,12 +159,12 @@ def _with_pinned_switch(
     if not isinstance(model, Switch):
         return cluster
     pinned = {need.name for need in shape.networks if need.pin.switch}
-    switch_sets = tuple(
-        switch_set.changed(switches=(Switches(part=model, count=switch_set.switches[0].count),))
-        if pinned.intersection(switch_set.networks)
-        else switch_set
-        for switch_set in cluster.switch_sets
-    )
-    if switch_sets == cluster.switch_sets:
+    switch_sets = []
+    for switch_set in cluster.switch_sets:
+        if pinned.intersection(switch_set.networks):
+            switches = Switches(part=model, count=switch_set.switches[0].count)
+            switch_set = switch_set.changed(switches=(switches,))
+        switch_sets.append(switch_set)
+    if tuple(switch_sets) == cluster.switch_sets:
         return cluster
-    return with_cables(cluster.changed(switch_sets=switch_sets), context, backup)
+    return with_cables(cluster.changed(switch_sets=tuple(switch_sets)), context, backup)

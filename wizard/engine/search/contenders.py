@@ -71,13 +71,13 @@ def _size_contenders(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
     judged = (*clusters, size_fleet(cache, backup, has_failover=has_site_failover(clusters)))
     pinned = design_for_pins(judged, ProjectSearch.for_new_hardware(cache, backup))
     return SizingResult(
-        context,
-        backup,
-        tuple(_with_omissions_blocked(topology, backup, cache) for topology in judged),
-        context.demand.summary,
-        tuple(ledger.calculations),
-        size_with_witness(context, backup),
-        pinned and block_omissions(pinned, backup, cache),
+        context=context,
+        backup=backup,
+        judged=tuple(_with_omissions_blocked(topology, backup, cache) for topology in judged),
+        demand=context.demand.summary,
+        calculations=tuple(ledger.calculations),
+        with_witness=size_with_witness(context, backup),
+        pinned=None if pinned is None else block_omissions(pinned, backup, cache),
     )
 
 
@@ -95,13 +95,19 @@ def _contending_clusters(cache: SearchCache, backup: BackupPlan | None) -> Seque
     if answers.pinned is not None:
         return [size_topology(kind, cache, backup) for kind in TOPOLOGY_SPECS]
     sized: list[JudgedTopology] = []
+    # The rounding of selling prices can reverse a near tie, so a topology that is a little dearer is sized too.
     margin = 1 + context.rules("choice.repricing_margin")
     # The likely winner comes first, so that few designs are evaluated: Ceph with HA, one server without.
-    for kind in reversed(TOPOLOGY_SPECS) if answers.ha else TOPOLOGY_SPECS:
+    likely_winner_first = list(TOPOLOGY_SPECS)
+    if answers.ha:
+        likely_winner_first.reverse()
+    for kind in likely_winner_first:
         leader = leading_design(sized, context)
         if leader is None or can_beat(leader, kind, cache, backup, margin):
             sized.append(size_topology(kind, cache, backup))
-    return sized[::-1] if answers.ha else sized
+    if answers.ha:
+        sized.reverse()  # back to the order of the topologies
+    return sized
 
 
 def _with_losers(contenders: SizingResult) -> SizingResult:

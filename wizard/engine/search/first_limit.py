@@ -21,7 +21,8 @@ from wizard.model.values.equality_cache import EqualityCache
 def with_first_limit(design: Design, context: Context) -> Design:
     """Return a design whose runway ends when a VM no longer fits or the drives are too slow, if that comes first."""
     months = months_until_full(design.runway)
-    if not context.answers.grows or months == -1:
+    is_short_today = months == -1
+    if not context.answers.grows or is_short_today:
         return design
     answers = replace(context.answers, budget_net=None, currency="", assumptions=())
     key = (design.configuration, design.runway, answers, context.rules, context.on)
@@ -40,24 +41,27 @@ def _limited_runway(design: Design, months: int | None, context: Context) -> tup
     requests = requests_of(configuration, context.answers, context.rules)
     checked: list[tuple[object, ClusterConfiguration]] = []
     for hardware, request in zip(configuration.clusters, requests, strict=True):
-        if (key := (request.workload_key, hardware.changed(site=None))) in checked:
+        key = (request.workload_key, hardware.changed(site=None))
+        if key in checked:
             continue
         checked.append(key)
         local = request.context_in(context)
         cluster = resolve_cluster(hardware, local, backup_for(request, backup, context))
-        if (last := last_fitting_month(cluster, local, months)) is not None and last >= 0:
+        last = last_fitting_month(cluster, local, months)
+        if last is not None and last >= 0:
             months = last
             cause = next(capacity_violations(cluster, context_after_months(local, last + 1)))
-    return design.runway if cause is None or months is None else _ended_early(design.runway, months, cause, context)
+    if cause is None or months is None:
+        return design.runway
+    return _ended_early(design.runway, months, cause, context)
 
 
 def _ended_early(
     runways: tuple[ResourceRunway, ...], months: int, cause: Reason, context: Context
 ) -> tuple[ResourceRunway, ...]:
     resource = resource_of(cause)
-    worst = max(
-        (runway for runway in runways if runway.resource == resource), key=lambda one: one.failures, default=None
-    )
+    of_resource = (runway for runway in runways if runway.resource == resource)
+    worst = max(of_resource, key=lambda runway: runway.failures, default=None)
 
     def ended(runway: ResourceRunway) -> ResourceRunway:
         until = runway_end_date(context.growth_start, months)

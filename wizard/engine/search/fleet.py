@@ -61,7 +61,9 @@ def size_layout(layout: Layout, search: ProjectSearch, methods: Methods = ALL_ME
     if answers.standby is None or not replicated_guests(answers):
         return size_clusters(layout.requests, search)
     sized = _size_with_standby(layout, search, methods)
-    return size_clusters(layout.requests, search) if sized.design is None and search.accepts_closest else sized
+    if sized.design is None and search.accepts_closest:
+        return size_clusters(layout.requests, search)
+    return sized
 
 
 def _size_with_standby(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
@@ -72,16 +74,27 @@ def _size_with_standby(layout: Layout, search: ProjectSearch, methods: Methods) 
     answers = layout.answers
     has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
     if answers.survive_site_loss and not answers.rooms and not has_targets:
-        stricter = replace(answers, site_rpo_minutes=answers.shared_rpo or None, site_rto_minutes=answers.rto_minutes)
-        strict_search = replace(search, context=replace(search.context, answers=stricter))
-        if stricter != answers:
-            sized = _keeping_main_cluster(layout._replace(answers=stricter), strict_search, methods)
-            if sized.design is not None and sized.fits and not _enlarges_branch(sized, search):
-                clusters = sized.design.per_site
-                design = evaluate(sized.design.configuration, search.context)
-                design = with_cluster_reasons(design, lambda index, _: clusters[index].design.reasons)
-                return sized._replace(design=replace(design, reasons=sized.design.reasons))
+        sized = _size_for_node_targets(layout, search, methods)
+        if sized is not None:
+            return sized
     return _keeping_main_cluster(layout, search, methods)
+
+
+def _size_for_node_targets(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout | None:
+    """Return the fleet that meets a node's RPO and RTO for a site too; None if none does without a larger branch."""
+    answers = layout.answers
+    stricter = replace(answers, site_rpo_minutes=answers.shared_rpo or None, site_rto_minutes=answers.rto_minutes)
+    if stricter == answers:
+        return None
+    strict_search = replace(search, context=replace(search.context, answers=stricter))
+    sized = _keeping_main_cluster(layout._replace(answers=stricter), strict_search, methods)
+    if sized.design is None or not sized.fits or _enlarges_branch(sized, search):
+        return None
+    # The project did not state the stricter targets, so the hardware is evaluated again without them.
+    clusters = sized.design.per_site
+    design = evaluate(sized.design.configuration, search.context)
+    design = with_cluster_reasons(design, lambda index, _: clusters[index].design.reasons)
+    return sized._replace(design=replace(design, reasons=sized.design.reasons))
 
 
 def _keeping_main_cluster(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
@@ -89,18 +102,25 @@ def _keeping_main_cluster(layout: Layout, search: ProjectSearch, methods: Method
     branches = {site.name for site in layout.answers.branches}
     if not branches or len(methods) == 1:
         return _best_method(layout, search, methods)
-    reference = size_layout(*_without_branches(layout, search), methods)
-    if reference.design is not None and reference.fits:
-        kept = {site.key: site.topology for site in reference.design.active_sites}
-        same = layout.changed(lambda one: one.narrowed([kept[one.key]]) if one.key in kept else one)
-        standby = reference.design.standby
-        keeps_standby = branches.isdisjoint(replicated_guests(layout.answers))
-        attempts = [methods]
-        if standby and keeps_standby:
-            attempts.insert(0, [standby.method])
-        for options in attempts:
-            if (sized := _best_method(same, search, options)).fits:
-                return sized
+    smaller_layout, smaller_search = _without_branches(layout, search)
+    reference = size_layout(smaller_layout, smaller_search, methods)
+    if reference.design is None or not reference.fits:
+        return _best_method(layout, search, methods)
+    kept = {site.key: site.topology for site in reference.design.active_sites}
+
+    def with_kept_topology(request: ClusterRequest) -> ClusterRequest:
+        return request.narrowed([kept[request.key]]) if request.key in kept else request
+
+    same_topologies = layout.changed(with_kept_topology)
+    standby = reference.design.standby
+    keeps_standby = branches.isdisjoint(replicated_guests(layout.answers))
+    attempts = [methods]
+    if standby and keeps_standby:
+        attempts.insert(0, [standby.method])
+    for attempt in attempts:
+        sized = _best_method(same_topologies, search, attempt)
+        if sized.fits:
+            return sized
     return _best_method(layout, search, methods)
 
 
@@ -111,7 +131,7 @@ def _without_branches(layout: Layout, search: ProjectSearch) -> tuple[Layout, Pr
     answers = without_branches(search.context.answers, rules)
     context = replace(cache.context, answers=answers, catalogue=search.context.catalogue)
     smaller = Layout.of(with_joined_rooms(answers, layout.answers.rooms), rules)
-    requests = {one.key: one for one in layout.requests}
+    requests = {request.key: request for request in layout.requests}
 
     def as_before(new: ClusterRequest) -> ClusterRequest:
         before = requests[new.key]
@@ -127,8 +147,9 @@ def _best_method(layout: Layout, search: ProjectSearch, methods: Methods) -> Siz
     sized: dict[ReplicationMethod, SizedLayout] = {}
     for method in methods:
         # A journal needs the same hardware as snapshots and slows down writes, so it is the last resort.
-        if method != "rbd-journal" or not sized.get("rbd-snapshot", SizedLayout(None)).fits:
-            sized[method] = _size_method(method, layout, search)
+        if method == "rbd-journal" and "rbd-snapshot" in sized and sized["rbd-snapshot"].fits:
+            continue
+        sized[method] = _size_method(method, layout, search)
     # Only a method that meets more of the requirements, or keeps more servers, may enlarge a branch.
     first = min(sized.values(), key=lambda fleet: fleet.rank)
     equal = (fleet for fleet in sized.values() if fleet.design and fleet.rank[:-1] == first.rank[:-1])
@@ -136,11 +157,10 @@ def _best_method(layout: Layout, search: ProjectSearch, methods: Methods) -> Siz
     has_given_hardware = any(request.owned or request.given for request in layout.requests)
     if best.fits or (best.design is not None and (search.accepts_closest or has_given_hardware)):
         return best._replace(candidates=sum(fleet.candidates for fleet in sized.values()))
-    reasons = (
-        reason
-        for method, fleet in sized.items()
-        for reason in prefix_reasons(REPLICATION_LABELS[method], fleet.judged_as(Topology.FLEET).reasons[:1])
-    )
+    reasons: list[Reason] = []
+    for method, fleet in sized.items():
+        first_reason = fleet.judged_as(Topology.FLEET).reasons[:1]
+        reasons.extend(prefix_reasons(REPLICATION_LABELS[method], first_reason))
     return SizedLayout(None, tuple(reasons))
 
 
@@ -151,7 +171,7 @@ def _enlarges_branch(fleet: SizedLayout, search: ProjectSearch) -> bool:
         is_dependent = request.role in ("branch", "further") and len(request.rooms) == 1
         if not (is_dependent and is_searched) or proposal.cluster is None:
             continue
-        unbound = tuple(one for one in CLUSTER_TOPOLOGIES if one is not Topology.STRETCH_CEPH)
+        unbound = tuple(topology for topology in CLUSTER_TOPOLOGIES if topology is not Topology.STRETCH_CEPH)
         alone = propose_cluster(replace(request, topologies=unbound), search).cluster
         if alone is not None and proposal.cluster.nodes > alone.nodes:
             return True
@@ -166,16 +186,20 @@ def _size_method(method: ReplicationMethod, layout: Layout, search: ProjectSearc
     if reasons:
         return SizedLayout(None, reasons)
     if method == "backup-sync":
-        search = _with_second_backup(search, None if search.owned.backup else plan_standby_backup(context))
-        if (
-            search.backup is None
-            or search.backup.server is None
-            or (search.keeps_backup and search.backup.locations == 1)
-        ):
+        plan = None if search.owned.backup else plan_standby_backup(context)
+        search = _with_second_backup(search, plan)
+        if not _has_backup_at_both_sites(search):
             text = Text("This needs a backup server at both sites; none is planned.")
             return SizedLayout(None, (context.reason("backup.copies", text),))
     requests = (request.narrowed(compatible) if request.key in ends else request for request in layout.requests)
     return size_clusters(requests, search, plan_replication(method, 0, context))
+
+
+def _has_backup_at_both_sites(search: ProjectSearch) -> bool:
+    if search.backup is None or search.backup.server is None:
+        return False
+    is_given_for_one_site = search.keeps_backup and search.backup.locations == 1
+    return not is_given_for_one_site
 
 
 def _with_second_backup(search: ProjectSearch, plan: BackupPlan | None) -> ProjectSearch:
@@ -208,7 +232,14 @@ def _method_exclusions(method: ReplicationMethod, context: Context) -> Iterator[
     guests = demand_of(replicated_groups(context), context).grown_guests
     loss = data_loss(replication, 0, context).value(context.rules)
     time = start_duration(guests).value(context.rules)
-    best_case = Recovery(None, None, False, Text(""), site_rpo_minutes=loss, site_rto_minutes=time)
+    best_case = Recovery(
+        rpo_minutes=None,
+        rto_minutes=None,
+        site_loss_survived=False,
+        text=Text(""),
+        site_rpo_minutes=loss,
+        site_rto_minutes=time,
+    )
     yield from (context.reason(found.rule, found.text) for found in check_site_targets(best_case, context))
     synced = with_backup_sync(context) if method == "backup-sync" else context
     yield from link_violations(record_links(replication, synced, ledger), context)
@@ -222,5 +253,7 @@ def plan_standby_backup(context: Context) -> BackupPlan | None:
         seconds = max(1, floor_exact(rto - context.rules("standby.decision_minutes"))) * SECONDS_PER_MINUTE
         rate = ceil_div(demand_of(replicated_groups(context), context).backup_bytes, seconds)
     plan = plan_backup(SearchCache(with_backup_sync(context)), rate)
+    if plan is None:
+        return None
     # A copy at a provider cannot restore at the standby site, so it comes on top of the second server.
-    return plan and replace(plan, hosted=cheapest_hosted_backup(plan.stored.typical_bytes, context))
+    return replace(plan, hosted=cheapest_hosted_backup(plan.stored.typical_bytes, context))

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
+from operator import itemgetter
 
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.design import as_blockers
@@ -36,14 +37,16 @@ def design_for_pins(judged: Sequence[JudgedTopology], search: ProjectSearch) -> 
     if not answers.has_pins(HARDWARE_PINS):
         return None
     if not answers.groups and not answers.has_pins(NODE_PINS):
-        return None if search.backup is None or search.backup.server is None else search.design_of([])
+        has_backup_server = search.backup is not None and search.backup.server is not None
+        return search.design_of([]) if has_backup_server else None
     if any(topology.design is not None and answers.pinned in (None, topology.id) for topology in judged):
         return None
     design = size_closest(pinned_layouts(search), search).design
     if design is None or not design.per_site or design.recovery.site_loss_survived:
         return design
-    excluded = as_blockers(filter(None, [fleet_exclusion_reason(context, has_site_failover(judged))]))
-    return replace(design, findings=sort_by_severity((*design.findings, *excluded)))
+    exclusion = fleet_exclusion_reason(context, has_site_failover(judged))
+    blockers = as_blockers([] if exclusion is None else [exclusion])
+    return replace(design, findings=sort_by_severity((*design.findings, *blockers)))
 
 
 def pinned_layouts(search: ProjectSearch) -> list[Layout]:
@@ -61,20 +64,41 @@ def pinned_layouts(search: ProjectSearch) -> list[Layout]:
 def size_closest(layouts: Sequence[Layout], search: ProjectSearch) -> SizedLayout:
     """Return the design that keeps the pins, with its blockers, or the reasons for none."""
     closest = replace(search, accepts_closest=True)
-    has_port_pins = any(one.answers.pins.pinned(PORT_PINS) for layout in layouts for one in layout.requests)
     # Without VMs, the pins are all that describes the cluster, so there is no design to follow.
-    stages = [SIZE_PINS] if search.context.answers.groups else []
-    if stages and has_port_pins:
-        stages.insert(0, _SIZE_PINS_BESIDES_PORTS)
-    for pins in stages:
-        released = [(layout, layout.changed(partial(_released, pins=pins))) for layout in layouts]
-        references = [(layout, size_layout(other, search)) for layout, other in released if other != layout]
-        for layout, reference in sorted(references, key=lambda pair: pair[1].rank):
-            if reference.fits and (sized := _size_like(reference, layout, closest)).design is not None:
-                return sized
+    if search.context.answers.groups:
+        for pins in _pins_to_release(layouts):
+            for layout, reference in _ranked_without(pins, layouts, search):
+                if not reference.fits:
+                    continue
+                sized = _size_like(reference, layout, closest)
+                if sized.design is not None:
+                    return sized
     results = [size_layout(layout, closest) for layout in layouts]
-    designs = [(shortfall_rank(one.design, search.context), one) for one in results if one.design is not None]
-    return min(designs, key=lambda pair: pair[0])[1] if designs else next(iter(results), SizedLayout(None))
+    ranked = [(shortfall_rank(sized.design, search.context), sized) for sized in results if sized.design is not None]
+    if ranked:
+        _, best = min(ranked, key=itemgetter(0))
+        return best
+    return results[0] if results else SizedLayout(None)
+
+
+def _pins_to_release(layouts: Sequence[Layout]) -> list[tuple[str, ...]]:
+    """Return the sets of pins to do without, the smaller one first."""
+    for layout in layouts:
+        if any(request.answers.pins.pinned(PORT_PINS) for request in layout.requests):
+            return [_SIZE_PINS_BESIDES_PORTS, SIZE_PINS]
+    return [SIZE_PINS]
+
+
+def _ranked_without(
+    pins: tuple[str, ...], layouts: Sequence[Layout], search: ProjectSearch
+) -> list[tuple[Layout, SizedLayout]]:
+    """Return each layout that has any of these pins, with its design without them; the best comes first."""
+    references = []
+    for layout in layouts:
+        released = layout.changed(partial(_released, pins=pins))
+        if released != layout:
+            references.append((layout, size_layout(released, search)))
+    return sorted(references, key=lambda pair: pair[1].rank)
 
 
 def _released(request: ClusterRequest, pins: tuple[str, ...]) -> ClusterRequest:
@@ -86,10 +110,14 @@ def _released(request: ClusterRequest, pins: tuple[str, ...]) -> ClusterRequest:
 def _size_like(reference: SizedLayout, layout: Layout, search: ProjectSearch) -> SizedLayout:
     """Size a layout with the reference's topologies as the preferred ones, and with its replication if possible."""
     chosen = {request.key: (proposal.cluster.topology,) for request, proposal in reference.clusters if proposal.cluster}
-    layout = layout.changed(lambda one: replace(one, preferred=(*chosen.get(one.key, ()), *one.preferred)))
-    if reference.design is None or (standby := reference.design.standby) is None:
+
+    def preferring_chosen(request: ClusterRequest) -> ClusterRequest:
+        return replace(request, preferred=(*chosen.get(request.key, ()), *request.preferred))
+
+    layout = layout.changed(preferring_chosen)
+    if reference.design is None or reference.design.standby is None:
         return size_layout(layout, search)
-    same = size_layout(layout, search, [standby.method])
+    same = size_layout(layout, search, [reference.design.standby.method])
     if same.fits:
         return same
     other = size_layout(layout, search, ALL_METHODS)

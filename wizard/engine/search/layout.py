@@ -61,7 +61,7 @@ class SizedLayout(NamedTuple):
     def rank(self) -> tuple[object, ...]:
         """A sort key: fewest blockers and missed requirements, most nodes kept as they run, then the best design."""
         if (design := self.design) is None:
-            return (True,)
+            return (True,)  # after every design, whose key begins with False
         rebuilt = sum(proposal.plan.needs_rebuild for _, proposal in self.clusters if proposal.plan)
         faults = len(design.blockers), len(design.missed_requirements)
         return False, faults, -design.retained_nodes, rebuilt, design_rank(design)
@@ -84,18 +84,23 @@ def size_clusters(
     for number, request in enumerate(with_checkpoints(needed)):
         if len(needed) > 1:
             report_progress(number / len(needed))
-        has_own_hardware = request.owned or request.given
-        key = request.key if has_own_hardware else (request.workload_key, request.topologies, request.preferred)
+        key: object = request.key
+        if not (request.owned or request.given):
+            key = (request.workload_key, request.topologies, request.preferred)
         if key not in known:
             known[key] = propose_cluster(request, search)
-        if (cluster := (proposal := known[key]).cluster) is None:
+        proposal = known[key]
+        cluster = proposal.cluster
+        if cluster is None:
             return SizedLayout(None, prefix_reasons(request.key, proposal.reasons), proposal.candidates)
         if request.site is not None:
             method = replication if request.role == "standby" else None
             cluster = cluster.changed(site=request.site, name=request.name, replication=method)
         clusters.append((request, proposal._replace(cluster=cluster)))
-    design = _with_reasons(search.design_of([proposal for _, proposal in clusters]), clusters)
-    return SizedLayout(design, (), sum(proposal.candidates for proposal in known.values()), tuple(clusters))
+    design = search.design_of([proposal for _, proposal in clusters])
+    design = _with_reasons(design, clusters)
+    candidates = sum(proposal.candidates for proposal in known.values())
+    return SizedLayout(design, candidates=candidates, clusters=tuple(clusters))
 
 
 def _with_reasons(design: Design, clusters: Sequence[tuple[ClusterRequest, ClusterProposal]]) -> Design:
@@ -116,5 +121,7 @@ def _with_reasons(design: Design, clusters: Sequence[tuple[ClusterRequest, Clust
 
 def prefix_reasons(label: Text | str | None, reasons: Iterable[Reason]) -> tuple[Reason, ...]:
     """Return the reasons with the name of their site or method before them, if there is one."""
+    if not label:
+        return tuple(reasons)
     text = Text("{site}: {reason}", site=label)
-    return tuple(replace(reason, text=text.filled(reason=reason.text)) if label else reason for reason in reasons)
+    return tuple(replace(reason, text=text.filled(reason=reason.text)) for reason in reasons)

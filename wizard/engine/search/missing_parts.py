@@ -19,16 +19,23 @@ MissingParts = dict[str, dict[str, Text]]
 
 def describe_requirement(part: Part, configuration: Configuration, *, names_server: bool) -> Text:
     """Return what a product must be to replace a part of some hardware; with ``names_server``, also where it goes."""
-    installed = next((one.part for one in components_of(configuration) if one.part.id == part.id), part)
-    machines = [one for one in _machines(configuration) if any(own.part == installed for own in one.components())]
+    parts = (component.part for component in components_of(configuration))
+    installed = next((other for other in parts if other.id == part.id), part)
+    machines = [machine for machine in _machines(configuration) if _has_part(machine, installed)]
     if isinstance(installed, Adapter) and machines:
         installed = _for_free_slots(installed, machines[0])
     text = Text("{name:part}", name=part.full_name) if part.number else _specification(installed)
     if not (names_server and isinstance(part, OPTION_TYPES)):
         return text
-    names = dict.fromkeys(map(_model_name, machines))
-    servers = join_texts(Text("{name:part}", name=name) for name in names if name)
-    return Text("{part} for {servers}", part=text, servers=servers) if any(names) else text
+    names = [name for name in dict.fromkeys(map(_model_name, machines)) if name]
+    if not names:
+        return text
+    servers = join_texts(Text("{name:part}", name=name) for name in names)
+    return Text("{part} for {servers}", part=text, servers=servers)
+
+
+def _has_part(machine: NodeGroup, part: Part) -> bool:
+    return any(component.part == part for component in machine.components())
 
 
 def _for_free_slots(card: Adapter, machine: NodeGroup) -> Adapter:
@@ -39,10 +46,11 @@ def _for_free_slots(card: Adapter, machine: NodeGroup) -> Adapter:
 
     def fits(slot: Slot) -> bool:
         narrowed = card.model_copy(update={"slots": (slot,)})
-        cards = (one.changed(part=narrowed) if one.part == card else one for one in machine.expansion_cards)
+        cards = (other.changed(part=narrowed) if other.part == card else other for other in machine.expansion_cards)
         return find_slot_shortage(limits, cards) is None
 
-    return card.model_copy(update={"slots": tuple(filter(fits, card.slots)) or card.slots})
+    free_slots = tuple(slot for slot in card.slots if fits(slot))
+    return card.model_copy(update={"slots": free_slots or card.slots})
 
 
 def _model_name(machine: NodeGroup) -> str:
@@ -53,8 +61,12 @@ def _model_name(machine: NodeGroup) -> str:
 
 def _machines(configuration: Configuration) -> Iterator[NodeGroup]:
     for cluster in configuration.clusters:
-        yield from filter(None, (*cluster.groups, cluster.tie_breaker))
-    yield from (build.servers for build in configuration.backup.builds) if configuration.backup else ()
+        yield from cluster.groups
+        if cluster.tie_breaker is not None:
+            yield cluster.tie_breaker
+    if configuration.backup is not None:
+        for build in configuration.backup.builds:
+            yield build.servers
 
 
 def _specification(part: Part) -> Text:
@@ -90,7 +102,8 @@ def _drive_specification(drive: Drive) -> Text:
 
 def describe_missing_prices(missing: MissingParts) -> Text:
     """Name the parts that the vendor has no price for."""
-    return Text(
-        "The price list lacks these or equivalent parts: {parts}.",
-        parts=join_texts(dict.fromkeys(text for parts in missing.values() for text in parts.values()), "; "),
-    )
+    descriptions: list[Text] = []
+    for parts in missing.values():
+        descriptions.extend(parts.values())
+    distinct = dict.fromkeys(descriptions)
+    return Text("The price list lacks these or equivalent parts: {parts}.", parts=join_texts(distinct, "; "))

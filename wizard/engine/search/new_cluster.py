@@ -60,20 +60,25 @@ def search_new_cluster(
         return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
-    wanted = limits = topology_limits(shapes, cache)
+    wanted = topology_limits(shapes, cache)
     if limit is None:
         result, limits = search_closest_to_standard(search.run, wanted, context)
+        if result.candidate is None and result.unplaced is not None:
+            # Pins or the catalogue may allow only nodes that hold all guests, but cannot restart each.
+            search = replace(search, needs_restart=False)
+            result, limits = search_closest_to_standard(search.run, wanted, context)
     else:
+        limits = wanted
         result = search.run(limits, limit)
-    if limit is None and result.candidate is None and result.unplaced is not None:
-        # Pins or the catalogue may allow only nodes that hold all guests, but cannot restart each.
-        search = replace(search, needs_restart=False)
-        result, limits = search_closest_to_standard(search.run, wanted, context)
     if result.candidate is None and limit is not None:
-        return ClusterProposal(None, (), result.evaluated)
+        return ClusterProposal(None, candidates=result.evaluated)
     if result.candidate is None:
-        reason = no_gpu_server_reason(cache.compute_variants, shapes[-1], context)
-        reason = reason or pinned_parts_reason(shapes[-1], cache) or no_design_reason(result, shapes[-1], cache)
+        largest = shapes[-1]
+        reason = (
+            no_gpu_server_reason(cache.compute_variants, largest, context)
+            or pinned_parts_reason(largest, cache)
+            or no_design_reason(result, largest, cache)
+        )
         return ClusterProposal(None, (reason,), result.evaluated)
     cluster = result.candidate.as_configuration([site.name for site in context.answers.sites], context.catalogue)
     if witness is not None:
@@ -139,20 +144,24 @@ def _with_allowed_arrays(shapes: Sequence[Shape], cache: SearchCache) -> Iterato
     """Yield the shapes with the cheapest storage system of the same kind that the cache's limits allow."""
     parts = cache.context.catalogue.parts
     for shape in shapes:
-        if not isinstance(part := parts.get(shape.array or ""), Array):
+        part = parts.get(shape.array or "")
+        if not isinstance(part, Array):
             yield shape
             continue
-        same_kind = (array.part for array in cache.arrays if array.part.protocol == part.protocol)
-        for other in (other for other in same_kind if other.ports == part.ports):
-            yield shape if other is part else replace(shape, array=other.id)
+        for array in cache.arrays:
+            other = array.part
+            if other.protocol == part.protocol and other.ports == part.ports:
+                yield shape if other is part else replace(shape, array=other.id)
 
 
 def possible_shapes(kind: TopologySpec, cache: SearchCache) -> tuple[list[Shape], tuple[Reason, ...]]:
     """Return the shapes of a topology that the requirements allow, with storage, or the reasons for none."""
     context = cache.context
-    if context.demand.gpus and (unmet := unmet_need_reason(context)) is not None:
+    unmet = unmet_need_reason(context) if context.demand.gpus else None
+    if unmet is not None:
         return [], (unmet,)
-    if reasons := kind.exclusion_reasons(context) or pin_exclusion_reasons(kind, context):
+    reasons = kind.exclusion_reasons(context) or pin_exclusion_reasons(kind, context)
+    if reasons:
         return [], reasons
     if (assumed := assumed_rpo_reason(kind.id, context)) is not None:
         return [], (assumed,)
@@ -166,4 +175,6 @@ def possible_shapes(kind: TopologySpec, cache: SearchCache) -> tuple[list[Shape]
     if not allowed or allowed[0].storage is not StorageKind.EXTERNAL:
         return allowed, ()
     with_storage = list(attach_external_storage(allowed, cache.arrays, context))
-    return with_storage, () if with_storage else no_external_storage_reasons(allowed[0], context)
+    if not with_storage:
+        return [], no_external_storage_reasons(allowed[0], context)
+    return with_storage, ()

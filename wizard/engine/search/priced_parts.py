@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Set
+from collections.abc import Callable, Iterable, Set
 from dataclasses import replace
 from datetime import date
-from typing import Final
+from typing import Final, NamedTuple
 
 from wizard.engine.evaluation.omissions import has_omissions
 from wizard.engine.part_search.pin_validation import PART_PINS
@@ -15,7 +15,7 @@ from wizard.engine.search.missing_parts import MissingParts
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
-from wizard.model.parts.catalogue import Catalogue
+from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.results.assessment import JudgedTopology
 
 _SERVER_LISTS: Final = ("platforms", "cpus", "memory", "drives")
@@ -36,32 +36,52 @@ def unpriced_part_ids(project: Project, catalogue: Catalogue, on: date, *, every
     if catalogue.indicative and not typed:
         return frozenset()
     lists = {name: parts for name, parts in catalogue.groups.items() if name != "subscriptions"}
-    own = {part.id for parts in lists.values() for part in parts if part.price.is_own and not catalogue.indicative}
+    own: set[str] = set()
+    if not catalogue.indicative:
+        for parts in lists.values():
+            own.update(part.id for part in parts if part.price.is_own)
     if not own and not _prices_every_server(project, typed, catalogue):
         return frozenset()
-    own = own - superseded_part_ids(catalogue, on) | {part for _, part in typed}
-    stocked = {name for name, parts in lists.items() if any(part.id in own for part in parts)}
+    own -= superseded_part_ids(catalogue, on)
+    own.update(part_id for _, part_id in typed)
+    stocked = {name for name, parts in lists.items() if _has_any(parts, own)}
     restricted = lists.keys() if every_list or stocked.issuperset(_SERVER_LISTS) else stocked
-    pinned = {getattr(pins, field) for pins in project.pins_by_path.values() for field in pins.pinned(PART_PINS)}
-    allowed = own | (pinned - catalogue.products.keys())
-    return frozenset(part.id for name in restricted for part in lists[name] if part.id not in allowed)
+    allowed = own | (_pinned_part_ids(project) - catalogue.products.keys())
+    unpriced: set[str] = set()
+    for name in restricted:
+        unpriced.update(part.id for part in lists[name] if part.id not in allowed)
+    return frozenset(unpriced)
+
+
+def _has_any(parts: Iterable[Part], ids: Set[str]) -> bool:
+    return any(part.id in ids for part in parts)
+
+
+def _pinned_part_ids(project: Project) -> set[str]:
+    ids: set[str] = set()
+    for pins in project.pins_by_path.values():
+        ids.update(getattr(pins, field) for field in pins.pinned(PART_PINS))
+    return ids
 
 
 def _prices_every_server(project: Project, typed: Set[tuple[str, str]], catalogue: Catalogue) -> bool:
     """Return whether prices were entered for whole nodes and backup servers; a few prices do not steer the search."""
     headings = ("nodes", "backup") if project.allows_backup_server else ("nodes",)
-    return all(
-        any((heading, part.id) in typed for part in catalogue.groups[name])
-        for heading in headings
-        for name in ("platforms", "cpus", "memory")
-    )
+    for heading in headings:
+        for name in ("platforms", "cpus", "memory"):
+            if not any((heading, part.id) in typed for part in catalogue.groups[name]):
+                return False
+    return True
 
 
 def superseded_part_ids(catalogue: Catalogue, on: date) -> set[str]:
     """Return the parts with an expired price whose class has a newer one. Expiry alone changes no design."""
-    own = sorted((part for part in catalogue.parts.values() if part.price.is_own), key=lambda part: part.price.date)
+    own = [part for part in catalogue.parts.values() if part.price.is_own]
+    # In order of date, the last price of each class is the one that stays in the dictionary.
+    own.sort(key=lambda part: part.price.date)
     newest = {part.class_id or part.id: part.price.date for part in own}
-    return {part.id for part in own if part.price.stale(on) and part.price.date < newest[part.class_id or part.id]}
+    expired = (part for part in own if part.price.stale(on))
+    return {part.id for part in expired if part.price.date < newest[part.class_id or part.id]}
 
 
 def restrict_to_priced_parts(
@@ -78,8 +98,8 @@ def restrict_to_priced_parts(
     parts_with
         Returns the catalogue to search if the given lists also have their unpriced parts, as a last resort.
     """
-    priced = _shortcomings(proposer.propose(answers))
-    if not any(priced):
+    with_priced_parts = _shortcomings(proposer.propose(answers))
+    if not any(with_priced_parts):
         return proposer, {}
     proposer = replace(proposer, has_last_resorts=True)
 
@@ -88,15 +108,15 @@ def restrict_to_priced_parts(
 
     widened: frozenset[str] = frozenset()
     if any(_shortcomings(propose_with(widened))):
-        groups = proposer.catalogue.groups
-        partly_priced = [
-            name for name, parts in groups.items() if any(part.id not in proposer.unpriced for part in parts)
-        ]
-        widened = frozenset(partly_priced)
+        widened = _partly_priced_lists(proposer)
         complete = propose_with(widened)
-        if complete.best is None or _shortcomings(complete) >= priced:
-            return (proposer if complete.best else replace(proposer, catalogue=parts_with(widened))), {}
-        widened &= set(_fewest_unpriced_parts(complete, replace(proposer, catalogue=parts_with(widened))))
+        if complete.best is None:
+            return replace(proposer, catalogue=parts_with(widened)), {}
+        if _shortcomings(complete) >= with_priced_parts:  # the example parts do not help
+            return proposer, {}
+        # Keep only the lists whose example parts the design uses, and of these only those that it cannot do without.
+        used = _fewest_unpriced_parts(complete, replace(proposer, catalogue=parts_with(widened)))
+        widened = widened.intersection(used)
         for kind in sorted(widened):
             if _shortcomings(propose_with(widened - {kind})) <= _shortcomings(complete):
                 widened -= {kind}
@@ -104,32 +124,53 @@ def restrict_to_priced_parts(
     return proposer, _fewest_unpriced_parts(propose_with(widened), proposer)
 
 
+def _partly_priced_lists(proposer: Proposer) -> frozenset[str]:
+    """Return the catalogue's lists that have at least one priced part."""
+    names = set()
+    for name, parts in proposer.catalogue.groups.items():
+        if any(part.id not in proposer.unpriced for part in parts):
+            names.add(name)
+    return frozenset(names)
+
+
 def _fewest_unpriced_parts(proposal: Proposal, proposer: Proposer) -> MissingParts:
     """Return the unpriced parts of the pinned topology, or else of the best one among those with the fewest kinds."""
-    pinned = [topology for topology in proposal.judged if topology.id is proposal.answers.pinned and topology.design]
-    candidates = pinned or sorted(
-        _on_existing_storage(proposal) or proposal.judged, key=lambda topology: topology.rank or 0
-    )
-    designs = [one.design for one in candidates if one.design]
+    candidates = [
+        topology for topology in proposal.judged if topology.id is proposal.answers.pinned and topology.design
+    ]
+    if not candidates:
+        topologies = _on_existing_storage(proposal) or proposal.judged
+        candidates = sorted(topologies, key=lambda topology: topology.rank or 0)
+    designs = [topology.design for topology in candidates if topology.design]
     complete = [design for design in designs if not has_omissions(design)] or designs
     return min(map(proposer.unpriced_parts, complete), key=len, default={})
 
 
-def _shortcomings(proposal: Proposal) -> tuple[bool, bool, bool, bool]:
-    """Return whether a proposal lacks a design, the pinned topology, a request, and a use for the kept storage."""
-    design = proposal.best.design if proposal.best else None
+class _Shortcomings(NamedTuple):
+    """What a proposal lacks, the worst first; in a comparison, less is better."""
+
+    lacks_design: bool
+    lacks_pinned_topology: bool
+    omits_request: bool
+    leaves_storage_unused: bool
+
+
+def _shortcomings(proposal: Proposal) -> _Shortcomings:
+    design = proposal.best_design
     answers = proposal.answers
-    return (
-        proposal.best is None,
-        answers.pinned not in (None, proposal.recommended),
-        design is not None and has_omissions(design),
-        bool(answers.storage) and answers.pinned is None and not _on_existing_storage(proposal),
+    return _Shortcomings(
+        lacks_design=proposal.best is None,
+        lacks_pinned_topology=answers.pinned not in (None, proposal.recommended),
+        omits_request=design is not None and has_omissions(design),
+        leaves_storage_unused=bool(answers.storage) and answers.pinned is None and not _on_existing_storage(proposal),
     )
 
 
 def _on_existing_storage(proposal: Proposal) -> list[JudgedTopology]:
-    return [
-        topology
-        for topology in proposal.judged
-        if topology.design and any(cluster.design.storage.existing for cluster in topology.design.clusters)
-    ]
+    return [topology for topology in proposal.judged if _uses_existing_storage(topology)]
+
+
+def _uses_existing_storage(topology: JudgedTopology) -> bool:
+    if topology.design is None:
+        return False
+    return any(cluster.design.storage.existing for cluster in topology.design.clusters)

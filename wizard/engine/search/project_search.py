@@ -76,13 +76,15 @@ class ProjectSearch:
     def design_of(self, proposals: Sequence[ClusterProposal]) -> Design:
         """Assemble and evaluate the proposed clusters, unless that was done to rank them."""
         clusters = [proposal.cluster for proposal in proposals if proposal.cluster is not None]
-        if (design := next((design for known, design in self._designs if known == clusters), None)) is None:
-            hardware = assemble(proposals, self)
-            if self.finish is not None:
-                hardware = self.finish(hardware)
-            hardware = with_shared_switches(hardware, self.context, self.fixed_switches)
-            design = evaluate(hardware, self.context, self.cache.placements)
-            self._designs.append((clusters, design))
+        for known_clusters, known_design in self._designs:
+            if known_clusters == clusters:
+                return known_design
+        hardware = assemble(proposals, self)
+        if self.finish is not None:
+            hardware = self.finish(hardware)
+        hardware = with_shared_switches(hardware, self.context, self.fixed_switches)
+        design = evaluate(hardware, self.context, self.cache.placements)
+        self._designs.append((clusters, design))
         return design
 
 

@@ -51,6 +51,12 @@ class Proposal(NamedTuple):
         return next((topology for topology in self.judged if topology.id is self.recommended), None)
 
     @property
+    def best_design(self) -> Design | None:
+        """The design of the recommended topology, if there is one."""
+        best = self.best
+        return None if best is None else best.design
+
+    @property
     def fits_budget(self) -> bool:
         """Whether there is a recommendation within the budget."""
         return self.best is not None and self.best.missing_net is None
@@ -77,21 +83,30 @@ class Proposer:
     def unpriced_parts(self, design: Design) -> MissingParts:
         """Return the unpriced parts of a design."""
         used = self.unpriced.intersection(line.part for line in design.bill)
+        if not used:
+            return {}
         describe = partial(
             describe_requirement, configuration=design.configuration, names_server=bool(self.catalogue.restrictions)
         )
-        groups = self.catalogue.groups.items() if used else ()
-        found = {name: {part.full_name: describe(part) for part in parts if part.id in used} for name, parts in groups}
-        return {name: parts for name, parts in found.items() if parts}
+        missing: MissingParts = {}
+        for name, parts in self.catalogue.groups.items():
+            descriptions = {part.full_name: describe(part) for part in parts if part.id in used}
+            if descriptions:
+                missing[name] = descriptions
+        return missing
 
     def allowing(self, kinds: Iterable[str]) -> Proposer:
         """Return a proposer that accepts the unpriced parts of these catalogue lists."""
-        return replace(
-            self, unpriced=self.unpriced - {part.id for kind in kinds for part in self.catalogue.groups[kind]}
-        )
+        unpriced = self.unpriced
+        for kind in kinds:
+            unpriced -= {part.id for part in self.catalogue.groups[kind]}
+        return replace(self, unpriced=unpriced)
 
     def _exclude_if_unpriced(self, topology: JudgedTopology, context: Context) -> JudgedTopology:
-        if topology.design is None or not (parts := self.unpriced_parts(topology.design)):
+        if topology.design is None:
+            return topology
+        parts = self.unpriced_parts(topology.design)
+        if not parts:
             return topology
         reason = context.reason("choice.priced_parts", describe_missing_prices(parts))
         return JudgedTopology(topology.id, Verdict.EXCLUDED, (reason,), None, candidates=topology.candidates)
@@ -102,11 +117,13 @@ class Proposer:
         """Exclude the topologies that lack an exchange rate, unless they are pinned or all lack one."""
         if self.catalogue.currency == DEFAULTS_CURRENCY and not self.catalogue.foreign_currencies:
             return judged
-        checked = [
-            one if one.id is answers.pinned else exclusion_for_rate(self.prices.reprice_topology(one), context) or one
-            for one in judged
-        ]
-        return checked if any(one.design for one in checked) else judged
+        checked = []
+        for topology in judged:
+            excluded = None
+            if topology.id is not answers.pinned:
+                excluded = exclusion_for_rate(self.prices.reprice_topology(topology), context)
+            checked.append(excluded or topology)
+        return checked if any(topology.design for topology in checked) else judged
 
     def propose(self, answers: Answers, *, with_losers: bool = False) -> Proposal:
         """Size and rank the topologies that can win, or ``with_losers`` all, and judge them against the budget."""
@@ -120,9 +137,8 @@ class Proposer:
         if lacks_price and not with_losers:  # a topology that lost to the excluded one may now win
             return self.propose(answers, with_losers=True)
         # Manual edits to a bill line change the totals but never the ranking.
-        unedited = rank_designs(
-            map(replace(prices, apply_edits=False).reprice_topology, offerable), enforced_limits(answers, self.rules)
-        )
+        unedited_prices = replace(prices, apply_edits=False)
+        unedited = rank_designs(map(unedited_prices.reprice_topology, offerable), enforced_limits(answers, self.rules))
         ranked = explain_ranking(map(prices.reprice_topology, unedited), answers)
         judged = tuple(apply_budget(topology, answers.budget_net, self.total) for topology in ranked)
         recommended, recommendation = recommend_topology(judged, answers)
@@ -130,6 +146,10 @@ class Proposer:
         unused = explain_unused_storage(ranked, recommended, answers)
         restart = next((topology.restart_note for topology in ranked if topology.id is recommended), None)
         notes = [note for note in (unused, restart) if note is not None]
-        reasons = (join_texts((text, *notes), " ") if notes else text for text in (recommendation, choice))
-        texts = (append_witness_hint(text, sized.with_witness, prices) for text in reasons)
-        return Proposal(answers, sized, judged, recommended, *texts)
+
+        def with_notes(reason: Text) -> Text:
+            if notes:
+                reason = join_texts((reason, *notes), " ")
+            return append_witness_hint(reason, sized.with_witness, prices)
+
+        return Proposal(answers, sized, judged, recommended, with_notes(recommendation), with_notes(choice))

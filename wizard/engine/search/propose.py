@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from functools import partial
-from itertools import chain
 from typing import NamedTuple
 
 from wizard.engine.backup.planning import backup_configuration, plan_backup
@@ -33,6 +32,7 @@ from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.topology import SHARED_FAMILY
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.design import Design
+from wizard.model.results.findings import Reason
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.money import integer_cents
 from wizard.model.values.text import Text
@@ -61,9 +61,8 @@ def propose_cluster(request: ClusterRequest, search: ProjectSearch) -> ClusterPr
 def _cluster_search(request: ClusterRequest, search: ProjectSearch) -> _ClusterSearch:
     if request.site is None:
         if request.answers is not search.cache.context.answers:
-            search = ProjectSearch.for_new_hardware(
-                SearchCache(request.context_in(search.cache.context)), search.backup
-            )
+            cache = SearchCache(request.context_in(search.cache.context))
+            search = ProjectSearch.for_new_hardware(cache, search.backup)
         return _only_cluster_search(search)
     context = search.cache.context
     plan = backup_for(request, search.backup, context)
@@ -73,8 +72,13 @@ def _cluster_search(request: ClusterRequest, search: ProjectSearch) -> _ClusterS
 
 
 def _only_cluster_search(search: ProjectSearch) -> _ClusterSearch:
-    cents = search.backup.cents if search.backup is not None and search.owned.backup is None else 0
-    return _ClusterSearch(search.cache, search.backup, lambda one: search.design_of([ClusterProposal(one)]), cents)
+    def evaluate(cluster: ClusterConfiguration) -> Design:
+        return search.design_of([ClusterProposal(cluster)])
+
+    backup_cents = 0
+    if search.backup is not None and search.owned.backup is None:
+        backup_cents = search.backup.cents
+    return _ClusterSearch(search.cache, search.backup, evaluate, backup_cents)
 
 
 def _propose_new(request: ClusterRequest, search: ProjectSearch) -> ClusterProposal:
@@ -85,33 +89,43 @@ def _propose_new(request: ClusterRequest, search: ProjectSearch) -> ClusterPropo
     if not kinds and request.site is None:  # every topology is sized for comparison, also beside a pinned one
         kinds = tuple(allowed)
     if not kinds:
-        text = Text(
-            "{topology} is not possible at this site.", topology=TOPOLOGY_LABELS[pinned or request.topologies[0]]
-        )
+        topology = pinned or request.topologies[0]
+        text = Text("{topology} is not possible at this site.", topology=TOPOLOGY_LABELS[topology])
         return ClusterProposal(None, (context.reason("cluster.nodes_minimum", text),))
-
-    def compute() -> ClusterProposal:
-        alone = None
-        if request.role == "main" and request.site is not None and request.count == 1:
-            alone = _propose_main_cluster(request, kinds, search)
-            # The fleet's larger backup can rule this cluster out only by its restore time or its ports.
-            if alone.cluster and request.answers.rto_minutes is None and not request.answers.backup.own_network:
-                return alone
-        local = _cluster_search(request, search)
-        if alone is not None and alone.cluster is not None and not local.evaluate(alone.cluster).blockers:
-            return alone
-        best = _best_new_cluster(kinds, local, search.max_cents if request.site is None else None)
-        if best.cluster is not None or not search.accepts_closest:
-            return best
-        closest = list(filter(None, (closest_cluster(kind, local.cache, local.backup) for kind in kinds)))
-        rank = partial(shortfall_rank, context=local.cache.context, preferred=request.preferred)
-        return ClusterProposal(min(closest, key=lambda cluster: rank(local.evaluate(cluster)))) if closest else best
-
     if request.site is None:
-        return compute()
-    main_key = (request.alone_in(context.answers).answers, search.backup is None) if request.role == "main" else None
-    key = site_key(request.answers, backup_for(request, search.backup, context)), main_key
-    return cached_for_site((key, kinds, search.accepts_closest, request.preferred), context, compute)
+        return _search_new(request, kinds, search)
+    main_key = None
+    if request.role == "main":
+        main_key = (request.alone_in(context.answers).answers, search.backup is None)
+    request_key = site_key(request.answers, backup_for(request, search.backup, context)), main_key
+    key = (request_key, kinds, search.accepts_closest, request.preferred)
+    return cached_for_site(key, context, partial(_search_new, request, kinds, search))
+
+
+def _search_new(request: ClusterRequest, kinds: Sequence[TopologySpec], search: ProjectSearch) -> ClusterProposal:
+    """Return the best new cluster of these topologies, or else the closest one if the search accepts that."""
+    alone = None
+    if request.role == "main" and request.site is not None and request.count == 1:
+        alone = _propose_main_cluster(request, kinds, search)
+        # The fleet's larger backup can rule this cluster out only by its restore time or its ports.
+        if alone.cluster and request.answers.rto_minutes is None and not request.answers.backup.own_network:
+            return alone
+    local = _cluster_search(request, search)
+    if alone is not None and alone.cluster is not None and not local.evaluate(alone.cluster).blockers:
+        return alone
+    limit = search.max_cents if request.site is None else None
+    best = _best_new_cluster(kinds, local, limit)
+    if best.cluster is not None or not search.accepts_closest:
+        return best
+    attempts = (closest_cluster(kind, local.cache, local.backup) for kind in kinds)
+    closest = [cluster for cluster in attempts if cluster is not None]
+    if not closest:
+        return best
+
+    def rank(cluster: ClusterConfiguration) -> tuple[object, ...]:
+        return shortfall_rank(local.evaluate(cluster), local.cache.context, request.preferred)
+
+    return ClusterProposal(min(closest, key=rank))
 
 
 def _propose_main_cluster(
@@ -146,8 +160,10 @@ def _best_new_cluster(
     candidates = sum(topology.candidates for topology in judged.values())
     if best is not None and best.topology is not None:
         return proposals[best.topology]._replace(cluster=best.configuration.clusters[0], candidates=candidates)
-    reasons = [one.reasons[:1] if len(kinds) > 1 else one.reasons for one in reversed(judged.values())]
-    return ClusterProposal(None, tuple(dict.fromkeys(chain.from_iterable(reasons))), candidates)
+    reasons: list[Reason] = []
+    for topology in reversed(judged.values()):
+        reasons.extend(topology.reasons[:1] if len(kinds) > 1 else topology.reasons)
+    return ClusterProposal(None, tuple(dict.fromkeys(reasons)), candidates)
 
 
 def leading_design(judged: Iterable[JudgedTopology], context: Context) -> Design | None:
@@ -156,7 +172,8 @@ def leading_design(judged: Iterable[JudgedTopology], context: Context) -> Design
     if first is None or first.recovery.shortfall is not None:
         return None
     # A pinned subscription level is the same in every topology.
-    return None if unexplained_deviations(first) - {"subscription"} else first
+    missed = unexplained_deviations(first) - {"subscription"}
+    return None if missed else first
 
 
 def can_beat(
@@ -205,6 +222,7 @@ def _propose_extension(request: ClusterRequest, search: ProjectSearch) -> Cluste
     """Return the cheapest extension. In a fleet, a site gets new servers if there is none, or if they cost less."""
     assert request.owned is not None
     owned = extension_search(request, search)
+    # The way that was asked for comes first, then the cheapest.
     plans = sorted(owned.cheapest_plans.values(), key=lambda plan: (plan.way != search.way, plan.weighted_cents))
     if request.site is not None and (not plans or plans[0].hardware_cents):
         new = _propose_new(replace(request, owned=None), search)

@@ -69,7 +69,7 @@ def rank_designs(judged: Iterable[JudgedTopology], limits: Limits) -> tuple[Judg
     sized = sorted((topology for topology in judged if topology.design is not None), key=order)
     if sized:
         best = _first_choice(sized)
-        sized.sort(key=lambda topology: topology is not best)
+        sized = [best, *(topology for topology in sized if topology is not best)]
     ranks = {topology.id: number for number, topology in enumerate(sized, start=1)}
     return tuple(
         topology if topology.design is None else replace(topology, rank=ranks[topology.id]) for topology in judged
@@ -99,7 +99,8 @@ def _total_net(topology: JudgedTopology) -> Decimal:
 
 def rank_key(topology: JudgedTopology) -> tuple[int, Decimal, int]:
     """Return the sort key of a sized topology: the rules of the standard that it misses, then its price."""
-    return *design_rank(_design_of(topology)), list(Topology).index(topology.id)
+    missed, price = design_rank(_design_of(topology))
+    return missed, price, list(Topology).index(topology.id)
 
 
 def design_rank(design: Design) -> tuple[int, Decimal]:

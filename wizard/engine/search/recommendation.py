@@ -71,10 +71,13 @@ def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple
         if first is None or design is None:
             explained.append(topology)
             continue
+        ranking: Text | None
         if topology.rank != 1:
-            ranking: Text | None = _compare_with_first(design, first)
+            ranking = _compare_with_first(design, first)
+        elif topology is best:
+            ranking = design.explanation
         else:
-            ranking = design.explanation if topology is best else Text("Our choice if no topology is specified.")
+            ranking = Text("Our choice if no topology is specified.")
         if topology is not best:
             design = replace(design, reasons=tuple(reason for reason in design.reasons if reason.subject != "topology"))
         explained.append(replace(topology, design=design, ranking=ranking))
@@ -94,7 +97,8 @@ def _compare_with_first(design: Design, first: Design) -> Text:
         return Text("Costs less, but not if the UPS is left out of the comparison.")
     if design.ranking_net >= first.ranking_net and design.unbilled_needs:
         return Text("Costs less, but more with {what}.", what=join_texts(design.unbilled_needs))
-    if (further := design.node_count - first.node_count) > 0:
+    further = design.node_count - first.node_count
+    if further > 0:
         return Text("Costs less, but has {n:more node|more nodes} to power and maintain.", n=further)
     return Text("Costs less than the first choice.")  # prices were edited manually
 
@@ -111,15 +115,18 @@ def explain_unused_storage(
     designs = [topology.design for topology in judged if topology.design is not None]
     if with_owned := [design for design in designs if design.uses_owned_storage]:
         extra = min(design.comparison_net for design in with_owned) - best.design.comparison_net
-        if extra > 0 and not any(line.at_cost for design in with_owned for line in design.bill):
+        if extra > 0 and not any(map(_reveals_purchase_price, with_owned)):
             text = Text("The existing storage is not used: a design with it costs {amount:number} {currency} more.")
             return text.filled(amount=round(extra), currency=best.design.price.currency)
-    unusable = (
-        cause for finding in best.design.warnings for cause in finding.causes if cause.key == UNUSED_STORAGE_KEY
-    )
-    if (finding := next(unusable, None)) is not None:
-        return finding.text
+    for warning in best.design.warnings:
+        for cause in warning.causes:
+            if cause.key == UNUSED_STORAGE_KEY:
+                return cause.text
     shared = next((other for other in judged if other.id is Topology.CLUSTER_SHARED and other.reasons), None)
     if shared is None or best.design.is_fleet:
         return Text("The existing storage is not used: it does not make this design cheaper.")
     return Text("The existing storage is not used. {why}", why=shared.reasons[0].text)
+
+
+def _reveals_purchase_price(design: Design) -> bool:
+    return any(line.at_cost for line in design.bill)

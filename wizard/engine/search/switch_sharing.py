@@ -27,7 +27,8 @@ def with_shared_switches(hardware: Configuration, context: Context, fixed: Conta
     requests = requests_of(hardware, context.answers, context.rules)
     clusters: list[ClusterConfiguration] = []
     for cluster, request in zip(hardware.clusters, requests, strict=True):
-        site = _Site(hardware, [one for one in clusters if one.site == cluster.site], requests, context)
+        earlier = [other for other in clusters if other.site == cluster.site]
+        site = _Site(hardware, earlier, requests, context)
         if request.further is None or cluster.rooms > 1:
             clusters.append(cluster)
         elif request.further.own_switches:
@@ -66,12 +67,13 @@ class _Site:
     def has_ports_for(self, cluster: ClusterConfiguration) -> bool:
         """Return whether every link of a cluster to a shared switch finds a free port."""
         switches = SiteSwitches()
-        for one in self._earlier:
-            switches.connect(one, self._runs(one))
+        for earlier in self._earlier:
+            switches.connect(earlier, self._runs(earlier))
         runs = self._runs(cluster)
-        cabled = {end.device for run in runs for end in (run.start, run.end)}
-        shared = {device for device, switch_set in switch_devices(cluster).items() if switch_set.shared}
-        return shared <= cabled and switches.connect(cluster, runs) is not None
+        cabled = {run.start.device for run in runs} | {run.end.device for run in runs}
+        if not _shared_devices(cluster) <= cabled:
+            return False
+        return switches.connect(cluster, runs) is not None
 
     def with_own_switches(self, cluster: ClusterConfiguration) -> ClusterConfiguration:
         """Return the cluster that buys the switches which it shared, with their cables."""
@@ -84,26 +86,34 @@ class _Site:
             to_buy[listed.part.id] -= bought
             if bought < listed.count:
                 cables.append(listed.changed(count=listed.count - bought))
-        sets = tuple(_marked(one, is_shared=False) if one.shared else one for one in cluster.switch_sets)
+        sets = tuple(
+            _marked(switch_set, is_shared=False) if switch_set.shared else switch_set
+            for switch_set in cluster.switch_sets
+        )
         return self._recabled(cluster.changed(switch_sets=sets, cables=tuple(cables)))
 
     def _trials(self, cluster: ClusterConfiguration, index: int) -> Iterator[ClusterConfiguration]:
         """Yield the cluster with each earlier set of as many switches in place of one that it would buy."""
-        own = cluster.switch_sets[index]
-        if any(switches.owned for switches in own.switches):
+        to_buy = cluster.switch_sets[index]
+        if any(switches.owned for switches in to_buy.switches):
             return
-        for other in (one for earlier in self._earlier for one in earlier.switch_sets if not one.shared):
-            if total_count(other.switches) == total_count(own.switches):
-                sets = list(cluster.switch_sets)
-                sets[index] = _marked(other.changed(networks=own.networks), is_shared=True)
-                trial = self._recabled(cluster.changed(switch_sets=tuple(sets)))
-                added = self._cables_of_shared_switches(trial) - self._cables_of_shared_switches(cluster)
-                parts = {listed.part.id: listed.part for listed in trial.cables}
-                owned = (Cables(part=parts[part], count=count, owned=True) for part, count in added.items())
-                yield self._recabled(trial.changed(cables=(*owned, *trial.cables)))
+        for earlier in self._earlier:
+            for other in earlier.switch_sets:
+                if not other.shared and total_count(other.switches) == total_count(to_buy.switches):
+                    yield self._on_switches(cluster, index, other)
+
+    def _on_switches(self, cluster: ClusterConfiguration, index: int, other: SwitchSet) -> ClusterConfiguration:
+        """Return the cluster that shares ``other``, and its cables, in place of its switch set at ``index``."""
+        sets = list(cluster.switch_sets)
+        sets[index] = _marked(other.changed(networks=sets[index].networks), is_shared=True)
+        trial = self._recabled(cluster.changed(switch_sets=tuple(sets)))
+        added = self._cables_of_shared_switches(trial) - self._cables_of_shared_switches(cluster)
+        parts = {listed.part.id: listed.part for listed in trial.cables}
+        owned = (Cables(part=parts[part_id], count=count, owned=True) for part_id, count in added.items())
+        return self._recabled(trial.changed(cables=(*owned, *trial.cables)))
 
     def _cables_of_shared_switches(self, cluster: ClusterConfiguration) -> Counter[str]:
-        shared = {device for device, switch_set in switch_devices(cluster).items() if switch_set.shared}
+        shared = _shared_devices(cluster)
         runs = self._runs(cluster)
         return Counter(run.part for run in runs if run.start.device in shared and run.network in SWITCH_OWN_NETWORKS)
 
@@ -117,6 +127,10 @@ class _Site:
         return with_cables(cluster, request.context_in(self._context), backup_for(request, self._backup, self._context))
 
 
+def _shared_devices(cluster: ClusterConfiguration) -> set[str]:
+    return {device for device, switch_set in switch_devices(cluster).items() if switch_set.shared}
+
+
 def _marked(switch_set: SwitchSet, *, is_shared: bool) -> SwitchSet:
-    switches = tuple(one.changed(owned=is_shared) for one in switch_set.switches)
+    switches = tuple(component.changed(owned=is_shared) for component in switch_set.switches)
     return switch_set.changed(switches=switches, shared=is_shared)

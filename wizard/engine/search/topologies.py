@@ -27,7 +27,8 @@ def size_topology(
     """Size one cluster for the whole project. With a price limit, only one within the standard counts."""
     layout = Layout.of(cache.context.answers, cache.context.rules, is_fleet=False)
     search = ProjectSearch(cache, backup, cache.context, max_cents=max_cents)
-    return size_layout(layout.changed(lambda request: request.narrowed([kind.id])), search).judged_as(kind.id)
+    layout = layout.changed(lambda request: request.narrowed([kind.id]))
+    return size_layout(layout, search).judged_as(kind.id)
 
 
 def size_fleet(cache: SearchCache, backup: BackupPlan | None, *, has_failover: bool = False) -> JudgedTopology:
@@ -38,15 +39,18 @@ def size_fleet(cache: SearchCache, backup: BackupPlan | None, *, has_failover: b
     if has_one_place(context):
         return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, (_too_few_sites_reason(context),), None)
     for layout in fleet_layouts(context):
-        if not layout.answers.rooms and (reason := fleet_exclusion_reason(context, has_failover)) is not None:
-            reasons += (reason,)
+        joins_rooms = bool(layout.answers.rooms)
+        exclusion = None if joins_rooms else fleet_exclusion_reason(context, has_failover)
+        if exclusion is not None:
+            reasons += (exclusion,)
             continue
         judged = size_layout(layout, search).judged_as(Topology.FLEET)
-        if judged.design is not None and not layout.answers.rooms and context.answers.survive_site_loss:
+        if judged.design is None:
+            reasons += judged.reasons
+            continue
+        if context.answers.survive_site_loss and not joins_rooms:
             return _exclude_for_manual_failover(replace(judged, reasons=reasons), context)
-        if judged.design is not None:
-            return judged
-        reasons += judged.reasons
+        return judged
     return JudgedTopology(Topology.FLEET, Verdict.EXCLUDED, reasons, None)
 
 

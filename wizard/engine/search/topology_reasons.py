@@ -81,7 +81,7 @@ def fleet_reason(design: Design, *, is_searched: bool) -> DesignReason:
             text = Text("{method}, chosen by price among the methods that meet the requirements for a lost site.")
             return DesignReason("topology", "price", text.filled(method=method))
         text = Text("The VMs are copied to the standby site: {method}.", method=method)
-    elif design.active_site_count > len(design.failover_rooms or [None]):
+    elif design.active_site_count > max(1, len(design.failover_rooms)):
         text = Text("Each site has its own servers, because VMs run at {n:site|sites}.", n=design.active_site_count)
     else:
         text = Text("{n:cluster|clusters}, because some VMs must run apart from the others.", n=len(design.per_site))
@@ -91,7 +91,9 @@ def fleet_reason(design: Design, *, is_searched: bool) -> DesignReason:
 def with_cluster_reasons(design: Design, reasons_of: Callable[[int, Design], Sequence[DesignReason]]) -> Design:
     """Return a design in which each cluster has the reasons that a function gives for its index and design."""
     if not design.per_site:
-        return replace(design, reasons=tuple(reasons_of(0, design))) if design.has_nodes else design
+        if not design.has_nodes:
+            return design
+        return replace(design, reasons=tuple(reasons_of(0, design)))
     sites = []
     for index, site in enumerate(design.per_site):
         explained = replace(site.design, reasons=tuple(reasons_of(index, site.design)))
