@@ -132,7 +132,8 @@ class ProjectSizing:
         assessment = self._with_totals(assessment)
         if depth != "complete":
             return assessment
-        return with_saving_hints(ChangePricer(self.project, assessment, self._size, self.on), designer.proposer.rules)
+        pricer = ChangePricer(self.project, assessment, self._size, self.on)
+        return with_saving_hints(pricer, designer.proposer.rules)
 
     @cached_property
     def _rules(self) -> Rulebook:
@@ -148,7 +149,11 @@ class ProjectSizing:
         # The hardware of a sent revision is looked for among all topologies.
         is_complete = depth == "complete" or revision_with_kept_hardware(self.project) is not None
         return PartsDesigner(
-            self.project, replace(proposer, unpriced=unpriced), self.hardware, self.fit_budget, is_complete
+            project=self.project,
+            proposer=replace(proposer, unpriced=unpriced),
+            hardware=self.hardware,
+            fits_budget=self.fit_budget,
+            is_complete=is_complete,
         )
 
     def _proposals(
@@ -170,8 +175,11 @@ class ProjectSizing:
         """Choose the hardware that is offered, and add what only that design needs."""
         project = self.project
         sized = new.proposal.sized
-        # It may have parts that the search left out, so it gets the whole catalogue.
-        context = replace(sized.context, catalogue=proposer.catalogue) if stored is None else stored.context
+        if stored is None:
+            # The offered design may have parts that the search left out, so it gets the whole catalogue.
+            context = replace(sized.context, catalogue=proposer.catalogue)
+        else:
+            context = stored.context
         assessment = with_offered_hardware(
             assessment, project, sized, stored, context, proposer.prices, self._size_as_sent
         )

@@ -41,22 +41,24 @@ def design_with(given: GivenParts, around: Surroundings) -> Design | None:
     """Return the design with the given parts, in their own layout or, if that has blockers, in the proposal's."""
     designs = []
     tried: list[Layout] = []
-    for hardware in _models(given, around):
+    for hardware in _hardware_to_follow(given, around):
         layout = _layout_like(hardware, around.layouts)
         if layout is None or any(layout is other for other in tried) or not _holds_fixed_servers(layout, given):
             continue
         tried.append(layout)
-        if (design := _size(layout, given, around)) is not None:
-            if not design.blockers:
-                return design
-            designs.append(design)
+        design = _size(layout, given, around)
+        if design is None:
+            continue
+        if not design.blockers:
+            return design
+        designs.append(design)
     if not tried:
         remaining = (_size(layout, given, around) for layout in around.layouts if _holds_fixed_servers(layout, given))
         designs = [design for design in remaining if design is not None]
     return min(designs, key=lambda design: len(design.blockers), default=None)
 
 
-def _models(given: GivenParts, around: Surroundings) -> Iterator[Configuration]:
+def _hardware_to_follow(given: GivenParts, around: Surroundings) -> Iterator[Configuration]:
     """Yield the hardware whose layout to try. The proposal comes last, because it takes a search."""
     if given.layout is not None:
         yield given.layout
@@ -70,7 +72,10 @@ def _layout_like(hardware: Configuration, layouts: Sequence[Layout]) -> Layout |
     is_fleet = hardware.topology is Topology.FLEET
     spans_rooms = is_fleet and any(cluster.rooms > 1 for cluster in hardware.clusters)
     alike = [layout for layout in layouts if layout.is_fleet == is_fleet]
-    return min(alike, key=lambda layout: bool(layout.answers.rooms) != spans_rooms, default=None)
+    for layout in alike:
+        if bool(layout.answers.rooms) == spans_rooms:
+            return layout
+    return alike[0] if alike else None
 
 
 def _holds_fixed_servers(layout: Layout, given: GivenParts) -> bool:
@@ -90,8 +95,10 @@ def _size(layout: Layout, given: GivenParts, around: Surroundings) -> Design | N
     # The replication method belongs to the standby site's servers, so it stays while it works.
     clusters = (request.given for request in layout.requests if request.given is not None)
     methods = [cluster.replication.method for cluster in clusters if cluster.replication]
-    if methods and (same := size_layout(layout, replace(search, accepts_closest=False), methods)).fits:
-        return same.design
+    if methods:
+        with_same_method = size_layout(layout, replace(search, accepts_closest=False), methods)
+        if with_same_method.fits:
+            return with_same_method.design
     return size_layout(layout, search).design
 
 
@@ -102,10 +109,13 @@ def _with_given_cluster(request: ClusterRequest, given: GivenParts, around: Surr
         if request.site is None:
             cluster = cluster.unplaced()
         return replace(request, given=cluster, topologies=(cluster.topology,), needs_servers=True)
+    if request.site is not None:
+        return request
     # The only cluster is the recommended one, whose ranking has also weighed prices, rates and the budget.
-    if request.site is None and (proposed := around.proposed()) is not None and not proposed.per_site:
-        return replace(request, given=next(iter(proposed.configuration.clusters), None))
-    return request
+    proposed = around.proposed()
+    if proposed is None or proposed.per_site:
+        return request
+    return replace(request, given=next(iter(proposed.configuration.clusters), None))
 
 
 def _joined(hardware: Configuration, given: GivenParts, search: ProjectSearch) -> Configuration:
@@ -115,15 +125,18 @@ def _joined(hardware: Configuration, given: GivenParts, search: ProjectSearch) -
         servers, switches = cluster_parts(cluster.key)
         source = given.cluster(switches)
         if source is not None and source.groups == cluster.groups:
-            own = cluster.changed(switch_sets=source.switch_sets, cables=source.cables)
-            hardware = with_value(hardware, ("clusters", index), own)
+            as_cabled = cluster.changed(switch_sets=source.switch_sets, cables=source.cables)
+            hardware = with_value(hardware, ("clusters", index), as_cabled)
         elif source is not None:
-            hardware = with_fixed_switches(ClusterEdit.of(hardware, index, search.cache.context), source).configuration
+            edit = ClusterEdit.of(hardware, index, search.cache.context)
+            hardware = with_fixed_switches(edit, source).configuration
         elif given.state(servers) != "automatic":
-            hardware = with_planned_switches(ClusterEdit.of(hardware, index, search.cache.context)).configuration
+            edit = ClusterEdit.of(hardware, index, search.cache.context)
+            hardware = with_planned_switches(edit).configuration
     if given.state(BACKUP_PART) in ("kept", "sent"):
         hardware = with_backup_of(hardware, given.sources[BACKUP_PART].hardware, search.cache.context)
-    return with_products(_with_subscriptions(hardware, given, search.context), search.context)
+    hardware = _with_subscriptions(hardware, given, search.context)
+    return with_products(hardware, search.context)
 
 
 def _with_stored_small_machines(hardware: Configuration, given: GivenParts, context: Context) -> Configuration:
@@ -146,7 +159,8 @@ def _with_subscriptions(hardware: Configuration, given: GivenParts, context: Con
     unchanged = {part for part in servers if given.state(part) in ("fixed", "sent")}
     main_servers = DesignPart("servers")
     main = given.cluster(main_servers) if given.state(main_servers) in ("fixed", "sent") else None
-    if main is not None and (level := cluster_subscription_level(main)) is not None:
+    level = None if main is None else cluster_subscription_level(main)
+    if level is not None:
         # The machines beside the main cluster share its level.
         context = replace(context, answers=replace(context.answers, subscription=level))
         if given.state(BACKUP_PART) == "sent":

@@ -44,9 +44,7 @@ class GivenParts:
         part = part.at(self.main_cluster)
         if (source := self.sources.get(part)) is None:
             return None
-        return next(
-            cluster for cluster in source.hardware.clusters if (cluster.key or self.main_cluster) == part.cluster
-        )
+        return _cluster_of(part, source.hardware, self.main_cluster)
 
     @property
     def layout(self) -> Configuration | None:
@@ -55,7 +53,8 @@ class GivenParts:
 
     def only(self, stays: Callable[[DesignPart, PartState], bool]) -> GivenParts:
         """Return the parts for which a function is true."""
-        return replace(self, sources={part: one for part, one in self.sources.items() if stays(part, one.state)})
+        sources = {part: source for part, source in self.sources.items() if stays(part, source.state)}
+        return replace(self, sources=sources)
 
     @property
     def fixed(self) -> GivenParts:
@@ -67,8 +66,11 @@ def given_parts(project: Project) -> GivenParts:
     """Return the parts that keep their hardware in a project."""
     main = project.main_cluster
     stored = project.configuration
-    sources = {part: Source("fixed", stored) for part in project.fixed_parts if stored is not None}
-    kept_for = None if stored is None else project.kept_for
+    sources: dict[DesignPart, Source] = {}
+    kept_for = None
+    if stored is not None:
+        sources = {part: Source("fixed", stored) for part in project.fixed_parts}
+        kept_for = project.kept_for
     revision = revision_to_start_from(project)
     if kept_for is None and revision is None:
         return GivenParts(sources, main)
@@ -79,21 +81,31 @@ def given_parts(project: Project) -> GivenParts:
         for part in parts_of(stored):
             named = part.at(main)
             is_unchanged = named in digests and kept_for.requirements.get(part.name) == digests[named]
-            if is_unchanged and named not in sources:
-                is_as_sent = named in sent and _hardware_of(named, sent[named].hardware, main) == _hardware_of(
-                    named, stored, main
-                )
-                sources[named] = Source("sent" if is_as_sent else "kept", stored)
+            if not is_unchanged or named in sources:
+                continue
+            is_as_sent = named in sent and _is_same_in(named, sent[named].hardware, stored, main)
+            sources[named] = Source("sent" if is_as_sent else "kept", stored)
     for part, source in sent.items():
         sources.setdefault(part, source)
-    return _without_dependent_parts(GivenParts(sources, main, kept_for.relaxed if kept_for else None))
+    relaxed = None if kept_for is None else kept_for.relaxed
+    return _without_dependent_parts(GivenParts(sources, main, relaxed))
+
+
+def _is_same_in(part: DesignPart, first: Configuration, second: Configuration, main_cluster: str) -> bool:
+    return _hardware_of(part, first, main_cluster) == _hardware_of(part, second, main_cluster)
 
 
 def _hardware_of(part: DesignPart, hardware: Configuration, main_cluster: str) -> object:
     if part.kind == "backup":
         return hardware.backup
-    cluster = next(cluster for cluster in hardware.clusters if (cluster.key or main_cluster) == part.cluster)
-    return cluster.switch_sets if part.kind == "switches" else cluster.changed(switch_sets=(), cables=())
+    cluster = _cluster_of(part, hardware, main_cluster)
+    if part.kind == "switches":
+        return cluster.switch_sets
+    return cluster.changed(switch_sets=(), cables=())
+
+
+def _cluster_of(part: DesignPart, hardware: Configuration, main_cluster: str) -> ClusterConfiguration:
+    return next(cluster for cluster in hardware.clusters if (cluster.key or main_cluster) == part.cluster)
 
 
 def _without_dependent_parts(given: GivenParts) -> GivenParts:
@@ -104,9 +116,11 @@ def _without_dependent_parts(given: GivenParts) -> GivenParts:
             return True
         if part.kind == "backup":
             return given.sources[part].hardware.backup is not None
-        nodes = given.cluster(part._replace(kind="servers"))
-        own = given.cluster(part)
-        return nodes is not None and own is not None and nodes.groups == own.groups
+        with_servers = given.cluster(part._replace(kind="servers"))
+        with_switches = given.cluster(part)
+        if with_servers is None or with_switches is None:
+            return False
+        return with_servers.groups == with_switches.groups
 
     return given.only(stays)
 
@@ -115,7 +129,8 @@ def _sent_parts(
     project: Project, revision: Revision, digests: Mapping[DesignPart, str]
 ) -> Iterator[tuple[DesignPart, Source]]:
     """Yield the parts of a revision whose requirements are unchanged, under today's site names."""
-    if (hardware := revision.unedited_configuration or revision.configuration) is None:
+    hardware = revision.unedited_configuration or revision.configuration
+    if hardware is None:
         return
     asked = revision.asked
     names = _renamed_sites(asked, project)
@@ -125,10 +140,12 @@ def _sent_parts(
     released = asked.fixed_parts
     sent_main = asked.main_cluster
     main = project.main_cluster
-    for then, now in zip(parts_of(hardware), parts_of(renamed), strict=True):
-        digest = sent_digests.get(then.at(sent_main))
-        if digest is not None and digest == digests.get(now.at(main)) and then.at(sent_main) not in released:
-            yield now.at(main), Source("sent", renamed)
+    for sent_part, renamed_part in zip(parts_of(hardware), parts_of(renamed), strict=True):
+        as_sent = sent_part.at(sent_main)
+        today = renamed_part.at(main)
+        is_unchanged = as_sent in sent_digests and sent_digests[as_sent] == digests.get(today)
+        if is_unchanged and as_sent not in released:
+            yield today, Source("sent", renamed)
 
 
 def _renamed_sites(before: Project, after: Project) -> dict[str, str]:

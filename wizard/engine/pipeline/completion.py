@@ -41,46 +41,70 @@ def _with_first_limits(assessment: Assessment, context: Context) -> Assessment:
     """Complete the runway of the chosen design, and of the new hardware that extensions are compared with."""
     assessment = _with_first_limit_of(assessment.chosen, assessment, context)
     replacement = assessment.best.design if assessment.existing and assessment.best else None
-    return assessment if replacement is assessment.chosen else _with_first_limit_of(replacement, assessment, context)
+    if replacement is assessment.chosen:
+        return assessment
+    return _with_first_limit_of(replacement, assessment, context)
 
 
 def _with_first_limit_of(shown: Design | None, assessment: Assessment, context: Context) -> Assessment:
-    if shown is None or (limited := with_first_limit(shown, context)) is shown:
+    if shown is None:
+        return assessment
+    limited = with_first_limit(shown, context)
+    if limited is shown:
         return assessment
     return assessment.with_designs(lambda design: limited if design is shown else design)
 
 
 def _without_unused_subscription_level(assessment: Assessment) -> Assessment:
     """Drop the assumed subscription level if fixed hardware has another one."""
-    level = assessment.configured and subscription_level(assessment.configured.configuration)
-    used = (item for item in assessment.assumptions if item.key != "preferences.subscription" or item.value == level)
-    return replace(assessment, assumptions=tuple(used)) if level else assessment
+    if assessment.configured is None:
+        return assessment
+    level = subscription_level(assessment.configured.configuration)
+    if not level:
+        return assessment
+    used = tuple(
+        assumption
+        for assumption in assessment.assumptions
+        if assumption.key != "preferences.subscription" or assumption.value == level
+    )
+    return replace(assessment, assumptions=used)
 
 
 def _with_yielded_rpo(assessment: Assessment, rules: Rulebook) -> Assessment:
     """State the RPO that is assumed for replication, if the offered design replicates although 0 was assumed."""
-    findings = assessment.chosen.findings if assessment.chosen else ()
-    if not any(cause.key == ASSUMED_LOSS_KEY for finding in findings for cause in finding.causes):
+    if assessment.chosen is None or not _has_assumed_data_loss(assessment.chosen):
         return assessment
     minutes = rules("replication.interval_default")
     text = Text("Acceptable data loss not specified: with replication, {minutes:minutes} are assumed.", minutes=minutes)
     yielded = Assumption("availability.rpo_minutes", str(minutes), text)
-    assumptions = (yielded if item.key == yielded.key else item for item in assessment.assumptions)
+    assumptions = (yielded if assumption.key == yielded.key else assumption for assumption in assessment.assumptions)
     return replace(assessment, assumptions=tuple(assumptions))
+
+
+def _has_assumed_data_loss(design: Design) -> bool:
+    return any(cause.key == ASSUMED_LOSS_KEY for finding in design.findings for cause in finding.causes)
 
 
 def _existing_calculations(existing: ExistingAssessment | None) -> list[Calculation]:
     if existing is None:
         return []
-    return [*existing.calculations, *(calculation for option in existing.ways for calculation in option.calculations)]
+    calculations = list(existing.calculations)
+    for extension in existing.ways:
+        calculations.extend(extension.calculations)
+    return calculations
 
 
 def _collect_rule_sources(assessment: Assessment, rules: Rulebook) -> dict[str, str]:
-    judged = assessment.topologies
-    calculations = (*assessment.calculations, *_existing_calculations(assessment.existing))
-    used = {id for calculation in calculations for id in calculation.rules}
-    used |= {reason.rule for topology in judged for reason in topology.reasons}
-    for design in filter(None, (assessment.configured, *(topology.design for topology in judged))):
-        used |= {id for calculation in design.calculations for id in calculation.rules}
-        used |= {finding.rule for finding in design.findings}
-    return {id: rules[id].source for id in sorted(used) if id in rules}
+    """Return the source of each rule that a calculation, a reason or a finding cites."""
+    calculations = [*assessment.calculations, *_existing_calculations(assessment.existing)]
+    designs = [assessment.configured]
+    cited: set[str] = set()
+    for topology in assessment.topologies:
+        cited.update(reason.rule for reason in topology.reasons)
+        designs.append(topology.design)
+    for design in filter(None, designs):
+        calculations.extend(design.calculations)
+        cited.update(finding.rule for finding in design.findings)
+    for calculation in calculations:
+        cited.update(calculation.rules)
+    return {rule_id: rules[rule_id].source for rule_id in sorted(cited) if rule_id in rules}

@@ -10,6 +10,7 @@ from wizard.engine.pipeline.inputs import preferring_priced_parts
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.revisions.positions import sold_parts
+from wizard.engine.search.contenders import SizingResult
 from wizard.engine.search.proposal import Proposal, Proposer
 from wizard.engine.search.ranking import (
     rank_designs,
@@ -33,7 +34,8 @@ _EXISTING_CACHE = EqualityCache[tuple[object, ...], ExistingAssessment](maxsize=
 
 def has_existing_nodes(project: Project) -> bool:
     """Return whether the project describes servers that run VMs today."""
-    return bool(project.existing.servers or (project.existing.configuration or NO_HARDWARE).clusters)
+    configuration = project.existing.configuration or NO_HARDWARE
+    return bool(project.existing.servers or configuration.clusters)
 
 
 def may_offer_extension(project: Project) -> bool:
@@ -67,7 +69,9 @@ def assess_existing_servers(
     project: Project, hardware: Hardware | None, proposer: Proposer, proposal: Proposal
 ) -> ExistingAssessment | None:
     """Assess the existing servers, if any. Cached, so that selecting another extension option responds at once."""
-    if not project.workload.groups or not (has_existing_nodes(project) or project.existing.keep_nodes):
+    if not project.workload.groups:
+        return None
+    if not (has_existing_nodes(project) or project.existing.keep_nodes):
         return None
     from wizard.engine.existing_servers.owned import search_with_owned
     from wizard.engine.existing_servers.verdict import assess_existing, select_extension
@@ -77,12 +81,7 @@ def assess_existing_servers(
     context = sized.context
     unedited_prices = replace(prices, apply_edits=False)
     inputs = existing_inputs(project, hardware)
-    feasible = (topology for topology in sized.judged if not topology.reasons)
-    ranked = rank_designs(
-        (other for other in feasible if context.answers.pinned in (None, other.id)),
-        enforced_limits(context.answers, context.rules),
-    )
-    best_new = next((topology.design for topology in ranked if topology.rank == 1), None)
+    best_new = _best_new_design(sized)
 
     def assess_with(inputs: ExistingInputs, parts: Catalogue) -> ExistingAssessment:
         return _EXISTING_CACHE.get_or_compute(
@@ -90,29 +89,40 @@ def assess_existing_servers(
             lambda: assess_existing(inputs, search_with_owned(inputs, context, parts, sized.backup), best_new),
         )
 
-    own_first = preferring_priced_parts(proposer)
-    assessment = assess_with(inputs, own_first)
-    asked = replace(inputs, stated=inputs.stated.model_copy(update={"way": project.existing.way}))
+    priced_first = preferring_priced_parts(proposer)
+    assessment = assess_with(inputs, priced_first)
+    chosen_way = project.existing.way
+    asked = replace(inputs, stated=inputs.stated.model_copy(update={"way": chosen_way}))
     # The way that the user chose stays, even if it needs parts that have only an example price.
-    for parts in (own_first, proposer.catalogue):
-        if project.existing.way not in (None, *(extension.way for extension in assessment.ways)):
+    for parts in (priced_first, proposer.catalogue):
+        found_ways = [extension.way for extension in assessment.ways]
+        if chosen_way is not None and chosen_way not in found_ways:
             assessment = assess_with(asked, parts)
     # Manual edits to a bill line change the totals but never the verdict.
-    assessment = select_extension(
-        unedited_prices.reprice_existing(assessment),
-        project.existing,
-        unedited_prices.reprice_design(best_new).comparison_net if best_new else None,
-        context.rules,
-    )
+    assessment = unedited_prices.reprice_existing(assessment)
+    new_hardware_net = unedited_prices.reprice_design(best_new).comparison_net if best_new else None
+    assessment = select_extension(assessment, project.existing, new_hardware_net, context.rules)
     return replace(prices, currency=prices.offer_currency, catalogue=None).reprice_existing(assessment)
+
+
+def _best_new_design(sized: SizingResult) -> Design | None:
+    """Return the new hardware that the extensions are compared with."""
+    answers = sized.context.answers
+    feasible = [topology for topology in sized.judged if not topology.reasons and answers.pinned in (None, topology.id)]
+    ranked = rank_designs(feasible, enforced_limits(answers, sized.context.rules))
+    return next((topology.design for topology in ranked if topology.rank == 1), None)
 
 
 def chosen_extension(
     project: Project, hardware: Hardware | None, proposer: Proposer, proposal: Proposal
 ) -> Design | None:
     """Return the extension that is offered instead of a proposal, if the project keeps its servers."""
-    existing = assess_existing_servers(project, hardware, proposer, proposal) if project.existing.keep_nodes else None
-    return next((way.design for way in existing.ways if way.chosen), None) if existing else None
+    if not project.existing.keep_nodes:
+        return None
+    existing = assess_existing_servers(project, hardware, proposer, proposal)
+    if existing is None:
+        return None
+    return next((way.design for way in existing.ways if way.chosen), None)
 
 
 def with_retained_servers_checked(

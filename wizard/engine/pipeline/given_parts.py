@@ -83,7 +83,9 @@ class PartsDesigner:
             return None
         if self.fits_budget:
             return self._design_with(given, self.proposal().answers.relaxed)
-        return None if revision_with_kept_hardware(project) else self._closest_to_given(given)
+        if revision_with_kept_hardware(project) is not None:
+            return None
+        return self._closest_to_given(given)
 
     def _fitted(self, proposal: Proposal) -> Design | None:
         """Return the design that the fixed parts make of a proposal; None without any."""
@@ -105,18 +107,16 @@ class PartsDesigner:
         """Let an automatic part give way if it no longer suits the others: switches and backup first, then servers."""
         best = None
         tried = []
-        for parts in (given, given.only(lambda part, state: state == "fixed" or part.kind == "servers"), given.fixed):
+        fixed_and_servers = given.only(lambda part, state: state == "fixed" or part.kind == "servers")
+        for parts in (given, fixed_and_servers, given.fixed):
             if parts.sources.keys() in tried:
                 continue
             tried.append(parts.sources.keys())
             if not parts:
-                proposed = self._proposed()
-                is_better = (
-                    proposed is not None and best is not None and len(proposed.blockers) < len(best.design.blockers)
-                )
-                return None if is_better else best
+                # With no part left, the design is the proposal. None tells the caller to offer that.
+                return None if _has_fewer_blockers(self._proposed(), best) else best
             result = self._design_with(parts, self._relaxed_rules(parts))
-            if result is not None and (best is None or len(result.design.blockers) < len(best.design.blockers)):
+            if result is not None and (best is None or _has_fewer_blockers(result.design, best)):
                 best = result
             if best is not None and not best.design.blockers:
                 break
@@ -136,13 +136,14 @@ class PartsDesigner:
         if given.state(BACKUP_PART) == "fixed":
             design = with_backup_requests_checked(design, context, expects_backup=wanted is not None)
             wanted = None
-        design = with_idle_servers_named(block_omissions(design, wanted, around.search.cache), context)
+        design = block_omissions(design, wanted, around.search.cache)
+        design = with_idle_servers_named(design, context)
         return PartlyGiven(self.proposer.prices.reprice_design(design), given, context)
 
     def _proposed(self) -> Design | None:
         proposal = self.proposal()
         extension = chosen_extension(self.project, self.hardware, self.proposer, proposal)
-        return extension or proposal.sized.pinned or (proposal.best.design if proposal.best else None)
+        return extension or proposal.sized.pinned or proposal.best_design
 
     def _relaxed_rules(self, given: GivenParts) -> LoweredRules:
         """Return the rules that the budget lowers: as when the servers were kept, or else as for the proposal."""
@@ -151,7 +152,9 @@ class PartsDesigner:
             return NOTHING_LOWERED
         if given.relaxed is not None and given.state(DesignPart("servers")) != "automatic":
             return given.relaxed
-        return NOTHING_LOWERED if project.has_fixed_servers else self.proposal().answers.relaxed
+        if project.has_fixed_servers:
+            return NOTHING_LOWERED
+        return self.proposal().answers.relaxed
 
     def _surroundings(self, given: GivenParts, relaxed: LoweredRules) -> Surroundings:
         proposer = self.proposer
@@ -166,15 +169,17 @@ class PartsDesigner:
         layouts = [Layout.of(answers, proposer.rules, is_fleet=False)]
         if answers.may_form_fleet:
             stored = given.layout or NO_HARDWARE
-            layouts += fleet_layouts(cache.context, spans_rooms=any(one.rooms > 1 for one in stored.clusters))
+            spans_rooms = any(cluster.rooms > 1 for cluster in stored.clusters)
+            layouts += fleet_layouts(cache.context, spans_rooms=spans_rooms)
         if not self._extends(given):
             return Surroundings(ProjectSearch(cache, backup, context), layouts, self._proposed)
 
         from wizard.engine.existing_servers.owned import search_with_owned, with_owned_servers
 
         inputs = existing_inputs(project, self.hardware)
-        search = replace(search_with_owned(inputs, cache.context, proposer.catalogue, backup), way=project.existing.way)
-        layouts = [one._replace(requests=with_owned_servers(one.requests, inputs, context)) for one in layouts]
+        search = search_with_owned(inputs, cache.context, proposer.catalogue, backup)
+        search = replace(search, way=project.existing.way)
+        layouts = [layout._replace(requests=with_owned_servers(layout.requests, inputs, context)) for layout in layouts]
         return Surroundings(search, layouts, self._proposed)
 
     def _extends(self, given: GivenParts) -> bool:
@@ -185,3 +190,9 @@ class PartsDesigner:
             return given.layout.has_owned_nodes
         proposed = self._proposed()
         return proposed is not None and proposed.keeps_servers
+
+
+def _has_fewer_blockers(design: Design | None, best: PartlyGiven | None) -> bool:
+    if design is None or best is None:
+        return False
+    return len(design.blockers) < len(best.design.blockers)

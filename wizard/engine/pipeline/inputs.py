@@ -45,7 +45,9 @@ def evaluation_context(project: Project, catalogue: Catalogue, rulebook: Ruleboo
 def change_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, on: date) -> Context:
     """Return the context in which hardware is changed. Parts without a price of the vendor's follow last."""
     proposer = proposer_for(project, catalogue, rulebook, on)
-    relaxed = NOTHING_LOWERED if project.kept_for is None or project.budget.net is None else project.kept_for.relaxed
+    relaxed = NOTHING_LOWERED
+    if project.kept_for is not None and project.budget.net is not None:
+        relaxed = project.kept_for.relaxed
     searched = with_possible_pins(project, catalogue) if project.configuration else project
     answers = resolve_answers(searched, proposer.rules, relaxed)
     return build_context(answers, preferring_priced_parts(proposer), Ledger(proposer.rules), on)
@@ -54,10 +56,10 @@ def change_context(project: Project, catalogue: Catalogue, rulebook: Rulebook, o
 def preferring_priced_parts(proposer: Proposer) -> Catalogue:
     """Return the catalogue in which the parts without a price of the vendor's are the last resort."""
     priced = proposer.catalogue
-    unpriced = proposer.unpriced
-    return (
-        catalogue_cache_for(priced, proposer.rules).avoiding(unpriced, frozenset(priced.groups)) if unpriced else priced
-    )
+    if not proposer.unpriced:
+        return priced
+    all_lists = frozenset(priced.groups)
+    return catalogue_cache_for(priced, proposer.rules).avoiding(proposer.unpriced, all_lists)
 
 
 def needs_licences(project: Project) -> bool:

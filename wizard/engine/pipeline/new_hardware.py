@@ -45,8 +45,17 @@ class NewHardware(NamedTuple):
     def without_search(cls, context: Context, prices: OfferPrices, budget: Budget) -> NewHardware:
         """Return a result without any topology."""
         answers = replace(context.answers, budget_net=prices.budget_net(budget), currency=prices.offer_currency)
-        sized = SizingResult(context, None, (), context.demand.summary, (), None, None)
-        return cls(Proposal(answers, sized, (), None, Text(""), Text("")), None, {})
+        sized = SizingResult(
+            context=context,
+            backup=None,
+            judged=(),
+            demand=context.demand.summary,
+            calculations=(),
+            with_witness=None,
+            pinned=None,
+        )
+        proposal = Proposal(answers, sized, judged=(), recommended=None, recommendation=Text(""), choice=Text(""))
+        return cls(proposal, relaxation=None, unpriced_parts={})
 
 
 def propose_new_hardware(
@@ -65,14 +74,14 @@ def propose_new_hardware(
     or None if there are none.
     """
     searched = with_possible_pins(project, proposer.catalogue)
-    search = partial(searched_parts, searched, proposer.catalogue, proposer.rules, proposer.unpriced)
-    narrowed = replace(proposer, catalogue=search())
-    kinds: MissingParts = {}
+    parts_with = partial(searched_parts, searched, proposer.catalogue, proposer.rules, proposer.unpriced)
+    narrowed = replace(proposer, catalogue=parts_with())
+    missing: MissingParts = {}
     if proposer.unpriced:
         answers = resolve_answers(searched, proposer.rules)
-        narrowed, kinds = restrict_to_priced_parts(narrowed, answers, search)
+        narrowed, missing = restrict_to_priced_parts(narrowed, answers, parts_with)
         # The design is shown with the example prices that it needs; they block a binding offer until they are typed.
-        narrowed = narrowed.allowing(kinds)
+        narrowed = narrowed.allowing(missing)
 
     def offered_instead(proposal: Proposal) -> Design | None:
         with_fixed_parts = fitted(proposal) if fitted else None
@@ -82,11 +91,12 @@ def propose_new_hardware(
     if is_complete:
         budgeted = with_side_answers(budgeted, narrowed)
     proposal = budgeted.proposal
-    if project.offer.mode != "indication" and proposal.best and proposal.best.design:
+    design = proposal.best_design
+    if project.offer.mode != "indication" and design is not None:
         # A firm offer also needs the prices of the lists in which the vendor has no part at all.
         lacking = unpriced_part_ids(project, proposer.catalogue, proposer.on, every_list=True)
-        kinds = replace(proposer, unpriced=lacking).unpriced_parts(proposal.best.design)
-    return NewHardware(proposal, budgeted.relaxation, kinds)
+        missing = replace(proposer, unpriced=lacking).unpriced_parts(design)
+    return NewHardware(proposal, budgeted.relaxation, missing)
 
 
 def searched_parts(
@@ -97,8 +107,12 @@ def searched_parts(
     kept_lists: frozenset[str] = frozenset(),
 ) -> Catalogue:
     """Return the parts that a search needs. The unpriced ones stay only in ``kept_lists``, as a last resort."""
-    pinned = frozenset[str]().union(*(parts_required_by_pins(pins, priced) for pins in project.pins_by_path.values()))
+    pinned: frozenset[str] = frozenset()
+    for pins in project.pins_by_path.values():
+        pinned |= parts_required_by_pins(pins, priced)
     if any(group.gpu for group in project.workload.groups):
         pinned |= priced.gpu_platforms
-    parts = catalogue_cache_for(priced, rules).avoiding(unpriced, kept_lists) if unpriced else priced
+    parts = priced
+    if unpriced:
+        parts = catalogue_cache_for(priced, rules).avoiding(unpriced, kept_lists)
     return catalogue_cache_for(parts, rules).without_dominated(pinned, needs_licences(project))

@@ -37,11 +37,13 @@ def with_offered_hardware(
         assessment = replace(assessment, configured=prices.reprice_design(sized.pinned))
     if stored is not None:
         assessment = _with_given_parts(assessment, project, stored)
-    if revision_with_kept_hardware(project) is None:
-        assessment = with_sold_hardware(assessment, context, prices)
-        return _with_part_states(assessment, project, stored.given.state if stored else lambda _: "automatic")
-    assessment = with_sent_hardware(assessment, project, context, prices, size_as_sent)
-    return _with_part_states(assessment, project, lambda _: "sent")
+    if revision_with_kept_hardware(project) is not None:
+        assessment = with_sent_hardware(assessment, project, context, prices, size_as_sent)
+        return _with_part_states(assessment, project, lambda _: "sent")
+    assessment = with_sold_hardware(assessment, context, prices)
+    if stored is None:
+        return _with_part_states(assessment, project, lambda _: "automatic")
+    return _with_part_states(assessment, project, stored.given.state)
 
 
 def _with_given_parts(assessment: Assessment, project: Project, stored: PartlyGiven) -> Assessment:
@@ -63,7 +65,7 @@ def _with_part_states(
         return assessment
     fixed = project.fixed_parts
     main = project.main_cluster
-    states = {
-        part.name: "fixed" if part.at(main) in fixed else state_of(part) for part in parts_of(design.configuration)
-    }
+    states: dict[str, PartState] = {}
+    for part in parts_of(design.configuration):
+        states[part.name] = "fixed" if part.at(main) in fixed else state_of(part)
     return replace(assessment, part_states=states)

@@ -19,8 +19,9 @@ def with_offered_reasons(assessment: Assessment, context: Context) -> Assessment
     if chosen is None or not chosen.has_nodes or all(cluster.design.reasons for cluster in chosen.clusters):
         return assessment
     requests = requests_of(chosen.configuration, context.answers, context.rules)
-    proposal = assessment.best.design if assessment.best else None
-    proposed = {cluster.key: cluster.design for cluster in proposal.clusters} if proposal else {}
+    proposed: dict[str | None, Design] = {}
+    if assessment.best is not None and assessment.best.design is not None:
+        proposed = {cluster.key: cluster.design for cluster in assessment.best.design.clusters}
 
     def reasons_of(index: int, cluster: Design) -> tuple[DesignReason, ...]:
         if cluster.reasons:
@@ -54,5 +55,5 @@ def _given_nodes_reason(cluster: Design, context: Context) -> DesignReason | Non
     if not (failures and restarts_all and context.demand.guests > 1):
         return DesignReason("nodes", "specified", Text("{n:node|nodes}.", n=hardware.nodes))
     text = Text("{n:node|nodes}, of which {left} can run all {vms:VM|VMs}.")
-    values = {"n": hardware.nodes, "left": hardware.nodes - failures, "vms": context.demand.guests}
-    return DesignReason("nodes", "specified", text.filled(**values))
+    text = text.filled(n=hardware.nodes, left=hardware.nodes - failures, vms=context.demand.guests)
+    return DesignReason("nodes", "specified", text)

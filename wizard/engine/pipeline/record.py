@@ -31,11 +31,16 @@ def build_assessment(
     """Return the assessment of the proposals."""
     rules = proposer.rules
     on = proposer.on
-    proposal, relaxation, unpriced_parts = new
-    answers, sized, judged, recommended, recommendation, choice = proposal
+    proposal = new.proposal
+    unpriced_parts = new.unpriced_parts
+    answers = proposal.answers
+    recommended = proposal.recommended
+    recommendation = proposal.recommendation
+    choice = proposal.choice
     if existing is not None and not has_existing_nodes(project):  # only what stands beside the nodes is sized
         recommended = None
-        recommendation = choice = existing.because
+        recommendation = existing.because
+        choice = existing.because
     limits = standard_limits(answers, rules)
     return Assessment(
         recommended=recommended,
@@ -46,9 +51,9 @@ def build_assessment(
             *general_assumptions(answers, on),
             *import_assumptions(project),
         ),
-        demand=sized.demand,
-        topologies=judged,
-        calculations=sized.calculations,
+        demand=proposal.sized.demand,
+        topologies=proposal.judged,
+        calculations=proposal.sized.calculations,
         currency=proposer.prices.offer_currency,
         catalogue_currency=catalogue.currency,
         known_rates=catalogue.rates,
@@ -63,7 +68,7 @@ def build_assessment(
         max_core_fill=limits.cpu_fill,
         max_memory_fill=limits.memory_fill,
         max_storage_fill=limits.storage_fill,
-        budget_relaxation=relaxation,
+        budget_relaxation=new.relaxation,
         unpriced_kinds=tuple(unpriced_parts),
         unpriced_parts={kind: tuple(parts) for kind, parts in unpriced_parts.items()},
         missing_prices=describe_missing_prices(unpriced_parts) if unpriced_parts else None,

@@ -40,7 +40,8 @@ def with_saving_hints(pricer: ChangePricer, rules: Rulebook) -> Assessment:
     assessment = pricer.assessment
     savings = {hint.key: hint.title for hint in saving_hints(pricer, rules)}
     implied = [assumption for assumption in _IMPLIED_ASSUMPTIONS if assumption.key in savings]
-    assumptions = [replace(item, saves=savings.get(item.key)) for item in (*assessment.assumptions, *implied)]
+    listed = (*assessment.assumptions, *implied)
+    assumptions = [replace(assumption, saves=savings.get(assumption.key)) for assumption in listed]
     return replace(assessment, assumptions=tuple(assumptions))
 
 
@@ -53,6 +54,7 @@ def saving_hints(pricer: ChangePricer, rules: Rulebook) -> Iterator[PricedChange
     if any(line.at_cost for line in design.bill):  # the saving would reveal a purchase price
         return
     answers = resolve_answers(project, rules)
+    # Each question lists its alternative answers, of which only the cheapest becomes a hint.
     questions = [[change] for change in _availability_changes(project, answers, rules)]
     questions.append(list(_erasure_changes(project, answers, design, rules)))
     for changes in questions:
@@ -68,7 +70,8 @@ def _saves_enough(change: PricedChange, before: Design, rules: Rulebook) -> bool
     design = change.design
     if design is None or change.difference_net is None or change.reveals_cost:
         return False
-    if not unexplained_deviations(design) <= unexplained_deviations(before):
+    newly_missed = unexplained_deviations(design) - unexplained_deviations(before)
+    if newly_missed:
         return False
     share = rules("ceph.erasure.saving" if change.key == ERASURE_KEY else "choice.decisive_share")
     saving = Fraction(-change.difference_net)
@@ -133,23 +136,24 @@ def _erasure_changes(project: Project, answers: Answers, design: Design, rules: 
     if not has_ceph or answers.guests.asks_for_erasure or answers.pins.erasure is not None:
         return
     main = answers.main_site.name
-    quiet = [
-        group for group in coded_groups(summarise_guests(project.workload.groups), rules) if group.site in (None, main)
-    ]
+    guests = summarise_guests(project.workload.groups)
+    quiet = [group for group in coded_groups(guests, rules) if group.site in (None, main)]
     wide = erasure.standard_profiles(rules)[-1]
     copies = answers.pins.copies or rules("ceph.copies")
     quiet_share = Fraction(sum(group.count * group.disk for group in quiet), answers.guests.disk_bytes or 1)
-    if quiet_share * (1 - Fraction(wide.total, wide.data) / copies) < rules("ceph.erasure.saving"):
+    # The share of raw capacity that coded data saves against replicas. Too small a saving is not worth a sizing.
+    raw_saving = 1 - Fraction(wide.total, wide.data) / copies
+    if quiet_share * raw_saving < rules("ceph.erasure.saving"):
         return
     values = {"names": abbreviate_vm_groups(quiet), "share": rules("ceph.erasure.write_share")}
-    coded = set(map(id, quiet))
+    coded = {id(group) for group in quiet}
     groups = _changed_groups(project, lambda group: id(group) in coded, protection="erasure")
     text = Text(
         "Erasure coding would save {less:estimate} {currency}, but small writes reach only about {share:percent} "
         "of the rate with replicas. Choose it under Workload as the protection of: {names}."
     )
     yield Change.of_answers(ERASURE_KEY, text.filled(**values), {"workload.groups": groups})
-    undecided = coded & set(map(id, groups_with_open_medium(summarise_guests(project.workload.groups), rules)))
+    undecided = coded & {id(group) for group in groups_with_open_medium(guests, rules)}
     if not undecided:
         return
     on_disks = list(groups)

@@ -27,7 +27,9 @@ def validate_project(project: Project) -> None:
     if "standby" in roles and "data" not in roles:
         raise InputFault(Text("sites: a standby site needs a data site to stand in for"))
     witnesses = {site.name for site in project.sites if site.role == "witness"}
-    for number, group in enumerate(project.workload.groups if witnesses else ()):
+    if not witnesses:
+        return
+    for number, group in enumerate(project.workload.groups):
         if group.site in witnesses:
             raise InputFault(
                 Text(
@@ -58,7 +60,8 @@ def _validate_part_names(project: Project) -> None:
     further = (cluster_key(cluster.site or "", cluster.name) for cluster in further_clusters(project))
     sites = {None, project.main_cluster, *(site.name for site in project.sites), *further}
     for number, name in enumerate(project.automatic or ()):
-        if (site := DesignPart.named(name).cluster) not in sites:
+        site = DesignPart.named(name).cluster
+        if site not in sites:
             text = Text("{place}: “{name}” is not one of the sites with servers")
             raise InputFault(text.filled(place=f"automatic.{number}", name=site))
 
@@ -71,15 +74,21 @@ def with_possible_pins(project: Project, catalogue: Catalogue) -> Project:
     except InputFault:
         if project.configuration is None and revision_with_kept_hardware(project) is None:
             raise
-        kept = ("topology", "nodes_per_site", "copies")
-        released = dict.fromkeys(name for name in HARDWARE_PINS if name not in kept)
-        for_sites = {name: None for name in released if name in NODE_PINS}
-        sites = tuple(
-            site.model_copy(update={"preferences": site.preferences.changed(**for_sites)}) for site in project.sites
-        )
-        clusters = tuple(
-            one.model_copy(update={"preferences": one.preferences.changed(**for_sites)}) for one in project.clusters
-        )
-        preferences = project.preferences.changed(**released)
-        return project.model_copy(update={"preferences": preferences, "sites": sites, "clusters": clusters})
+        return _without_part_pins(project)
     return project
+
+
+def _without_part_pins(project: Project) -> Project:
+    """Return the project in which only the topology, the node count and the replicas stay pinned."""
+    kept = ("topology", "nodes_per_site", "copies")
+    released = dict.fromkeys(name for name in HARDWARE_PINS if name not in kept)
+    for_nodes = dict.fromkeys(name for name in released if name in NODE_PINS)
+    sites = tuple(
+        site.model_copy(update={"preferences": site.preferences.changed(**for_nodes)}) for site in project.sites
+    )
+    clusters = tuple(
+        cluster.model_copy(update={"preferences": cluster.preferences.changed(**for_nodes)})
+        for cluster in project.clusters
+    )
+    preferences = project.preferences.changed(**released)
+    return project.model_copy(update={"preferences": preferences, "sites": sites, "clusters": clusters})
