@@ -43,29 +43,34 @@ class Candidate:
     def node_group(self) -> NodeGroup:
         """Return the nodes of one site."""
         option = self.storage
+        controller = None if option.controller is None else Controllers(part=option.controller)
+        boot = None if option.boot is None else BootDevices(part=option.boot, count=option.boot_count)
         return self.variant.node_group(
             self.cpu,
             self.memory,
             self.network,
             count=self.shape.nodes // self.shape.sites,
             pools=tuple(pool.as_layout() for pool in option.pools),
-            controller=option.controller and Controllers(part=option.controller),
-            boot=option.boot and BootDevices(part=option.boot, count=option.boot_count),
+            controller=controller,
+            boot=boot,
         )
 
     def as_configuration(self, site_names: Sequence[str], catalogue: Catalogue) -> ClusterConfiguration:
         """Return the cluster with one node group for each of its sites."""
         shape = self.shape
         group = self.node_group()
+        groups: tuple[NodeGroup, ...] = (group,)
+        if shape.sites > 1:
+            groups = tuple(group.changed(site=name) for name in site_names[: shape.sites])
         cluster = ClusterConfiguration(
             topology=shape.topology,
-            groups=tuple(group.changed(site=name) for name in site_names[: shape.sites])
-            if shape.sites > 1
-            else (group,),
+            groups=groups,
             copies=shape.copies,
-            erasure=shape.erasure and shape.erasure.profile,
+            erasure=None if shape.erasure is None else shape.erasure.profile,
             array=None if self.array is None else self.array.as_configuration(),
             switch_sets=tuple(stack.as_configuration() for stack in self.network.stacks),
             cables=self.network.cable_components(catalogue),
         )
-        return cluster if self.variant.gpus is None else with_cards(cluster, self.variant.gpus, catalogue)
+        if self.variant.gpus is None:
+            return cluster
+        return with_cards(cluster, self.variant.gpus, catalogue)

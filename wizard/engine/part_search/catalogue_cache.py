@@ -49,7 +49,8 @@ class CatalogueCache:
     def for_server(self, platform: Platform, keep_ids: frozenset[str]) -> CatalogueCache:
         """Return the cache of the options that a server takes; dominated ones are left out, except ``keep_ids``."""
         options = options_for(self.catalogue, platform)
-        if (key := (restrictions_met(self.catalogue, platform), keep_ids)) not in self.server_caches:
+        key = (restrictions_met(self.catalogue, platform), keep_ids)
+        if key not in self.server_caches:
             best = drop_dominated_parts(options, keep_ids, for_one_server=True)
             parts = options.model_copy(update={name: best.groups[name] for name in OPTION_LISTS})
             self.server_caches.setdefault(key, CatalogueCache(parts, self.rules, self._switch_planner))
@@ -63,16 +64,15 @@ class CatalogueCache:
     @cached_property
     def rules_text(self) -> str:
         """The rules, serialised for the fingerprint."""
-        return canonical_json({id: str(rule.value) for id, rule in self.rules.items()})
+        return canonical_json({rule_id: str(rule.value) for rule_id, rule in self.rules.items()})
 
     @cached_property
     def backup_drives(self) -> tuple[Drive, ...]:
         """The cheapest drive of each kind and size, cheapest first; other properties do not matter for backups."""
         cheapest_by_type: dict[tuple[object, ...], Drive] = {}
         for drive in sorted(self.catalogue.drives, key=lambda drive: (drive.cents, drive.id)):
-            cheapest_by_type.setdefault(
-                (drive.kind, bay_kind_of(drive), drive.bytes, drive.power_loss_protection), drive
-            )
+            drive_type = (drive.kind, bay_kind_of(drive), drive.bytes, drive.power_loss_protection)
+            cheapest_by_type.setdefault(drive_type, drive)
         return tuple(cheapest_by_type.values())
 
     @cached_property
@@ -94,8 +94,10 @@ class CatalogueCache:
         if all(net == part.price.net for net, part in zip(nets, self.catalogue.parts.values(), strict=True)):
             return self.catalogue
         prices = iter(nets)
-        lists = self.catalogue.groups.items()
-        return self.catalogue.replaced({name: tuple(part.at(next(prices)) for part in parts) for name, parts in lists})
+        groups = {}
+        for name, parts in self.catalogue.groups.items():
+            groups[name] = tuple(part.at(next(prices)) for part in parts)
+        return self.catalogue.replaced(groups)
 
     def _avoid_parts(self, ids: frozenset[str], kept_lists: frozenset[str]) -> Catalogue:
         """Return a catalogue in which the search takes these parts only as a last resort: their prices are multiplied.
@@ -109,12 +111,17 @@ class CatalogueCache:
         def avoided(part: Part) -> Part:
             # A price without a rate has a surcharge already. Sums must stay below the searches' initial limit.
             net = part.price.net
-            return part.at(net * UNRATED_FACTOR if part.price.currency else to_cents((net / unit + 1) * factor))
+            if part.price.currency:
+                return part.at(net * UNRATED_FACTOR)
+            return part.at(to_cents((net / unit + 1) * factor))
 
         groups = {}
         for name, parts in self.catalogue.groups.items():
-            others = () if name in kept_lists else tuple(part for part in parts if part.id not in ids)
-            groups[name] = others or tuple(avoided(part) if part.id in ids else part for part in parts)
+            others = tuple(part for part in parts if part.id not in ids)
+            if others and name not in kept_lists:
+                groups[name] = others
+            else:
+                groups[name] = tuple(avoided(part) if part.id in ids else part for part in parts)
         return self.catalogue.replaced(groups)
 
     def variants_for(self, criteria: PlatformFilter) -> tuple[PlatformVariant, ...]:

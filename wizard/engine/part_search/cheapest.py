@@ -12,6 +12,8 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from fractions import Fraction
 from functools import lru_cache
+from itertools import product
+from operator import itemgetter
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
@@ -76,6 +78,22 @@ class _SearchState:
         further_nodes = nodes - self.best.shape.nodes
         return cents < _price_to_beat(self.best.cents, further_nodes, self.node_saving)
 
+    def result(self) -> SearchResult:
+        restart_cost = None
+        has_smaller_candidate = False
+        if self.best is not None:
+            cheaper = [failed for failed in self.failed_restarts if failed.cents < self.best.cents]
+            restart_cost = min(cheaper, key=lambda failed: failed.cents, default=None)
+            has_smaller_candidate = self.first_nodes != self.best.shape.nodes
+        return SearchResult(
+            candidate=self.best,
+            evaluated=self.evaluated,
+            unplaced=self.unplaced,
+            nodes_tried=self.nodes,
+            restart_cost=restart_cost,
+            has_smaller_candidate=has_smaller_candidate,
+        )
+
 
 @lru_cache(maxsize=256)
 def _price_to_beat(cents: int, further_nodes: int, node_saving: Fraction) -> int:
@@ -117,19 +135,20 @@ def find_cheapest_design(
     caches = search_cache.by_server(search_cache.compute_variants)
     bounds: dict[tuple[int, SearchCache], _NodeBound] = {}
     for shape in with_checkpoints(shapes):
-        state.nodes = nodes = shape.nodes
+        nodes = shape.nodes
+        state.nodes = nodes
         if not state.would_improve(nodes * min_node_cents + fixed_cents, nodes):
             break
-        extra_cents = fixed_cents + (qdevice_price if shape.qdevice else 0) + search_cache.array_cents(shape)
-        for own in caches:
-            if (nodes, own) not in bounds:  # shapes with equally many nodes differ only in their storage system
-                bounds[nodes, own] = _bound_nodes(shape, own, fixed_cents, state)
-        for own in sorted(caches, key=lambda own: bounds[nodes, own].min_cents):
-            _search_if_promising(shape, bounds[nodes, own], own, extra_cents, plan_networks, state)
-    cheaper = (failed for failed in state.failed_restarts if state.best and failed.cents < state.best.cents)
-    restart_cost = min(cheaper, key=lambda failed: failed.cents, default=None)
-    has_smaller = state.best is not None and state.first_nodes != state.best.shape.nodes
-    return SearchResult(state.best, state.evaluated, state.unplaced, state.nodes, restart_cost, has_smaller)
+        extra_cents = fixed_cents + search_cache.array_cents(shape)
+        if shape.qdevice:
+            extra_cents += qdevice_price
+        for server_cache in caches:
+            # Shapes with equally many nodes differ only in their storage system, so they share a bound.
+            if (nodes, server_cache) not in bounds:
+                bounds[nodes, server_cache] = _bound_nodes(shape, server_cache, fixed_cents, state)
+        for server_cache in sorted(caches, key=lambda cache: bounds[nodes, cache].min_cents):
+            _search_if_promising(shape, bounds[nodes, server_cache], server_cache, extra_cents, plan_networks, state)
+    return state.result()
 
 
 def _search_if_promising(
@@ -144,11 +163,16 @@ def _search_if_promising(
     if not bound.min_prices:
         return
     min_cents = bound.min_cents + extra_cents
-    planned = plan_networks(shape) if state.would_improve(min_cents, shape.nodes) else None
-    final = None if planned is None else with_rebuild_bandwidth(planned, search_cache.context)
-    if final is None or (network := search_cache.best_case_cabling(final)) is None:
+    if not state.would_improve(min_cents, shape.nodes):
         return
-    if state.would_improve(min_cents + network.cents, shape.nodes):
+    planned = plan_networks(shape)
+    if planned is None:
+        return
+    final = with_rebuild_bandwidth(planned, search_cache.context)
+    if final is None:
+        return
+    network = search_cache.best_case_cabling(final)
+    if network is not None and state.would_improve(min_cents + network.cents, shape.nodes):
         _search_shape(final, bound.need, bound.min_prices, search_cache, extra_cents, state)
 
 
@@ -164,9 +188,10 @@ def _bound_nodes(shape: Shape, search_cache: SearchCache, fixed_cents: int, stat
     context = search_cache.context
     need = with_headroom(node_requirement(shape, context.demand), shape, context)
     if _licences_rule_out(shape, need, search_cache, fixed_cents, state):
-        return _NodeBound(need, [], 0)
+        return _NodeBound(need, min_prices=[], min_cents=0)
     min_prices = _min_node_prices(shape, need, search_cache, search_cache.licence_cost(shape))
-    return _NodeBound(need, min_prices, shape.nodes * min(min_prices, default=0) + min_storage_cents(shape, context))
+    min_cents = shape.nodes * min(min_prices, default=0) + min_storage_cents(shape, context)
+    return _NodeBound(need, min_prices, min_cents)
 
 
 def qdevice_cents(context: Context) -> int:
@@ -174,7 +199,8 @@ def qdevice_cents(context: Context) -> int:
     if context.answers.quorum_host or not context.catalogue.quorum_hosts:
         return 0
     cable = qdevice_cable(context)
-    return min(host.cents for host in context.catalogue.quorum_hosts) + (0 if cable is None else cable.cents)
+    host_cents = min(host.cents for host in context.catalogue.quorum_hosts)
+    return host_cents if cable is None else host_cents + cable.cents
 
 
 def _licences_rule_out(
@@ -186,7 +212,8 @@ def _licences_rule_out(
     licence_cents = search_cache.licences.cluster_cents((Hosts(shape.nodes, 1, need.cores),), shape.survivors)
     node_cents = min(_min_node_prices(shape, need, search_cache, None), default=0)
     storage_cents = min_storage_cents(shape, search_cache.context)
-    return not state.would_improve(shape.nodes * node_cents + storage_cents + licence_cents + extra_cents, shape.nodes)
+    min_cents = shape.nodes * node_cents + storage_cents + licence_cents + extra_cents
+    return not state.would_improve(min_cents, shape.nodes)
 
 
 def _min_node_prices(
@@ -196,12 +223,13 @@ def _min_node_prices(
     context = search_cache.context
     memory = installed_memory_for(need.memory_bytes + min_host_memory(shape, context), context.rules)
     per_node = None if licences is None else lambda sockets, cpu: licences(sockets, cpu) // shape.nodes
-    return [
-        variant.min_cents_for(need.cores, memory, per_node)
-        if context.limits.allows_platform(variant.platform, shape.nodes)
-        else INFEASIBLE_CENTS
-        for variant in search_cache.variants_for(shape)
-    ]
+    prices = []
+    for variant in search_cache.variants_for(shape):
+        if context.limits.allows_platform(variant.platform, shape.nodes):
+            prices.append(variant.min_cents_for(need.cores, memory, per_node))
+        else:
+            prices.append(INFEASIBLE_CENTS)
+    return prices
 
 
 def _search_shape(
@@ -217,28 +245,34 @@ def _search_shape(
     nodes = shape.nodes
     cheapest_network = search_cache.best_case_cabling(shape)
     min_extra_cents = extra_cents + (0 if cheapest_network is None else cheapest_network.cents)
-    storage_price_limit = None if state.limit is None else (state.limit - min_extra_cents) // nodes - min(min_prices)
+    storage_price_limit = None
+    if state.limit is not None:
+        # What the limit leaves for the drives of one node, if all other parts are the cheapest.
+        storage_price_limit = (state.limit - min_extra_cents) // nodes - min(min_prices)
     choices = find_storage_options(shape, context, max_platform_bays(context.catalogue), storage_price_limit)
     if not choices:
         return
     nvme_shape: Shape | None = None
     # Try the potentially cheapest platforms first: an early good design prunes more of the search.
-    cheap_first = sorted(zip(min_prices, search_cache.variants_for(shape), strict=True), key=lambda pair: pair[0])
-    for min_price, variant in with_checkpoints(pair for pair in cheap_first if pair[0] != INFEASIBLE_CENTS):
-        max_drives = variant.platform.bay_count - context.limits.free_bays
+    priced_variants = zip(min_prices, search_cache.variants_for(shape), strict=True)
+    feasible = [(price, variant) for price, variant in priced_variants if price != INFEASIBLE_CENTS]
+    for min_price, variant in with_checkpoints(sorted(feasible, key=itemgetter(0))):
+        max_drives = max(0, variant.platform.bay_count - context.limits.free_bays)
         for option in choices:
             if not state.would_improve(nodes * (min_price + option.cents) + min_extra_cents, nodes):
                 break
-            if not storage_fits_platform(variant, option) or sum(option.bays.values()) > max(0, max_drives):
+            if not storage_fits_platform(variant, option) or sum(option.bays.values()) > max_drives:
                 continue
             final_shape = shape
             if context.limits.ceph_gbps is None and needs_fast_ceph_ports(option.nvme_drives, context):
-                final_shape = nvme_shape = nvme_shape or with_fast_ceph_ports(shape, context)
+                nvme_shape = nvme_shape or with_fast_ceph_ports(shape, context)
+                final_shape = nvme_shape
             network = _cheapest_network(search_cache.wiring_for(final_shape), variant, option)
             if network is None:
                 continue
             base_cents = nodes * (variant.cents + option.cents) + network.cents + extra_cents
-            if state.would_improve(base_cents + nodes * (min_price - variant.cents), nodes):
+            min_cpu_and_memory_cents = nodes * (min_price - variant.cents)
+            if state.would_improve(base_cents + min_cpu_and_memory_cents, nodes):
                 _try_cpus_and_memory(final_shape, need, variant, option, network, base_cents, search_cache, state)
 
 
@@ -326,10 +360,11 @@ def _cpu_memory_pairs(
 
     if licences is not None:
         cpus.sort(key=lambda cpu: priced(cpu, sufficient[0]).cents)
+    # The caller stops at the first pair that works, so the cheapest one comes before all pairs are built and sorted.
     if sufficient[0].bytes <= cpus[0].maximum_memory * sockets:
         yield priced(cpus[0], sufficient[0])
     pairs = [
-        priced(cpu, memory) for memory in sufficient for cpu in cpus if memory.bytes <= cpu.maximum_memory * sockets
+        priced(cpu, memory) for memory, cpu in product(sufficient, cpus) if memory.bytes <= cpu.maximum_memory * sockets
     ]
     yield from sorted(pairs, key=lambda pair: (pair.cents, pair.cpu.id, pair.memory.bytes))
 
@@ -347,9 +382,8 @@ def find_unplaced_guest(candidate: Candidate, search_cache: SearchCache) -> Unpl
     unplaced = placements.on_equal_nodes(candidate.shape, capacity, cards)
     if unplaced is not None or not search_cache.context.limits.restarts:
         return unplaced
-    node = Node(
-        placements.node_size(capacity), candidate.cpu.threads * candidate.variant.sockets, candidate.memory.bytes
-    )
+    threads = candidate.cpu.threads * candidate.variant.sockets
+    node = Node(placements.node_size(capacity), threads, candidate.memory.bytes)
     usable = None
     if candidate.shape.storage is StorageKind.ZFS:
         factor = replica_factor(candidate.shape, search_cache.context)

@@ -57,9 +57,8 @@ def _platform_key(part: Platform) -> tuple[tuple[object, ...], tuple[float, ...]
         part.maximum_cpu_watts or 0,
         part.sata_ports,
     )
-    return (*layout, *unknown, part.form, part.edge, part.boot, part.roles, part.supply_watts), tuple(
-        map(float, scores)
-    )
+    kind = (*layout, *unknown, part.form, part.edge, part.boot, part.roles, part.supply_watts)
+    return kind, tuple(map(float, scores))
 
 
 def _array_drive_key(drive: ArrayDrive) -> tuple[tuple[object, ...], tuple[float, ...]]:
@@ -96,6 +95,7 @@ def drop_dominated_parts(
     """
 
     def rivals(part: Part) -> tuple[object, ...]:
+        """Return what must also be equal for one part to replace another."""
         cores = part.cores if licensed_cores and isinstance(part, Cpu) else None
         if for_one_server:
             return (cores,)
@@ -122,8 +122,12 @@ def _undominated_parts(
             continue
         group, scores = key_of(part)
         kept_scores = kept.setdefault((*group, *rivals(part)), [])
-        if any(all(more >= less for more, less in zip(other, scores, strict=True)) for other in kept_scores):
+        if any(_is_no_worse(other, scores) for other in kept_scores):
             dominated.add(part.id)
         else:
             kept_scores.append(scores)
     return (part for part in parts if part.id not in dominated or part.id in keep_ids)
+
+
+def _is_no_worse(scores: tuple[float, ...], other_scores: tuple[float, ...]) -> bool:
+    return all(score >= other for score, other in zip(scores, other_scores, strict=True))

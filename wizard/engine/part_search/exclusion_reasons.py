@@ -98,16 +98,16 @@ def _describe_node_needs(largest: Shape, context: Context) -> Text:
 def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
     context = search_cache.context
     need = node_requirement(shape, context.demand)
-    max_memory = max(memory.bytes for variant in search_cache.compute_variants for memory in variant.memories)
+    max_memory = 0
+    max_threads = 0
+    max_cores = 0
+    for variant in search_cache.compute_variants:
+        for memory in variant.memories:
+            max_memory = max(max_memory, memory.bytes)
+        for cpu in variant.cpus:
+            max_threads = max(max_threads, cpu.threads * variant.sockets)
+            max_cores = max(max_cores, floor_exact(cpu.full_cores * variant.sockets))
     max_guest_memory = guest_memory(max_memory, context.rules.whole("host.memory"), context.rules)
-    max_threads = max(
-        cpu.threads * variant.sockets for variant in search_cache.compute_variants for cpu in variant.cpus
-    )
-    max_cores = max(
-        floor_exact(cpu.full_cores * variant.sockets)
-        for variant in search_cache.compute_variants
-        for cpu in variant.cpus
-    )
     if need.memory_bytes > max_guest_memory:
         return context.reason(
             "host.memory",
@@ -143,15 +143,11 @@ def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | 
 
 
 def _slow_rebuild_reason(shape: Shape, search_cache: SearchCache) -> Reason | None:
-    max_nvme_bays = max(
-        (
-            variant.bays_for(drive)
-            for variant in search_cache.compute_variants
-            for drive in search_cache.context.catalogue.drives
-            if drive.kind == "nvme"
-        ),
-        default=0,
-    )
+    nvme_drives = [drive for drive in search_cache.context.catalogue.drives if drive.kind == "nvme"]
+    max_nvme_bays = 0
+    for variant in search_cache.compute_variants:
+        for drive in nvme_drives:
+            max_nvme_bays = max(max_nvme_bays, variant.bays_for(drive))
     return rebuild_time_reason(shape, max_nvme_bays, search_cache.context)
 
 

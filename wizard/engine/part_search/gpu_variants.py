@@ -57,13 +57,14 @@ def no_gpu_server_reason(variants: Sequence[PlatformVariant], largest: Shape, co
         return None
 
     def limit(plan: CardPlan) -> int:
-        fitting = (variant for variant in variants if is_option_for(plan.card, variant.platform))
-        counts = (
-            most_cards(one.platform, cpu, one.sockets, plan.card, context.catalogue)
-            for one in fitting
-            for cpu in one.cpus
-        )
-        return max(counts, default=0)
+        """Return the most cards of a plan's model that any server takes."""
+        most = 0
+        for variant in variants:
+            if not is_option_for(plan.card, variant.platform):
+                continue
+            for cpu in variant.cpus:
+                most = max(most, most_cards(variant.platform, cpu, variant.sockets, plan.card, context.catalogue))
+        return most
 
     plan = max(_plans(largest, context), key=lambda plan: (limit(plan) / plan.most, -plan.card.cents))
     text = Text("With {nodes:node|nodes}, a node needs {n} × {name:part}; the allowed servers take at most {most}.")

@@ -29,7 +29,8 @@ PART_PINS: Final = tuple(_PART_PINS)
 
 def pinnable_parts(catalogue: Catalogue, field: str) -> Sequence[Part]:
     """Return the parts that a field of the preferences can name."""
-    return catalogue.groups[_PART_PINS[field][0]]
+    list_name, _ = _PART_PINS[field]
+    return catalogue.groups[list_name]
 
 
 def server_makers(catalogue: Catalogue) -> list[str]:
@@ -39,9 +40,10 @@ def server_makers(catalogue: Catalogue) -> list[str]:
 
 def parts_required_by_pins(preferences: Pins, catalogue: Catalogue) -> frozenset[str]:
     """Return the ids of the parts that the search needs even if other parts dominate them."""
-    vendor = preferences.vendor
-    by_vendor = () if vendor is None else (part.id for part in catalogue.platforms if part.is_made_by(vendor))
-    return frozenset((*(getattr(preferences, field) for field in preferences.pinned(PART_PINS)), *by_vendor))
+    ids = {getattr(preferences, field) for field in preferences.pinned(PART_PINS)}
+    if preferences.vendor is not None:
+        ids.update(platform.id for platform in catalogue.platforms if platform.is_made_by(preferences.vendor))
+    return frozenset(ids)
 
 
 def validate_pins(preferences: Pins, catalogue: Catalogue, path: str = "preferences") -> None:
@@ -54,8 +56,10 @@ def validate_pins(preferences: Pins, catalogue: Catalogue, path: str = "preferen
     """
     for field in preferences.pinned(PART_PINS):
         ids = [part.id for part in pinnable_parts(catalogue, field)]
-        if (pinned := getattr(preferences, field)) not in ids:
-            raise _unknown_name(f"{path}.{field}", _PART_PINS[field][1], pinned, ids)
+        pinned = getattr(preferences, field)
+        if pinned not in ids:
+            _, label = _PART_PINS[field]
+            raise _unknown_name(f"{path}.{field}", label, pinned, ids)
     vendor = preferences.vendor
     if vendor is not None and not any(platform.is_made_by(vendor) for platform in catalogue.platforms):
         raise _unknown_name(
@@ -85,7 +89,10 @@ def _unknown_name(
 def _validate_memory(field: str, size: int | None, catalogue: Catalogue) -> None:
     if size is None or not catalogue.memory:
         return
-    totals = (module.size * min(max(1, round(size / module.size)), MAX_COMPONENTS) for module in catalogue.memory)
+    totals = []
+    for module in catalogue.memory:
+        count = min(max(1, round(size / module.size)), MAX_COMPONENTS)
+        totals.append(count * module.size)
     nearest = min(totals, key=lambda total: abs(total - size))
     if nearest != size:
         text = Text("{field}: no memory modules add up to {asked:size}; the nearest is {near:size}")
@@ -95,12 +102,14 @@ def _validate_memory(field: str, size: int | None, catalogue: Catalogue) -> None
 def _validate_speed(field: str, gbps: int, speeds: Collection[int]) -> None:
     if speeds and gbps not in speeds:
         text = Text("{field}: the catalogue has no card with {asked} Gbit/s; the nearest is {near} Gbit/s")
-        raise InputFault(text.filled(field=field, asked=gbps, near=min(sorted(speeds), key=lambda n: abs(n - gbps))))
+        nearest = min(sorted(speeds), key=lambda speed: abs(speed - gbps))
+        raise InputFault(text.filled(field=field, asked=gbps, near=nearest))
 
 
 def _validate_combinations(preferences: Pins, catalogue: Catalogue, path: str) -> None:
     text = Text("{field}: “{asked}” contradicts {other}, which is “{part}”")
-    platform, drive = (catalogue.parts.get(part_id or "") for part_id in (preferences.platform, preferences.drive))
+    platform = catalogue.parts.get(preferences.platform or "")
+    drive = catalogue.parts.get(preferences.drive or "")
     if isinstance(platform, Platform) and preferences.vendor and not platform.is_made_by(preferences.vendor):
         raise InputFault(
             text.filled(field=f"{path}.vendor", asked=preferences.vendor, other=f"{path}.platform", part=platform.id)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from operator import itemgetter
+from typing import NamedTuple
 
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.platforms import PlatformVariant
@@ -56,9 +56,8 @@ def pin_exclusion_reasons(kind: TopologySpec, context: Context) -> tuple[Reason,
     shapes = list(kind.shapes(context))
     if not shapes:
         return ()
-    return collect_reasons(_node_count_reason(shapes, context), _copy_count_reason(shapes, context)) or collect_reasons(
-        _too_few_nodes_reason(shapes, context)
-    )
+    reasons = collect_reasons(_node_count_reason(shapes, context), _copy_count_reason(shapes, context))
+    return reasons or collect_reasons(_too_few_nodes_reason(shapes, context))
 
 
 def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
@@ -75,10 +74,13 @@ def pinned_shapes(kind: TopologySpec, context: Context) -> Iterator[Shape]:
 
 
 def _erasure_reason(kind: TopologySpec, context: Context) -> Reason | None:
-    if not (profiles := erasure.requested_profiles(context)):
+    profiles = erasure.requested_profiles(context)
+    if not profiles:
         return None
+    if reason := kind.erasure_reason(context):
+        return reason
     nodes = context.answers.pins.nodes_per_site
-    return kind.erasure_reason(context) or (erasure.node_count_reason(profiles[0], nodes, context) if nodes else None)
+    return erasure.node_count_reason(profiles[0], nodes, context) if nodes else None
 
 
 def _filter_by_pinned_nodes(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
@@ -87,7 +89,7 @@ def _filter_by_pinned_nodes(shapes: Iterable[Shape], context: Context) -> Iterat
 
 
 def _node_count_reason(shapes: Sequence[Shape], context: Context) -> Reason | None:
-    if any(True for _ in _filter_by_pinned_nodes(shapes, context)):
+    if next(_filter_by_pinned_nodes(shapes, context), None) is not None:
         return None
     node_counts = [shape.nodes // shape.sites for shape in shapes]
     if min(node_counts) == max(node_counts):
@@ -242,7 +244,9 @@ def _unusable_platform_reason(platform: Platform, context: Context) -> Reason:
 
 
 def _unsuitable_drive_reason(drive: Drive, context: Context) -> Reason | None:
-    if drive.power_loss_protection if drive.kind != "hdd" else context.demand.disk is not None:
+    if drive.kind == "hdd" and context.demand.disk is not None:
+        return None
+    if drive.kind != "hdd" and drive.power_loss_protection:
         return None
     suitable = sum(other.kind != "hdd" and other.power_loss_protection for other in context.catalogue.drives)
     return context.reason(
@@ -255,19 +259,30 @@ def _unsuitable_drive_reason(drive: Drive, context: Context) -> Reason | None:
     )
 
 
+class _BayShortfall(NamedTuple):
+    """How many bays a platform lacks for a pool; negative if it has some to spare."""
+
+    bays: int
+    pool: DrivePool
+    variant: PlatformVariant
+
+
 def _too_few_bays_reason(largest: Shape, search_cache: SearchCache) -> Reason | None:
     """Return a reason if the largest shape needs more drives per node than any platform has bays."""
     context = search_cache.context
-    shortfalls = [
-        max(((pool.drives - variant.bays_for(pool.drive), pool, variant) for pool in option.pools), key=itemgetter(0))
-        for option in _options_ignoring_bays(largest, context)
-        for variant in search_cache.compute_variants
-        if option.pools
-    ]
-    if not shortfalls:
+    shortfalls = []
+    for option in _options_ignoring_bays(largest, context):
+        if not option.pools:
+            continue
+        for variant in search_cache.compute_variants:
+            by_pool = [
+                _BayShortfall(pool.drives - variant.bays_for(pool.drive), pool, variant) for pool in option.pools
+            ]
+            shortfalls.append(max(by_pool, key=lambda shortfall: shortfall.bays))
+    closest = min(shortfalls, key=lambda shortfall: shortfall.bays, default=None)
+    if closest is None or closest.bays <= 0:
         return None
-    shortfall, pool, variant = min(shortfalls, key=itemgetter(0))
-    return _build_bays_reason(largest, pool, variant, context) if shortfall > 0 else None
+    return _build_bays_reason(largest, closest.pool, closest.variant, context)
 
 
 def _build_bays_reason(largest: Shape, pool: DrivePool, variant: PlatformVariant, context: Context) -> Reason:

@@ -114,6 +114,7 @@ class PlatformVariant:
 
         The price includes ``node_licences``, if given. Return :data:`INFEASIBLE_CENTS` if no such node can be built.
         """
+        # The running maxima ascend, so bisection finds the cheapest part that is large enough.
         cpu_index = bisect_left(self.running_max_cores, ceil_div(cores, self.sockets))
         memory_index = bisect_left(self.running_max_memory, memory)
         if cpu_index == len(self.cpus) or memory_index == len(self.memories):
@@ -147,7 +148,9 @@ def _has_supported_memory(variant: PlatformVariant, rules: Rulebook) -> bool:
 
 
 def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter) -> Iterator[PlatformVariant]:
-    for platform in (platform for platform in catalogue.platforms if _is_allowed(platform, criteria)):
+    for platform in catalogue.platforms:
+        if not _is_allowed(platform, criteria):
+            continue
         for sockets in _socket_counts(platform, criteria):
             allowed = _allowed_cpus(platform, sockets, catalogue, criteria)
             wide = (cpu for cpu in allowed if cpu.cores * sockets >= criteria.min_cores)
@@ -161,9 +164,8 @@ def _build_variants(catalogue: Catalogue, rules: Rulebook, criteria: PlatformFil
             if not cpus or not memories or subscription is None:
                 continue
             limits = chassis_limits(platform, sockets)
-            accessory_cents = sum(
-                one.cents for one in accessories_for(platform, ServerNeeds(sockets), catalogue, rules)
-            )
+            accessories = accessories_for(platform, ServerNeeds(sockets), catalogue, rules)
+            accessory_cents = sum(accessory.cents for accessory in accessories)
             yield PlatformVariant(
                 platform=platform,
                 sockets=sockets,
@@ -190,7 +192,9 @@ def _is_allowed(platform: Platform, criteria: PlatformFilter) -> bool:
 def _socket_counts(platform: Platform, criteria: PlatformFilter) -> Iterable[int]:
     if criteria.sockets is None:
         return range(1, platform.sockets + 1)
-    return (criteria.sockets,) if criteria.sockets <= platform.sockets or not criteria.must_fit else ()
+    if criteria.must_fit and criteria.sockets > platform.sockets:
+        return ()
+    return (criteria.sockets,)
 
 
 def _allowed_memory(
@@ -219,15 +223,17 @@ def _allowed_cpus(platform: Platform, sockets: int, catalogue: Catalogue, criter
     options = options_for(catalogue, platform)
     cpus = options.cpus
     if criteria.cpu is not None:
-        pinned = options.part_or_product(criteria.cpu) or (
-            None if criteria.must_fit else catalogue.part_or_product(criteria.cpu)
-        )
+        pinned = options.part_or_product(criteria.cpu)
+        if pinned is None and not criteria.must_fit:
+            pinned = catalogue.part_or_product(criteria.cpu)
         cpus = (pinned,) if isinstance(pinned, Cpu) else ()
     allowed = [cpu for cpu in cpus if criteria.cpu_vendor in (None, cpu.vendor)]
     same_family = [cpu for cpu in allowed if cpu.family in platform.cpu_families and criteria.cpu_class.allows_cpu(cpu)]
     cooled = [cpu for cpu in same_family if cpu.tdp_watts <= (platform.maximum_cpu_watts or cpu.tdp_watts)]
     fitting = [cpu for cpu in cooled if sockets <= cpu.maximum_sockets]
-    return fitting if criteria.must_fit else fitting or cooled or same_family or allowed
+    if criteria.must_fit:
+        return fitting
+    return fitting or cooled or same_family or allowed
 
 
 def _undominated_cpus(cpus: Iterable[Cpu], licensed_cores: bool) -> tuple[Cpu, ...]:

@@ -15,17 +15,13 @@ _STORAGE_NETWORKS = (*NODE_STORAGE_NETWORKS, "storage")
 
 def with_pinned_ports(shapes: Iterable[Shape], context: Context) -> Iterator[Shape]:
     """Yield the shapes with pins on their networks, except those whose new storage system has another speed."""
-    answers = context.answers
-    if (answers.pins.vm_gbps, answers.pins.storage_gbps, answers.pins.switch) == (None, None, None):
+    pins = context.answers.pins
+    if pins.vm_gbps is None and pins.storage_gbps is None and pins.switch is None:
         yield from shapes
         return
     for shape in shapes:
         storage = next((need for need in shape.networks if need.name in _STORAGE_NETWORKS), None)
-        if (
-            storage is not None
-            and storage.connector is not None
-            and answers.pins.storage_gbps not in (None, storage.gbps)
-        ):
+        if storage is not None and storage.connector is not None and pins.storage_gbps not in (None, storage.gbps):
             continue
         pinned = {"production": _pin_production(shape.networks[0], storage, context)}
         if storage is not None:
@@ -36,26 +32,24 @@ def with_pinned_ports(shapes: Iterable[Shape], context: Context) -> Iterator[Sha
 def _pin_storage(need: NetworkNeed, context: Context) -> NetworkNeed:
     gbps = context.answers.pins.storage_gbps
     switch = context.answers.pins.switch
-    if switch is not None and need.fabric is Fabric.PAIR:
-        gbps = gbps or (need.gbps if need.connector else _switch_gbps(context))
-        return replace(need, pin=_switch_pin(need, gbps, switch, is_new=True))
-    return _with_speed(need, gbps, context)
+    if switch is None or need.fabric is not Fabric.PAIR:
+        return _with_speed(need, gbps, context)
+    if not gbps:
+        gbps = need.gbps if need.connector else _switch_gbps(context)
+    return replace(need, pin=_switch_pin(need, gbps, switch, is_new=True))
 
 
 def _pin_production(need: NetworkNeed, storage: NetworkNeed | None, context: Context) -> NetworkNeed:
     """Return the VM network. It may stay on fast enough existing switches if the storage uses the pinned ones."""
     answers = context.answers
-    if answers.pins.switch is None:
-        return _with_speed(need, answers.pins.vm_gbps, context)
-    if (
-        storage is not None
-        and storage.fabric is Fabric.PAIR
-        and (answers.pins.vm_gbps or need.gbps) <= answers.switch_gbps
-    ):
-        return replace(
-            need, pin=_switch_pin(need, answers.pins.vm_gbps, answers.pins.switch, is_new=answers.new_switches)
-        )
-    pin = _switch_pin(need, answers.pins.vm_gbps or _switch_gbps(context), answers.pins.switch, is_new=True)
+    gbps = answers.pins.vm_gbps
+    switch = answers.pins.switch
+    if switch is None:
+        return _with_speed(need, gbps, context)
+    storage_has_switches = storage is not None and storage.fabric is Fabric.PAIR
+    if storage_has_switches and (gbps or need.gbps) <= answers.switch_gbps:
+        return replace(need, pin=_switch_pin(need, gbps, switch, is_new=answers.new_switches))
+    pin = _switch_pin(need, gbps or _switch_gbps(context), switch, is_new=True)
     return replace(need, fabric=Fabric.PAIR, pin=pin)
 
 

@@ -18,10 +18,12 @@ def has_sufficient_power(candidate: Candidate, rules: Rulebook) -> bool:
         (candidate.memory.module, candidate.memory.count),
         (option.controller, 1),
         (option.boot, option.boot_count),
-        *(part for pool in option.pools for part in pool.drive_quantities),
-        *((card, 1) for card in candidate.network.cards.adapters),
-        *([(variant.gpus.card, variant.gpus.most)] if variant.gpus else ()),
     ]
+    for pool in option.pools:
+        parts.extend(pool.drive_quantities)
+    parts.extend((card, 1) for card in candidate.network.cards.adapters)
+    if variant.gpus is not None:
+        parts.append((variant.gpus.card, variant.gpus.most))
     installed = ((part, number) for part, number in parts if part is not None)
     draw = peak_power_draw(variant.platform, candidate.cpu, variant.sockets, installed)
     return bool(draw.value(rules) <= max(variant.platform.supply_watts))

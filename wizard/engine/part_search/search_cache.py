@@ -6,8 +6,7 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
 from fractions import Fraction
-from functools import cached_property, reduce
-from operator import or_
+from functools import cached_property
 from typing import Any
 
 from wizard.engine.cluster.shape import Shape
@@ -23,7 +22,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits, array_support_share
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
 from wizard.engine.storage.options import pinned_drive_kind
-from wizard.model.parts.catalogue import Drive, Platform
+from wizard.model.parts.catalogue import Catalogue, Drive, Platform
 from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.values.units import floor_exact
 
@@ -46,16 +45,16 @@ class SearchCache:
         context = self.context
         if not context.catalogue.has_server_options:
             return self
-        if (key := restrictions_met(context.catalogue, platform)) not in self._by_options:
+        key = restrictions_met(context.catalogue, platform)
+        if key not in self._by_options:
             options = options_for(context.catalogue, platform)
             answers = context.answers
-            drive, backup_drive = (
-                part.id if (part := options.part_or_product(pinned)) else pinned
-                for pinned in (answers.pins.drive, answers.backup_drive)
-            )
+            drive = _id_among(options, answers.pins.drive)
+            backup_drive = _id_among(options, answers.backup_drive)
             if (drive, backup_drive) != (answers.pins.drive, answers.backup_drive):
                 answers = replace(answers, backup_drive=backup_drive).with_pins(drive=drive)
-            parts = self._catalogue_cache.for_server(platform, frozenset(filter(None, (drive, backup_drive)))).catalogue
+            pinned_ids = frozenset(filter(None, (drive, backup_drive)))
+            parts = self._catalogue_cache.for_server(platform, pinned_ids).catalogue
             self._by_options[key] = _ServerSearchCache(replace(context, answers=answers, catalogue=parts), self)
         return self._by_options[key]
 
@@ -69,7 +68,9 @@ class SearchCache:
     def with_limits(self, limits: Limits) -> SearchCache:
         """Return the cache for a search within these limits; it shares the placements, cablings and storage systems."""
         if limits not in self._by_limits:
-            context = replace(next(iter(self._by_limits.values())).context, limits=limits)
+            # The first cache still has the whole demand; a later one may lack the assumed IOPS.
+            first_cache = next(iter(self._by_limits.values()))
+            context = replace(first_cache.context, limits=limits)
             if not limits.assumed_iops:
                 context = replace(context, demand=replace(context.demand, assumed_iops=0))
             cache = SearchCache(context, self.placements)
@@ -87,9 +88,7 @@ class SearchCache:
         """
         variants = self.node_variants(must_fit=True)
         cores = cores_for_widest_guest(self.context.demand.largest_vcpus, self.context.rules)
-        if not self.context.limits.wide_nodes or all(
-            cpu.cores * each.sockets >= cores for each in variants for cpu in each.cpus
-        ):
+        if not self.context.limits.wide_nodes or all(_all_have_cores(variant, cores) for variant in variants):
             return variants
         return self.node_variants(must_fit=True, min_cores=cores) or variants
 
@@ -97,7 +96,8 @@ class SearchCache:
         """Return the variants for the nodes of a shape, with graphics cards if the guests need any."""
         if not self.context.demand.gpus:
             return self.compute_variants
-        if (key := (shape.nodes, shape.failures)) not in self._with_gpus:
+        key = (shape.nodes, shape.failures)
+        if key not in self._with_gpus:
             self._with_gpus[key] = tuple(variants_with_gpus(self.compute_variants, shape, self.context))
         return self._with_gpus[key]
 
@@ -143,7 +143,9 @@ class SearchCache:
 
     def array_for(self, shape: Shape) -> PopulatedArray | None:
         """Return the new storage system of a shape, if it has one."""
-        return None if shape.array is None else next(array for array in self.arrays if array.part.id == shape.array)
+        if shape.array is None:
+            return None
+        return next(array for array in self.arrays if array.part.id == shape.array)
 
     def array_cents(self, shape: Shape) -> int:
         """Return the price of a shape's new storage system with the support that the ranking counts [cents]."""
@@ -165,14 +167,18 @@ class SearchCache:
     @cached_property
     def max_backup_bays(self) -> Counter[BayKind]:
         """The most bays of each kind that a backup platform has."""
-        return reduce(or_, (variant.bay_counts for variant in self.backup_variants), Counter())
+        most: Counter[BayKind] = Counter()
+        for variant in self.backup_variants:
+            most |= variant.bay_counts  # the union of counters keeps the larger count
+        return most
 
     @property
     def backup_drives(self) -> tuple[Drive, ...]:
         """Drives for backups; see :attr:`CatalogueCache.backup_drives`."""
         if (pinned := self.context.answers.backup_drive) is None:
             return self._catalogue_cache.backup_drives
-        return (drive,) if isinstance(drive := self.context.catalogue.part_or_product(pinned), Drive) else ()
+        drive = self.context.catalogue.part_or_product(pinned)
+        return (drive,) if isinstance(drive, Drive) else ()
 
     @cached_property
     def tie_breaker_variants(self) -> tuple[PlatformVariant, ...]:
@@ -182,7 +188,8 @@ class SearchCache:
     @cached_property
     def _max_slots(self) -> tuple[int, int]:
         pcie = max((variant.pcie_slots for variant in self.compute_variants), default=0)
-        return pcie, max((variant.ocp_slots for variant in self.compute_variants), default=0)
+        ocp = max((variant.ocp_slots for variant in self.compute_variants), default=0)
+        return pcie, ocp
 
     def _matching_variants(self, roles: tuple[str, ...], product: str, **criteria: Any) -> tuple[PlatformVariant, ...]:
         answers = self.context.answers
@@ -238,6 +245,16 @@ class _ServerSearchCache(SearchCache):
     @cached_property
     def arrays(self) -> tuple[PopulatedArray, ...]:
         return self._whole.arrays
+
+
+def _id_among(options: Catalogue, pinned: str | None) -> str | None:
+    """Return the id that a pinned part has among a server's options; unchanged if it is not one of them."""
+    part = options.part_or_product(pinned)
+    return pinned if part is None else part.id
+
+
+def _all_have_cores(variant: PlatformVariant, cores: int) -> bool:
+    return all(cpu.cores * variant.sockets >= cores for cpu in variant.cpus)
 
 
 def _networks_key(shape: Shape) -> tuple[object, ...]:

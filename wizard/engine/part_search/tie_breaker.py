@@ -21,7 +21,8 @@ def with_quorum_host(configuration: Configuration, context: Context) -> Configur
     if host is None or context.answers.quorum_host or configuration.quorum_host is not None:
         return configuration
     cable = qdevice_cable(context)
-    return configuration.changed(quorum_host=QuorumHosts(part=host), quorum_cable=cable and Cables(part=cable))
+    cables = None if cable is None else Cables(part=cable)
+    return configuration.changed(quorum_host=QuorumHosts(part=host), quorum_cable=cables)
 
 
 class PricedMachine(NamedTuple):
@@ -47,11 +48,12 @@ def cheapest_tie_breaker(cache: SearchCache) -> PricedMachine | None:
         size = rules("cluster.tie_breaker_memory")
         cpu = next((option for option in variant.cpus if option.cores * variant.sockets >= cores), None)
         memory = next((option for option in variant.memories if option.bytes >= size), None)
-        own = cache.for_server(variant.platform)
-        network = own.wiring_for(shape).cheapest_cabling(variant.pcie_slots, variant.ocp_slots)
-        if cpu is None or memory is None or network is None or not own.context.catalogue.boot_devices:
+        server_cache = cache.for_server(variant.platform)
+        options = server_cache.context.catalogue
+        network = server_cache.wiring_for(shape).cheapest_cabling(variant.pcie_slots, variant.ocp_slots)
+        if cpu is None or memory is None or network is None or not options.boot_devices:
             continue
-        boot, boot_count = cheapest_boot_mirror(own.context.catalogue)
+        boot, boot_count = cheapest_boot_mirror(options)
         cents = variant.cents + variant.sockets * cpu.cents + memory.cents + boot_count * boot.cents + network.cents
         if best is None or cents < best.cents:
             cables = network.cable_components(context.catalogue)

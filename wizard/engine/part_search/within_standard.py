@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import cache, reduce
-from itertools import accumulate
+from functools import cache
 
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.cheapest import SearchResult
@@ -37,26 +36,35 @@ def search_closest_to_standard(
     cannot be kept is lowered one standard at a time, and dropped only if not even economy's limit can be kept.
     """
     search = cache(search)
-    kept = LOOSEST_LIMITS
-    wanted = reduce(lambda limits, rule: limits.with_rule(rule, NO_LIMITS), _OTHER_RULES, wanted)
-    if search(wanted).candidate is not None:
+
+    def has_design(limits: Limits) -> bool:
+        return search(limits).candidate is not None
+
+    for rule in _OTHER_RULES:
+        wanted = wanted.with_rule(rule, NO_LIMITS)
+    if has_design(wanted):
         return search(wanted), wanted
-    if search(kept).candidate is None:
+    kept = LOOSEST_LIMITS
+    if not has_design(kept):
         return search(kept), kept
-    trials: Iterable[Limits] = (NO_LIMITS, replace(kept, wide_nodes=True), replace(kept, assumed_iops=True))
-    kept = next((trial for trial in trials if search(trial).candidate is not None), kept)
+    trials = (NO_LIMITS, replace(kept, wide_nodes=True), replace(kept, assumed_iops=True))
+    kept = next(filter(has_design, trials), kept)
     levels: tuple[DesignStandard, ...] = ("economy",)
     if context.answers.standard == "performance":
         levels = ("standard", "economy")
     lower_standards = [standard_limits(context.answers, context.rules, level) for level in levels]
     undecided = [rule for rule in reversed(_SEARCH_RULES) if kept.with_rule(rule, wanted) != kept]
     while undecided:
-        steps = list(accumulate(undecided, lambda limits, rule: limits.with_rule(rule, wanted), initial=kept))
-        if search(steps[-1]).candidate is not None:
+        # Step n keeps the first n undecided rules, so each step is stricter than the one before.
+        steps = [kept]
+        for rule in undecided:
+            steps.append(steps[-1].with_rule(rule, wanted))
+        if has_design(steps[-1]):
             return search(steps[-1]), steps[-1]
-        missed = bisect_left(steps, True, 1, len(undecided), key=lambda limits: search(limits).candidate is None) - 1
+        first_failing = bisect_left(steps, True, lo=1, hi=len(undecided), key=lambda limits: not has_design(limits))
+        missed = first_failing - 1
         lowered = (steps[missed].with_rule(undecided[missed], lower) for lower in lower_standards)
-        kept = next((limits for limits in lowered if search(limits).candidate is not None), steps[missed])
+        kept = next(filter(has_design, lowered), steps[missed])
         undecided = undecided[missed + 1 :]
     return search(kept), kept
 
@@ -89,11 +97,13 @@ def _attainable_array_limits(limits: Limits, cache: SearchCache) -> Limits:
 
 def _may_choose_large_drives(limits: Limits, shape: Shape, context: Context) -> bool:
     """Return whether the search can avoid many small drives other than by adding nodes or unused capacity."""
+    if context.answers.pins.drives_per_node is not None:
+        return False
     is_ceph = shape.storage is StorageKind.CEPH
-    return context.answers.pins.drives_per_node is None and any(
-        limits.max_drives_of(drive) is None
-        and is_allowed_by_pins(drive, "flash", context)
-        and limits.allows_flash(drive, is_ceph=is_ceph)
-        for drive in context.catalogue.drives
-        if drive.kind != "hdd"
-    )
+    for drive in context.catalogue.drives:
+        is_large_flash = drive.kind != "hdd" and limits.max_drives_of(drive) is None
+        if not is_large_flash:
+            continue
+        if is_allowed_by_pins(drive, "flash", context) and limits.allows_flash(drive, is_ceph=is_ceph):
+            return True
+    return False
