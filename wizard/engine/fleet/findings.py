@@ -11,6 +11,7 @@ from wizard.engine.requirements.requests import ClusterRequest
 from wizard.model.inputs.standard import Deviation
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.node_group import Subscriptions
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.results.design import SiteDesign
 from wizard.model.results.design_names import cluster_label
@@ -44,19 +45,28 @@ def check_fleet(
             disk=rules("fleet.manager_disk") / GB,
         ),
     )
-    equipped = {site.key for site in sites}
-    idle_clusters = {request.key for request in requests if request.role == "further"}
-    for name, groups in ((one.key, one.answers.groups) for one in requests if one.key not in equipped):
-        if groups:
-            text = Text("{site} has {n:VM|VMs}, but no servers.", site=name, n=sum(group.count for group in groups))
-            yield context.finding(Level.BLOCKER, "cluster.nodes_minimum", text)
-            continue
-        if name not in idle_clusters:
-            text = Text("{site} has no VMs, so no VM nodes are planned there.", site=name)
-            yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
+    yield from _check_sites_without_servers(requests, sites, context)
     if configuration.quorum_host is not None:
-        yield _check_shared_qdevice(sum(site.design.quorum.qdevice * site.count for site in sites), context)
+        voting_clusters = sum(site.count for site in sites if site.design.quorum.qdevice)
+        yield _check_shared_qdevice(voting_clusters, context)
     yield from _check_enterprise_repository(configuration, sites, context, ledger)
+
+
+def _check_sites_without_servers(
+    requests: Sequence[ClusterRequest], sites: Sequence[SiteDesign], context: Context
+) -> Iterator[Finding]:
+    equipped = {site.key for site in sites}
+    further_clusters = {request.key for request in requests if request.role == "further"}
+    for request in requests:
+        if request.key in equipped:
+            continue
+        if request.answers.groups:
+            guests = sum(group.count for group in request.answers.groups)
+            text = Text("{site} has {n:VM|VMs}, but no servers.", site=request.key, n=guests)
+            yield context.finding(Level.BLOCKER, "cluster.nodes_minimum", text)
+        elif request.key not in further_clusters:
+            text = Text("{site} has no VMs, so no VM nodes are planned there.", site=request.key)
+            yield context.finding(Level.WARNING, "cluster.nodes_minimum", text)
 
 
 def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding:
@@ -99,17 +109,19 @@ def _check_enterprise_repository(
     configuration: Configuration, sites: Sequence[SiteDesign], context: Context, ledger: Ledger
 ) -> Iterator[Finding]:
     """Report whether the subscriptions include Datacenter Manager's enterprise repository, if all are known."""
-    machines = [
-        (group.count * site.count, group.subscription)
-        for cluster, site in zip(configuration.clusters, sites, strict=True)
-        for group in cluster.groups
-    ]
-    if (backup := configuration.backup) is not None:
-        machines += ((build.count, build.servers.subscription) for build in backup.builds)
-    if any(key is None for _, key in machines):
-        return
-    qualifying = sum(count for count, key in machines if key is not None and key.part.level != "community")
-    nodes = sum(count for count, _ in machines)
+    machines: list[tuple[int, Subscriptions | None]] = []
+    for cluster, site in zip(configuration.clusters, sites, strict=True):
+        machines.extend((group.count * site.count, group.subscription) for group in cluster.groups)
+    if configuration.backup is not None:
+        machines.extend((build.count, build.servers.subscription) for build in configuration.backup.builds)
+    nodes = 0
+    qualifying = 0
+    for count, subscription in machines:
+        if subscription is None:
+            return
+        nodes += count
+        if subscription.part.level != "community":
+            qualifying += count
     share = ledger.record_fraction(
         "fleet.enterprise_share",
         Text("Nodes with a Basic or higher subscription"),

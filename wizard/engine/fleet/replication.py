@@ -33,6 +33,7 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.standby import ReplicationMethod, SiteReplication, StandbyLink
 from wizard.model.parts.topology import ZFS_FAMILY, Topology
 from wizard.model.results.findings import Reason
+from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import (
     BITS_PER_BYTE,
@@ -72,14 +73,27 @@ def plan_replication(method: ReplicationMethod, daily_backup_minutes: int, conte
     """Return a method with the longest usual interval that meets the site RPO, or else with its shortest."""
     rules = context.rules
     rpo = context.answers.site_rpo_minutes
-    intervals = list(range(rules.whole("standby.interval_default"), rules.whole("standby.interval_minimum") - 1, -1))
+    options = [
+        SiteReplication(method=method, interval_minutes=max(1, min(minutes, MINUTES_PER_DAY)))
+        for minutes in _usual_intervals(method, rules)
+    ]
+    for option in options:
+        if rpo is None or data_loss(option, daily_backup_minutes, context).value(rules) <= rpo:
+            return option
+    return options[-1]
+
+
+def _usual_intervals(method: ReplicationMethod, rules: Rulebook) -> list[int]:
+    """Return the intervals that a method may use, the longest first [minutes]."""
+    longest = rules.whole("standby.interval_default")
+    shortest = rules.whole("standby.interval_minimum")
     if method == "backup-sync":
-        intervals = backup_intervals(rules.whole("standby.backup_minutes"), rules)
-    elif method == "rbd-journal" or not intervals:
-        intervals = [rules.whole("standby.journal_minutes" if intervals else "standby.interval_minimum")]
-    options = [SiteReplication(method=method, interval_minutes=max(1, min(n, MINUTES_PER_DAY))) for n in intervals]
-    meeting = (o for o in options if rpo is None or data_loss(o, daily_backup_minutes, context).value(rules) <= rpo)
-    return next(meeting, options[-1])
+        return backup_intervals(rules.whole("standby.backup_minutes"), rules)
+    if longest < shortest:
+        return [shortest]
+    if method == "rbd-journal":
+        return [rules.whole("standby.journal_minutes")]
+    return list(range(longest, shortest - 1, -1))
 
 
 def replicated_groups(context: Context) -> tuple[GuestGroup, ...]:
@@ -96,12 +110,16 @@ def method_violations(method: ReplicationMethod, context: Context) -> Iterator[R
     """Yield the reasons why a method cannot replicate the project's guests on any hardware."""
     groups = replicated_groups(context)
     most = context.rules.whole("standby.zsync_guests")
-    if method == "zsync" and (guests := demand_of(groups, context).grown_guests) > most:
-        text = Text("pve-zsync is planned for up to {most:VM|VMs}; {n} would be replicated.", most=most, n=guests)
-        yield context.reason("standby.zsync_guests", text)
-    if method == "rbd-journal" and (containers := sum(group.count for group in groups if group.kind == "container")):
-        text = Text("Journal-based mirroring does not work for the {n:container|containers}.", n=containers)
-        yield context.reason("standby.journal_minutes", text)
+    if method == "zsync":
+        guests = demand_of(groups, context).grown_guests
+        if guests > most:
+            text = Text("pve-zsync is planned for up to {most:VM|VMs}; {n} would be replicated.", most=most, n=guests)
+            yield context.reason("standby.zsync_guests", text)
+    if method == "rbd-journal":
+        containers = sum(group.count for group in groups if group.kind == "container")
+        if containers:
+            text = Text("Journal-based mirroring does not work for the {n:container|containers}.", n=containers)
+            yield context.reason("standby.journal_minutes", text)
 
 
 def record_links(replication: SiteReplication, context: Context, ledger: Ledger) -> tuple[StandbyLink, ...]:
@@ -113,13 +131,11 @@ def record_links(replication: SiteReplication, context: Context, ledger: Ledger)
         copied = replicated_groups(context) if answers.syncs_standby_only else answers.groups
         sources = {answers.headquarters.name: copied}
         counts = {answers.headquarters.name: 1}
-    return tuple(
-        replace(
-            _record_link(f"standby.links.{number}", site, demand_of(groups, context), replication, context, ledger),
-            count=counts[site],
-        )
-        for number, (site, groups) in enumerate(sources.items())
-    )
+    links = []
+    for number, (site, groups) in enumerate(sources.items()):
+        link = _record_link(f"standby.links.{number}", site, demand_of(groups, context), replication, context, ledger)
+        links.append(replace(link, count=counts[site]))
+    return tuple(links)
 
 
 def _stated_mbps(site: str, method: ReplicationMethod, context: Context) -> Fraction | None:
@@ -140,11 +156,15 @@ def _record_link(
     daily = ledger.record_figure(f"{key}.daily_bytes", title, "ceil(data * change)", "bytes", inputs)
     needed = _record_required_mbps(f"{key}.mbps_needed", daily, demand, replication, context, ledger)
     stated = _stated_mbps(site, replication.method, context)
-    compressed = {"compression": "backup.compression"} if replication.method == "backup-sync" else {}
+    formula = "ceil(data * bits / (max(1, mbps) * mega * link_share) / hour)"
+    rules = {"link_share": "offsite.link_share"}
+    if replication.method == "backup-sync":
+        formula = "ceil(data / compression * bits / (max(1, mbps) * mega * link_share) / hour)"
+        rules["compression"] = "backup.compression"
     hours = ledger.record_figure(
         f"{key}.first_copy_hours",
         Text("First copy to the standby site"),
-        f"ceil(data{' / compression' if compressed else ''} * bits / (max(1, mbps) * mega * link_share) / hour)",
+        formula,
         "hours",
         {
             **data,
@@ -153,8 +173,7 @@ def _record_link(
             "mega": (MB, ""),
             "hour": (SECONDS_PER_HOUR, "s"),
         },
-        link_share="offsite.link_share",
-        **compressed,
+        **rules,
     )
     return StandbyLink(site, daily, needed, stated, hours)
 

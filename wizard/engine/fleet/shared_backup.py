@@ -18,8 +18,9 @@ def with_fleet_locations(backup: BackupPlan | None, answers: Answers) -> BackupP
         return None
     # Branches already back up to headquarters, which is the single location that all sites copy to.
     locations = 1 if answers.offsite == "many-to-one" else backup.locations
-    # To restore at the other site, that site needs its own backup with room for everything.
-    locations = max(2, locations) if has_mutual_standby(answers) else locations
+    if has_mutual_standby(answers):
+        # To restore at the other site, that site needs its own backup with room for everything.
+        locations = max(2, locations)
     return replace(backup, locations=locations, offsite=backup.offsite if locations > 1 else None)
 
 

@@ -25,7 +25,7 @@ def switch_devices(cluster: ClusterConfiguration) -> dict[str, SwitchSet]:
     devices: dict[str, SwitchSet] = {}
     for switch_set in cluster.switch_sets:
         model = switch_set.model.id
-        first = 1 + sum(other.model.id == model for other in devices.values())
+        first = 1 + sum(1 for other in devices.values() if other.model.id == model)
         for number in range(first, first + total_count(switch_set.switches)):
             devices[f"{model}-{number}"] = switch_set
     return devices
@@ -44,7 +44,7 @@ class SiteSwitches:
         shared = {device for device, switch_set in devices.items() if switch_set.shared}
         if not shared <= self._models.keys():
             return None
-        used = {end for run in self._runs for end in (run.start, run.end)}
+        used = {run.start for run in self._runs} | {run.end for run in self._runs}
         reusable = [run for run in self._runs if run.network in SWITCH_OWN_NETWORKS]
         connected = []
         for run in runs:
@@ -58,20 +58,21 @@ class SiteSwitches:
         added = devices.keys() - self._models.keys()
         self._models |= {device: devices[device].model for device in added}
         known = added | shared
-        self._runs += (run for run in connected if known & {run.start.device, run.end.device})
+        self._runs.extend(run for run in connected if run.start.device in known or run.end.device in known)
         return tuple(connected)
 
     def _on_free_ports(self, run: CableRun, shared: set[str], used: set[PortEnd]) -> CableRun | None:
         ends = []
         for end in (run.start, run.end):
-            if end.device in shared:
-                alike = _ports_like(end, self._models[end.device])
-                if (free := next((port for port in alike if port not in used), None)) is None:
-                    return None
-                used.add(free)
-                ends.append(free)
-            else:
+            if end.device not in shared:
                 ends.append(end)
+                continue
+            alike = _ports_like(end, self._models[end.device])
+            free = next((port for port in alike if port not in used), None)
+            if free is None:
+                return None
+            used.add(free)
+            ends.append(free)
         return replace(run, start=ends[0], end=ends[1])
 
 
@@ -86,7 +87,9 @@ def _same_cable(run: CableRun, reusable: list[CableRun]) -> CableRun | None:
 
 def _ports_like(end: PortEnd, switch: Switch) -> Iterator[PortEnd]:
     """Yield the ports of a switch that have the same type as one of them."""
-    types = [(ports.gbps, ports.connector) for ports in switch.ports for _ in range(ports.count)]
+    types = []
+    for ports in switch.ports:
+        types.extend([(ports.gbps, ports.connector)] * ports.count)
     wanted = types[(end.port or 1) - 1]
     return (replace(end, port=number) for number, kind in enumerate(types, start=1) if kind == wanted)
 
@@ -95,7 +98,7 @@ def on_shared_switches(
     configuration: Configuration, designs: Sequence[SiteDesign], context: Context
 ) -> tuple[tuple[SiteDesign, ...], list[Finding]]:
     """Return the designs with their ports on shared switches, and a blocker for each cluster that finds none."""
-    sharing = {one.site for one in configuration.clusters if any(switches.shared for switches in one.switch_sets)}
+    sharing = {cluster.site for cluster in configuration.clusters if _shares_switches(cluster)}
     sites = {site: SiteSwitches() for site in sharing}
     connected = list(designs)
     blockers = []
@@ -103,9 +106,14 @@ def on_shared_switches(
         if cluster.site not in sites:
             continue
         design = designs[index].design
-        if (runs := sites[cluster.site].connect(cluster, design.cabling)) is None:
+        runs = sites[cluster.site].connect(cluster, design.cabling)
+        if runs is None:
             text = Text("{site}: the shared switches do not have enough suitable ports.", site=cluster.key)
             blockers.append(context.finding(Level.BLOCKER, "network.switches", text))
         else:
             connected[index] = replace(designs[index], design=replace(design, cabling=runs))
     return tuple(connected), blockers
+
+
+def _shares_switches(cluster: ClusterConfiguration) -> bool:
+    return any(switch_set.shared for switch_set in cluster.switch_sets)

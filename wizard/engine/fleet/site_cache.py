@@ -29,20 +29,33 @@ def _run_once(task: _SiteTask) -> Any:
 
 def cached_for_site(key: Hashable, context: Context, compute: Callable[[], _Result]) -> _Result:
     """Return a result that depends only on ``key`` and on the catalogue, rules and date of the context."""
-    result: _Result = _run_once(
-        _SiteTask((key, catalogue_cache_for(context.catalogue, context.rules), context.on), compute)
-    )
+    catalogue_cache = catalogue_cache_for(context.catalogue, context.rules)
+    task = _SiteTask((key, catalogue_cache, context.on), compute)
+    result: _Result = _run_once(task)
     return result
 
 
 def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
     """Return the part of a site's answers and of the shared backup that affects its cluster."""
-    backup: Hashable = None
-    if plan is not None and plan.server is not None:
-        local = (plan.server.machine, plan.servers_per_location, plan.locations, plan.is_copy_remote, not plan.offsite)
-        backup = (plan.link_mbps,) if plan.remote else local, plan.interval_minutes, plan.is_on_other_switches
     # The retention and the further copies of the backups do not affect a site's cluster.
     stated = answers.backup
     is_remote = plan is not None and (plan.remote or plan.is_on_other_switches)
     relevant = Backup(product=stated.product, qdevice=stated.qdevice, own_network=stated.own_network and not is_remote)
-    return replace(answers, backup=relevant, keep=Keep(), offsite="none"), backup
+    return replace(answers, backup=relevant, keep=Keep(), offsite="none"), _backup_key(plan)
+
+
+def _backup_key(plan: BackupPlan | None) -> Hashable:
+    if plan is None or plan.server is None:
+        return None
+    servers: Hashable
+    if plan.remote:
+        servers = (plan.link_mbps,)
+    else:
+        servers = (
+            plan.server.machine,
+            plan.servers_per_location,
+            plan.locations,
+            plan.is_copy_remote,
+            not plan.offsite,
+        )
+    return servers, plan.interval_minutes, plan.is_on_other_switches

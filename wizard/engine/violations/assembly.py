@@ -20,7 +20,7 @@ from wizard.engine.gpu.servers import gpu_faults
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import count_sata_drives, drive_counts
 from wizard.model.labels.names import describe_servers_of, short_part_name
-from wizard.model.parts.catalogue import ConfiguredPlatform, Part, Platform
+from wizard.model.parts.catalogue import ConfiguredPlatform, Drive, Part, Platform
 from wizard.model.parts.configuration import StorageArray
 from wizard.model.parts.node_group import Component, Cpus, NodeGroup, total_count
 from wizard.model.parts.server_options import is_option_for
@@ -57,22 +57,28 @@ def machine_faults(group: NodeGroup, storage: StorageKind, context: Context, ext
         yield from _added_part_faults(group, group.server)
     elif group.chassis is not None and group.cpus is not None:
         yield from _chassis_faults(group, group.chassis.part, group.cpus, storage, context, extra_cards)
-    yield from gpu_faults(group, context.catalogue) if group.gpus else ()
+    if group.gpus:
+        yield from gpu_faults(group, context.catalogue)
     yield from option_faults(group.components(), group)
-    yield from (*_pool_faults(group, storage), *_port_faults(group), *_subscription_faults(group))
+    yield from _pool_faults(group, storage)
+    yield from _port_faults(group)
+    yield from _subscription_faults(group)
 
 
 def option_faults(components: Iterable[Component[Part]], machine: NodeGroup) -> Iterator[Text]:
     """Yield each bought part that is sold for other servers."""
     if (server := machine.model) is None:
         return
-    for part in dict.fromkeys(one.part for one in components if one.part.restriction and not one.owned):
+    restricted = (component.part for component in components if component.part.restriction and not component.owned)
+    for part in dict.fromkeys(restricted):
         if not is_option_for(part, server):
             yield Text("{part} is an option for {servers}", part=part_text(part), servers=describe_servers_of(part))
 
 
 def _pool_faults(group: NodeGroup, storage: StorageKind) -> Iterator[Text]:
-    for pool in group.pools if storage is not StorageKind.CEPH else ():
+    if storage is StorageKind.CEPH:
+        return
+    for pool in group.pools:
         if not pool.groups and not all(drives.owned for drives in pool.drives):
             yield Text("{n:drive|drives} for a drive group of {width}", n=pool.drive_count, width=pool.width)
 
@@ -93,7 +99,8 @@ def _added_part_faults(group: NodeGroup, server: Server) -> Iterator[Text]:
     """Yield the additions to an existing server that exceed its free slots, as far as these are known."""
     texts = {"free_memory_slots": _too_many_modules, "free_bays": _too_many_drives, "free_pcie_slots": _too_many_cards}
     for kind, added in used_slots(group).items():
-        if (free := getattr(server, kind)) is not None and added > free:
+        free = getattr(server, kind)
+        if free is not None and added > free:
             yield texts[kind](added, free)
 
 
@@ -108,19 +115,32 @@ def _chassis_faults(
     # The maker has checked a configured server; its slots are not known, and the offer names any added card.
     if not (isinstance(platform, ConfiguredPlatform) and "pcie_slots" in platform.assumed):
         yield from _slot_faults(group, platform, cpus, context, extra_cards)
-    draw = group_power_draw(group) if platform.supply_watts else None
-    if draw is not None and (watts := draw.value(context.rules)) > max(platform.supply_watts):
-        yield Text("{watts} W for a power supply of {most} W", watts=watts, most=max(platform.supply_watts))
+    yield from _power_faults(group, platform, context)
+
+
+def _power_faults(group: NodeGroup, platform: Platform, context: Context) -> Iterator[Text]:
+    if not platform.supply_watts:
+        return
+    draw = group_power_draw(group)
+    if draw is None:
+        return
+    watts = draw.value(context.rules)
+    most = max(platform.supply_watts)
+    if watts > most:
+        yield Text("{watts} W for a power supply of {most} W", watts=watts, most=most)
 
 
 def _slot_faults(
     group: NodeGroup, platform: Platform, cpus: Cpus, context: Context, extra_cards: int
 ) -> Iterator[Text]:
     limits = chassis_limits(platform, cpus.count)
-    if (shortage := find_slot_shortage(limits, group.expansion_cards, extra_cards)) is not None:
-        text = Text("{n:OCP card|OCP cards} for {slots:OCP slot|OCP slots}", n=shortage.cards, slots=shortage.slots)
-        yield text if shortage.kind == "ocp" else _too_many_cards(shortage.cards, shortage.slots)
-    if (lanes := used_lanes(group, context.rules.whole(NVME_LANES_RULE))) > limits.lanes:
+    shortage = find_slot_shortage(limits, group.expansion_cards, extra_cards)
+    if shortage is not None and shortage.kind == "ocp":
+        yield Text("{n:OCP card|OCP cards} for {slots:OCP slot|OCP slots}", n=shortage.cards, slots=shortage.slots)
+    elif shortage is not None:
+        yield _too_many_cards(shortage.cards, shortage.slots)
+    lanes = used_lanes(group, context.rules.whole(NVME_LANES_RULE))
+    if lanes > limits.lanes:
         yield Text("drives and cards need {n} PCIe lanes, {there} are available", n=lanes, there=limits.lanes)
 
 
@@ -143,35 +163,44 @@ def _processor_faults(platform: Platform, cpus: Cpus) -> Iterator[Text]:
 def _memory_faults(group: NodeGroup, platform: Platform, cpus: Cpus) -> Iterator[Text]:
     limits = chassis_limits(platform, cpus.count)
     modules = total_count(group.memory)
-    for module in (component.part for component in group.memory if component.part.type != platform.memory_type):
-        yield Text("{part} does not fit", part=part_text(module))
+    for component in group.memory:
+        if component.part.type != platform.memory_type:
+            yield Text("{part} does not fit", part=part_text(component.part))
     if modules > limits.memory_slots:
         yield _too_many_modules(modules, limits.memory_slots)
     elif modules < cpus.count:
         yield Text("{n:memory module|memory modules} for {cpus:processor|processors}", n=modules, cpus=cpus.count)
-    if group.memory_bytes > (most := min(limits.memory_bytes, cpus.part.maximum_memory * cpus.count)):
+    most = min(limits.memory_bytes, cpus.part.maximum_memory * cpus.count)
+    if group.memory_bytes > most:
         yield Text("{size:size} of memory with a maximum of {most:size}", size=group.memory_bytes, most=most)
 
 
 def _drive_faults(group: NodeGroup, platform: Platform, storage: StorageKind) -> Iterator[Text]:
     if (shortage := find_bay_shortage(platform, occupied_bays(group))) is not None:
         yield _too_many_drives(*shortage)
-    drives = count_sata_drives(storage, group)
-    controller = group.controller
-    mode = "raid" if storage is StorageKind.RAID else "hba"
-    if drives and (controller is None or controller.part.mode != mode):
-        if mode == "raid":
-            yield Text("{n:drive|drives} without a RAID controller", n=drives)
-        elif sas := sum(number for drive, number in drive_counts(group) if drive.sas):
-            yield Text("{n:SAS drive|SAS drives} and no HBA", n=sas)
-        elif drives > platform.sata_ports:
-            yield Text(
-                "{n:SATA drive|SATA drives} for {ports:onboard port|onboard ports} and no HBA",
-                n=drives,
-                ports=platform.sata_ports,
-            )
+    yield from _controller_faults(group, platform, storage)
     if group.boot is None and storage is not StorageKind.SINGLE:
         yield Text("no boot drive")
+
+
+def _controller_faults(group: NodeGroup, platform: Platform, storage: StorageKind) -> Iterator[Text]:
+    drives = count_sata_drives(storage, group)
+    mode = "raid" if storage is StorageKind.RAID else "hba"
+    has_controller = group.controller is not None and group.controller.part.mode == mode
+    if not drives or has_controller:
+        return
+    if mode == "raid":
+        yield Text("{n:drive|drives} without a RAID controller", n=drives)
+        return
+    sas_drives = sum(number for drive, number in drive_counts(group) if drive.sas)
+    if sas_drives:
+        yield Text("{n:SAS drive|SAS drives} and no HBA", n=sas_drives)
+    elif drives > platform.sata_ports:
+        yield Text(
+            "{n:SATA drive|SATA drives} for {ports:onboard port|onboard ports} and no HBA",
+            n=drives,
+            ports=platform.sata_ports,
+        )
 
 
 def _port_faults(group: NodeGroup) -> Iterator[Text]:
@@ -188,11 +217,13 @@ def _port_faults(group: NodeGroup) -> Iterator[Text]:
 
 
 def _subscription_faults(group: NodeGroup) -> Iterator[Text]:
-    key = group.subscription
+    if group.subscription is None:
+        return
+    subscription = group.subscription.part
     sockets = group.sockets or 0
-    if key is not None and key.part.per == "socket" and key.part.sockets < sockets:
+    if subscription.per == "socket" and subscription.sockets < sockets:
         text = Text("{n:processor|processors} with a subscription for {covered:socket|sockets}")
-        yield text.filled(n=sockets, covered=key.part.sockets)
+        yield text.filled(n=sockets, covered=subscription.sockets)
 
 
 def array_violations(array: StorageArray, nodes: int, context: Context) -> Iterator[Reason]:
@@ -201,11 +232,13 @@ def array_violations(array: StorageArray, nodes: int, context: Context) -> Itera
     faults = []
     if array.occupied_bays > part.bays:
         faults.append(_too_many_drives(array.occupied_bays, part.bays))
-    faults += (
-        Text("{part} does not fit", part=part_text(drive))
-        for drive in dict.fromkeys(drives.part for pool in array.pools for drives in pool.components)
-        if getattr(drive, "family", None) != part.family or drive.form not in (part.form, "2.5in")
-    )
+    drive_models: list[Drive] = []
+    for pool in array.pools:
+        drive_models.extend(drives.part for drives in pool.components)
+    for drive in dict.fromkeys(drive_models):
+        fits = getattr(drive, "family", None) == part.family and drive.form in (part.form, "2.5in")
+        if not fits:
+            faults.append(Text("{part} does not fit", part=part_text(drive)))
     if part.ports.medium != "ethernet" and nodes > part.ports.count:
         faults.append(Text("{n:node|nodes} for {ports:port|ports} per controller", n=nodes, ports=part.ports.count))
     for fault in faults:

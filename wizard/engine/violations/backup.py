@@ -33,11 +33,14 @@ def backup_violations(
     adapters = (hardware.tape.adapters,) if hardware.tape else ()
     for fault in option_faults((*adapters, *hardware.removable), hardware.servers):
         yield context.reason(ASSEMBLY_RULE, Text("{machine}: {fault}.", machine=Text("Backup server"), fault=fault))
-    if (offsite := plan.offsite) is not None and offsite.server is not None:
-        for reason in _server_violations(offsite.server, plan.copied_bytes(offsite.servers_per_location), 0, context):
+    offsite = plan.offsite
+    if offsite is not None and offsite.server is not None:
+        copied = plan.copied_bytes(offsite.servers_per_location)
+        for reason in _server_violations(offsite.server, copied, adapter_slots=0, context=context):
             yield replace(reason, text=Text("Off-site copy: {text}", text=reason.text))
     media: list[tuple[str, Part, int, int]] = []
-    if (tape := plan.media.tape) is not None and hardware.tape is not None:
+    tape = plan.media.tape
+    if tape is not None and hardware.tape is not None:
         per_set = cartridges_per_set(stored, tape.media.native_bytes or 1).value(rules)
         media.append(("tape.fill", tape.media, per_set * tape.sets, total_count(hardware.tape.cartridges)))
     if (disks := plan.media.removable) is not None:
@@ -55,17 +58,22 @@ def backup_violations(
 
 def _removable_bay_violations(server: NodeGroup, drive: Drive, per_set: int, context: Context) -> Iterator[Reason]:
     """Yield a reason if one set of removable disks does not fit beside the server's own drives."""
-    if server.chassis is not None and (free := free_bays(server.chassis.part, server, drive)) < per_set:
+    if server.chassis is None:
+        return
+    free = free_bays(server.chassis.part, server, drive)
+    if free < per_set:
         text = Text("A set of removable disks needs {n:free bay|free bays}; the backup server has {free} of that size.")
         yield context.reason(ASSEMBLY_RULE, text.filled(n=per_set, free=max(0, free)))
 
 
 def _server_violations(server: BackupServer, stored: int, adapter_slots: int, context: Context) -> Iterator[Reason]:
     yield from standalone_violations(server.machine, StorageKind.ZFS, context, adapter_slots)
-    if (missing := stored - server.usable_bytes) > 0:
-        text = Text("The backup server is short of {size:size} of backup capacity.", size=missing)
+    missing_capacity = stored - server.usable_bytes
+    if missing_capacity > 0:
+        text = Text("The backup server is short of {size:size} of backup capacity.", size=missing_capacity)
         yield context.reason("backup.fill_limit", text)
     memory = backup_server_memory(server.store.pool_bytes).value(context.rules)
-    if (missing := memory - server.machine.memory_bytes) > 0:
-        text = Text("The backup server is short of {size:size} of memory.", size=missing)
+    missing_memory = memory - server.machine.memory_bytes
+    if missing_memory > 0:
+        text = Text("The backup server is short of {size:size} of memory.", size=missing_memory)
         yield context.reason("backup.memory_per_tib", text)

@@ -41,16 +41,15 @@ def required_capacity(cluster: ResolvedCluster, context: Context) -> dict[int, R
     """Return the required cores and memory, by number of failed nodes; with headroom if the limits ask for it."""
     demand = context.demand
     limits = context.limits
-    required = {0: (demand.weighted_vcpus, demand.required_memory_bytes)}
+
+    def needed_for(vcpus: int, memory_bytes: int) -> Resources:
+        cores = CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core)
+        return Resources(_with_headroom(cores, limits.cpu_fill), _with_headroom(memory_bytes, limits.memory_fill))
+
+    required = {0: needed_for(demand.weighted_vcpus, demand.required_memory_bytes)}
     if cluster.shape.failures and demand.surviving_guests:
-        required[cluster.shape.failures] = (demand.surviving_vcpus, demand.surviving_memory_bytes)
-    return {
-        failures: Resources(
-            _with_headroom(CORES_NEEDED_FORMULA(vcpus=vcpus, ratio=demand.vcpus_per_core), limits.cpu_fill),
-            _with_headroom(size, limits.memory_fill),
-        )
-        for failures, (vcpus, size) in required.items()
-    }
+        required[cluster.shape.failures] = needed_for(demand.surviving_vcpus, demand.surviving_memory_bytes)
+    return required
 
 
 def _with_headroom(amount: int, fill: Fraction) -> int:
@@ -61,10 +60,11 @@ def compute_shortfall(
     cluster: ResolvedCluster, amounts: Sequence[int], resource: ComputeResource, context: Context
 ) -> tuple[int, int]:
     """Return the worst shortfall of cores or memory [bytes] with these amounts per node, and the nodes down then."""
-    missing, failures = max(
-        (needed.amount(resource) - sum(cluster.surviving_amounts(amounts, failures)), failures)
-        for failures, needed in required_capacity(cluster, context).items()
-    )
+    shortfalls = []
+    for failures, needed in required_capacity(cluster, context).items():
+        available = sum(cluster.surviving_amounts(amounts, failures))
+        shortfalls.append((needed.amount(resource) - available, failures))
+    missing, failures = max(shortfalls)
     return max(0, missing), failures
 
 
@@ -75,11 +75,10 @@ def _worst_shortfall(cluster: ResolvedCluster, resource: ComputeResource, contex
 def total_shortfall(cluster: ResolvedCluster, context: Context) -> Shortfall:
     """Return the shortfall in total cores, memory and storage."""
     pools = pool_capacities(cluster, context)
-    return Shortfall(
-        _worst_shortfall(cluster, "cores", context)[0],
-        _worst_shortfall(cluster, "memory", context)[0],
-        0 if pools is None else pools.shortfall(context.demand),
-    )
+    cores, _ = _worst_shortfall(cluster, "cores", context)
+    memory_bytes, _ = _worst_shortfall(cluster, "memory", context)
+    usable_bytes = 0 if pools is None else pools.shortfall(context.demand)
+    return Shortfall(cores, memory_bytes, usable_bytes)
 
 
 def describe_shortfall(missing: Shortfall) -> Iterator[tuple[str, Text]]:
@@ -99,8 +98,9 @@ def capacity_violations(
     missing = total_shortfall(cluster, context)
     for rule, amount in describe_shortfall(missing):
         yield context.reason(rule, _describe_missing(cluster, rule, amount, context))
-    yield from gpu_violations(cluster, context) if context.demand.gpus else ()
-    exhausted = sum(not node.cores or not node.memory_bytes for node in cluster.node_capacities)
+    if context.demand.gpus:
+        yield from gpu_violations(cluster, context)
+    exhausted = sum(1 for node in cluster.node_capacities if not node.cores or not node.memory_bytes)
     if exhausted and cluster.shape.storage is StorageKind.CEPH:
         text = Text("On {n:server|servers}, the host and its drives alone use all cores or all memory.", n=exhausted)
         yield context.reason("host.memory", text)
@@ -127,11 +127,11 @@ def storage_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
     shape = cluster.shape
     largest = context.demand.largest_disk_bytes
     if shape.storage is StorageKind.ZFS and cluster.hardware.storage_specified:
-        large_enough = sum(
-            group.count
-            for group, _ in cluster.groups
-            if sum(local_pool_size(shape.storage, pool, context.rules).usable_bytes for pool in group.pools) >= largest
-        )
+        large_enough = 0
+        for group, _ in cluster.groups:
+            usable = sum(local_pool_size(shape.storage, pool, context.rules).usable_bytes for pool in group.pools)
+            if usable >= largest:
+                large_enough += group.count
         if large_enough < shape.copies:
             text = Text("The largest VM needs {size:size} on each of {n:server|servers}.", size=largest, n=shape.copies)
             yield context.reason("existing.storage", text)
@@ -141,13 +141,17 @@ def storage_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
 
 
 def _speed_violations(cluster: ResolvedCluster, pool: ClusterPool, context: Context) -> Iterator[Reason]:
-    shape = cluster.shape
+    is_ceph = cluster.shape.storage is StorageKind.CEPH
     needed = context.demand.iops
     iops = planned_iops(cluster, pool, context) if needed else None
-    if needed and iops is not None and (planned := iops.value(context.rules)) < needed:
-        text = Text("The drives are sized for {done} IOPS; the VMs need {needed}.", done=planned, needed=needed)
-        yield context.reason("ceph.iops_read_thread" if shape.storage is StorageKind.CEPH else "local.iops_share", text)
-    osds = rebuild.min_osds_for_rebuild(shape, pool.slowest_drive, context) if shape.storage is StorageKind.CEPH else 0
+    if needed and iops is not None:
+        planned = iops.value(context.rules)
+        if planned < needed:
+            text = Text("The drives are sized for {done} IOPS; the VMs need {needed}.", done=planned, needed=needed)
+            yield context.reason("ceph.iops_read_thread" if is_ceph else "local.iops_share", text)
+    if not is_ceph:
+        return
+    osds = rebuild.min_osds_for_rebuild(cluster.shape, pool.slowest_drive, context)
     if osds and pool.drives_per_machine < osds:
         text = Text(
             "A rebuild within {hours:number} h needs {n:OSD|OSDs} per node.",
@@ -157,14 +161,26 @@ def _speed_violations(cluster: ResolvedCluster, pool: ClusterPool, context: Cont
         yield context.reason("ceph.recovery_out_s", text)
 
 
-def _placement_violations(cluster: ResolvedCluster, context: Context, placements: GuestPlacements) -> Iterator[Reason]:
-    threads = [group.threads for group, _ in cluster.groups for _ in range(group.count)]
-    for failures in required_capacity(cluster, context) if min(threads) < context.demand.largest_vcpus else ():
+def _too_wide_guest_reason(cluster: ResolvedCluster, context: Context) -> Reason | None:
+    """Return a reason if a VM has more vCPUs than any node that is left for it has threads."""
+    threads: list[int] = []
+    for group, _ in cluster.groups:
+        threads.extend([group.threads] * group.count)
+    if min(threads) >= context.demand.largest_vcpus:
+        return None
+    for failures in required_capacity(cluster, context):
         widest = max(guests.vcpus for guests in context.demand.classes if guests.ha or not failures)
-        if widest > (most := max(cluster.surviving_amounts(threads, failures))):
+        most = max(cluster.surviving_amounts(threads, failures))
+        if widest > most:
             text = Text("A VM has {n:vCPU|vCPUs}; the largest remaining server for it has {most:thread|threads}.")
-            yield context.reason("host.threads", text.filled(n=widest, most=most))
-            return
+            return context.reason("host.threads", text.filled(n=widest, most=most))
+    return None
+
+
+def _placement_violations(cluster: ResolvedCluster, context: Context, placements: GuestPlacements) -> Iterator[Reason]:
+    if (reason := _too_wide_guest_reason(cluster, context)) is not None:
+        yield reason
+        return
     if (failure := placements.find_failure(cluster)) is not None:
         text = Text(
             "Total capacity is sufficient, but a VM cannot be split: with {n:server|servers}, a "

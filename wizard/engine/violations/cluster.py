@@ -67,7 +67,9 @@ def standalone_violations(
 ) -> Iterator[Reason]:
     """Yield the reasons why a backup server or tie-breaker cannot be built or cabled."""
     yield from assembly_violations(machine, storage, context, extra_cards)
-    links = (PortClass(ports.gbps, ports.connector) for ports in machine.connections for _ in range(ports.count))
+    links: list[PortClass] = []
+    for ports in machine.connections:
+        links.extend([PortClass(ports.gbps, ports.connector)] * ports.count)
     yield from cable_violations(links, machine.cables, context)
 
 
@@ -78,7 +80,8 @@ def _layout_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
     if allowed and not allowed[0] <= shape.nodes <= allowed[-1]:
         text = Text("{n:node|nodes}; this topology meets the requirements with {fewest} to {most}.")
         yield context.reason("cluster.nodes_minimum", text.filled(n=shape.nodes, fewest=allowed[0], most=allowed[-1]))
-    if (rooms := planned_rooms(shape.topology, context)) > shape.sites:
+    rooms = planned_rooms(shape.topology, context)
+    if rooms > shape.sites:
         text = Text("The loss of a site must be tolerated: this needs equally many nodes at each of {n:site|sites}.")
         yield context.reason("cluster.stretch_nodes_per_site", text.filled(n=rooms))
     if shape.has_adjustable_copies:
@@ -91,17 +94,21 @@ def _layout_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
     if shape.storage is StorageKind.CEPH and rebuild.required_rebuild_rate(shape, context) is None:
         yield from collect_reasons(rebuild.rebuild_time_reason(shape, 1, context))
     if shape.storage not in (StorageKind.CEPH, StorageKind.SINGLE):
-        layouts = (drive_groups(member.drives) for pool in cluster.pools for member in pool.members)
-        tolerated = min((groups.tolerated for groups in layouts), default=answers.disk_failures)
-        yield from collect_reasons(check_drive_failures(context, tolerated))
+        tolerated: list[int] = []
+        for pool in cluster.pools:
+            tolerated.extend(drive_groups(member.drives).tolerated for member in pool.members)
+        yield from collect_reasons(check_drive_failures(context, min(tolerated, default=answers.disk_failures)))
 
 
 def _erasure_violation(cluster: ResolvedCluster, context: Context) -> Reason | None:
     """Check the stored profile, or else the smallest one that the VM groups' request allows."""
     shape = cluster.shape
     stored = cluster.hardware.erasure
-    asked = erasure.requested_profiles(context) if context.answers.guests.asks_for_erasure else ()
-    chunks = chunks_of(stored) if stored and context.demand.coded.data else next(iter(asked), None)
+    chunks = None
+    if stored and context.demand.coded.data:
+        chunks = chunks_of(stored)
+    elif context.answers.guests.asks_for_erasure:
+        chunks = next(iter(erasure.requested_profiles(context)), None)
     if chunks is None or shape.storage is not StorageKind.CEPH:
         return None
     reason = erasure.profile_reason(chunks, shape.topology, shape.sites, context)
@@ -115,6 +122,7 @@ def _replica_violations(cluster: ResolvedCluster, context: Context) -> Iterator[
     if copies < required - context.rules("choice.copies_fewer"):
         text = Text("{n:replica|replicas}; the planned failures require {required}.", n=copies, required=required)
         yield context.reason("choice.copies_fewer", text)
-    if copies > (most := min(shape.nodes, shape.copies)):
+    most = min(shape.nodes, shape.copies)
+    if copies > most:
         text = Text("{n:replica|replicas}; at most {most} are possible on these nodes.", n=copies, most=most)
         yield context.reason("ceph.copies_maximum", text)

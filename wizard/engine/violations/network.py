@@ -36,7 +36,9 @@ def missing_ports(group: NodeGroup, need: NetworkNeed, rules: Rulebook) -> int:
     if not is_storage or not group.server.ports:
         return 0
     fast = sum(ports.count for ports in group.server.ports if ports.gbps >= gbps)
-    spare = sum(ports.count for ports in group.server.ports) - (need.fabric is not Fabric.PAIR)
+    spare = sum(ports.count for ports in group.server.ports)
+    if need.fabric is not Fabric.PAIR:
+        spare -= 1  # the port for the guests
     return max(0, need.links - listed - min(fast, spare))
 
 
@@ -47,7 +49,8 @@ def network_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
         is_storage = need.name in NODE_STORAGE_NETWORKS
         name = NETWORK_LABELS[need.name]
         gbps = min_storage_gbps(need, rules) if is_storage else need.gbps
-        if lacking := sum(group.count for group, _ in cluster.groups if missing_ports(group, need, rules)):
+        lacking = sum(group.count for group, _ in cluster.groups if missing_ports(group, need, rules))
+        if lacking:
             text = Text(
                 "{network} needs {links} × {gbps} Gbit/s per node; {n:server has|servers have} too few such ports."
             )
@@ -57,14 +60,14 @@ def network_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
             text = Text("{network} needs {gbps} Gbit/s; the switches provide {there:number}.")
             text = text.filled(network=name, gbps=min_storage_gbps(need, rules), there=cluster.network.lan_gbps)
             yield context.reason("network.ceph_gbps_minimum", text)
-        if need.name == CEPH_NETWORK and kind.gbps < (fast := rebuild_gbps(cluster.shape, context) or 0):
+        for_rebuild = rebuild_gbps(cluster.shape, context) if need.name == CEPH_NETWORK else None
+        if for_rebuild and kind.gbps < for_rebuild:
             text = Text("A rebuild within {hours:number} h needs {gbps} Gbit/s; the ports have {there}.")
-            text = text.filled(hours=context.answers.rebuild_hours, gbps=fast, there=kind.gbps)
+            text = text.filled(hours=context.answers.rebuild_hours, gbps=for_rebuild, there=kind.gbps)
             yield context.reason("ceph.recovery_link_share", text)
     yield from _switch_violations(cluster, context)
-    yield from cable_violations(
-        (link.kind for link in cluster_links(cluster, context)), cluster.hardware.cables, context
-    )
+    links = (link.kind for link in cluster_links(cluster, context))
+    yield from cable_violations(links, cluster.hardware.cables, context)
 
 
 def lacks_fast_switches(cluster: ResolvedCluster, need: NetworkNeed, rules: Rulebook) -> bool:
@@ -94,10 +97,14 @@ def cable_violations(links: Iterable[PortClass], cables: Sequence[Cables], conte
     needed: Counter[tuple[str, Text]] = Counter()
     for kind, number in Counter(kind for kind in links if kind.connector).items():
         cable = find_cable(kind, cables)
-        unlisted = Text("{gbps} Gbit/s {connector}", gbps=kind.gbps, connector=kind.connector)
-        needed[("", unlisted) if cable is None else (cable.id, part_text(cable))] += number
-    for (part, name), number in needed.items():
-        if number > (there := sum(cable.count for cable in cables if cable.part.id == part)):
+        if cable is None:
+            unlisted = Text("{gbps} Gbit/s {connector}", gbps=kind.gbps, connector=kind.connector)
+            needed["", unlisted] += number
+        else:
+            needed[cable.id, part_text(cable)] += number
+    for (part_id, name), number in needed.items():
+        there = sum(listed.count for listed in cables if listed.part.id == part_id)
+        if number > there:
             text = Text(
                 "Cables: {n} × {cable} are needed; the configuration has {there}.", n=number, cable=name, there=there
             )
