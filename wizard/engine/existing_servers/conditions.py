@@ -177,21 +177,25 @@ def _drive_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
 
 def _ceph_pool_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     """Yield a condition for each pool whose size or min_size differs from the assessed values."""
-    planned = {"size": plan.cluster.shape.copies, "least": plan.context.rules.whole("ceph.min_size")}
-    for pool in plan.existing.ceph_pools if plan.cluster.shape.storage is StorageKind.CEPH else ():
-        if (pool.size, pool.min_size) == tuple(planned.values()):
+    shape = plan.cluster.shape
+    size = shape.copies
+    min_size = plan.context.rules.whole("ceph.min_size")
+    if shape.storage is not StorageKind.CEPH:
+        return
+    for pool in plan.existing.ceph_pools:
+        if pool.size == size and pool.min_size == min_size:
             continue
         text = Text(
             "A Ceph pool has size {has} and min_size {has_least}; the verdict assumes size {size} and min_size {least}."
-        ).filled(has=pool.size, has_least=pool.min_size, **planned)
+        ).filled(has=pool.size, has_least=pool.min_size, size=size, least=min_size)
         key = "ceph.min_size/differs"
-        if pool.min_size < planned["least"]:
+        if pool.min_size < min_size:
             key = "ceph.min_size/single-replica"
             text = Text("{pool} The pool accepts writes with a single replica, and these can be lost.", pool=text)
-        elif pool.size - plan.cluster.shape.host_failures < pool.min_size:
+        elif pool.size - shape.host_failures < pool.min_size:
             key = "ceph.min_size/vms-stop"
             text = Text("{pool} In the planned failure, the VMs on this pool stop.", pool=text)
-        clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(**planned)
+        clause = Text("the Ceph pools are set to size {size} and min_size {least}").filled(size=size, least=min_size)
         yield VerdictCondition(clause, _build_warning(plan, key, text))
 
 

@@ -24,7 +24,7 @@ from wizard.engine.search.layout import SizedLayout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.upgrade_search.inventory import server_of_group
 from wizard.engine.upgrade_search.plan import ExtensionPlan, has_additions
-from wizard.model.inputs.project import Existing
+from wizard.model.inputs.project import Existing, ExtensionKind
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.catalogue import Part
 from wizard.model.parts.configuration import ClusterConfiguration
@@ -47,20 +47,26 @@ def describe_extension(
     existing = inputs.existing
     design = sized.design
     assert design is not None
-    owned = [(request.owned, one.plan) for request, one in sized.clusters if request.owned and one.plan]
+    owned = [(request.owned, proposal.plan) for request, proposal in sized.clusters if request.owned and proposal.plan]
     plans = [plan for _, plan in owned]
     design = with_inventory_findings(design, owned, inputs, context, (*unused, *_replaced_servers(sized, context)))
     design = block_omissions(design, search.backup, search.cache)
-    ways = {plan.way for plan in plans if plan.new or any(map(has_additions, plan.kept))}
-    ways = ways or {"nodes" if len(plans) < len(sized.clusters) else "parts"}
     return Extension.of(
         with_first_limit(design, context),
-        way=ways.pop() if len(ways) == 1 else "both",
+        way=_overall_way(plans, len(sized.clusters)),
         title=_extension_title(plans, design, inputs),
         work=_describe_work(plans, existing),
         kept=tuple(_servers(sized, context, owned=True)),
         added=tuple(_servers(sized, context, owned=False)),
     )
+
+
+def _overall_way(plans: Sequence[ExtensionPlan], cluster_count: int) -> ExtensionKind:
+    """Return the kind of extension of all clusters together. A cluster without a plan has only new nodes."""
+    ways = {plan.way for plan in plans if plan.new or any(map(has_additions, plan.kept))}
+    if not ways:
+        return "nodes" if len(plans) < cluster_count else "parts"
+    return ways.pop() if len(ways) == 1 else "both"
 
 
 def with_inventory_findings(
@@ -99,7 +105,9 @@ def _replaced_servers(sized: SizedLayout, context: Context) -> Iterator[Finding]
 
 def _servers(sized: SizedLayout, context: Context, *, owned: bool) -> Iterator[Server]:
     for request, proposal in sized.clusters:
-        for group in proposal.cluster.groups if proposal.cluster else ():
+        if proposal.cluster is None:
+            continue
+        for group in proposal.cluster.groups:
             if group.owned == owned:
                 server = server_of_group(group, group.site or request.rooms[0].name or None, context.on.year)
                 yield server.model_copy(update={"cluster": request.name})
@@ -148,7 +156,12 @@ def _describe_additions(design: Design) -> Iterator[Text]:
         for label, number in zip(_ADDITION_LABELS, _count_additions(hardware), strict=True):
             totals[label] += number * cluster.count
     yield from (label.filled(n=totals[label]) for label in _ADDITION_LABELS if totals[label])
-    if servers := backup and backup.added_servers + backup.servers.count * (not backup.servers.owned):
+    if backup is None:
+        return
+    servers = backup.added_servers
+    if not backup.servers.owned:
+        servers += backup.servers.count
+    if servers:
         yield Text("{n:backup server|backup servers}", n=servers)
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import islice
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import StorageKind
@@ -54,11 +53,12 @@ def _deciding_stopped_vms(plan: ExtensionPlan, years: int) -> int:
     if not stopped or not (plan.shortfall.cores or plan.shortfall.memory_bytes):
         return 0
     groups = tuple(
-        one.model_copy(update={"disks_only": True}) if one.stopped else one for one in context.answers.groups
+        group.model_copy(update={"disks_only": True}) if group.stopped else group for group in context.answers.groups
     )
     answers = replace(context.answers.with_groups(groups, context.rules), years=years)
     without = replace(context, answers=answers, demand=project_demand(answers, Ledger(context.rules)))
-    return 0 if any(describe_shortfall(replace(plan, context=without).shortfall)) else stopped
+    is_still_short = any(describe_shortfall(replace(plan, context=without).shortfall))
+    return 0 if is_still_short else stopped
 
 
 def _explain_cpu_load(plan: ExtensionPlan) -> Iterator[Text]:
@@ -83,7 +83,9 @@ def _explain_storage_shortfall(plan: ExtensionPlan) -> Iterator[Text]:
     if used is not None and disks - used >= (today.shortfall.usable_bytes or plan.shortfall.usable_bytes):
         text = Text("VM disks are counted at their full size of {disks:size}; {used:size} is currently in use.")
         yield text.filled(disks=disks, used=used)
-    for system in plan.existing.storage if plan.cluster.shape.storage is StorageKind.EXTERNAL else ():
+    if plan.cluster.shape.storage is not StorageKind.EXTERNAL:
+        return
+    for system in plan.existing.storage:
         if system.other_data:
             text = Text(
                 "Other data takes up {other:size} of the storage system’s {size:size}. If this is additional VM "
@@ -121,11 +123,13 @@ def explain_no_topology(search: ExtensionSearch, tried: Sequence[TopologyTrial])
     """Return the headline and reason for servers that cannot form any suitable topology."""
     answers = search.context.answers
     server_count = search.server_count
-    plans = (plan for kind in search.topology_kinds for plan in islice(search.initial_plans(kind), 1))
-    if (plan := min(plans, key=lambda plan: plan.new_node_count, default=None)) is not None:
+    first_plans = (next(search.initial_plans(kind), None) for kind in search.topology_kinds)
+    plan = min(filter(None, first_plans), key=lambda plan: plan.new_node_count, default=None)
+    if plan is not None:
         servers = Text("Meeting the requirements takes at least {n:more server|more servers}.", n=plan.new_node_count)
         # More servers do not mend missing graphics cards.
-        explanation = join_texts([servers, *(one.text for one in plan.violations() if one.rule == GPU_RULE)], " ")
+        gpu_texts = [violation.text for violation in plan.violations() if violation.rule == GPU_RULE]
+        explanation = join_texts([servers, *gpu_texts], " ")
     elif server_count > answers.nodes_maximum:
         explanation = Text(
             "Clusters are planned with up to {n:node|nodes}: assess each cluster in a separate project.",
@@ -133,10 +137,7 @@ def explain_no_topology(search: ExtensionSearch, tried: Sequence[TopologyTrial])
         )
     else:
         preferred = Topology.STRETCH_CEPH if answers.survive_site_loss else Topology.HCI_CEPH
-        reasons = [
-            reason.text
-            for result in sorted(tried, key=lambda result: result.id is not preferred)
-            for reason in result.reasons
-        ]
-        explanation = next(iter(reasons), Text("They cannot form the topology specified in the project."))
+        preferred_first = sorted(tried, key=lambda trial: trial.id is not preferred)
+        first_reasons = (trial.reasons[0].text for trial in preferred_first if trial.reasons)
+        explanation = next(first_reasons, Text("They cannot form the topology specified in the project."))
     return Text("No, not as they are"), explanation

@@ -112,8 +112,9 @@ def owned_layouts(inputs: ExistingInputs, search: ProjectSearch, *, has_failover
     if built.topology is Topology.FLEET:
         layouts = [Layout.of(answers_for(built, answers), context.rules)]
     else:
-        spans = Topology.STRETCH_CEPH in (answers.pins.topology, existing.topology)
-        layouts = _inventory_layouts(context, spans or any(one.rooms > 1 for one in built.clusters), has_failover)
+        is_stretched = Topology.STRETCH_CEPH in (answers.pins.topology, existing.topology)
+        spans_rooms = is_stretched or any(cluster.rooms > 1 for cluster in built.clusters)
+        layouts = _inventory_layouts(context, spans_rooms, has_failover)
     return [layout._replace(requests=with_owned_servers(layout.requests, inputs, search.context)) for layout in layouts]
 
 
@@ -124,11 +125,13 @@ def _inventory_layouts(context: Context, spans_rooms: bool, has_failover: bool) 
     if is_one_cluster and not (spans_rooms and joinable_rooms(answers)):
         return [single]
     is_separable = fleet_exclusion_reason(context, has_failover) is None
-    fleets = [one for one in fleet_layouts(context, spans_rooms=spans_rooms) if one.answers.rooms or is_separable]
-    may_span = (spans_rooms or answers.survive_site_loss) and any(
-        not kind.exclusion_reasons(context) for kind in TOPOLOGY_SPECS
-    )
-    return [single, *fleets] if may_span or not fleets else fleets
+    all_fleets = fleet_layouts(context, spans_rooms=spans_rooms)
+    fleets = [layout for layout in all_fleets if layout.answers.rooms or is_separable]
+    needs_rooms = spans_rooms or answers.survive_site_loss
+    may_span = needs_rooms and any(not kind.exclusion_reasons(context) for kind in TOPOLOGY_SPECS)
+    if may_span or not fleets:
+        return [single, *fleets]
+    return fleets
 
 
 def with_owned_servers(
@@ -138,20 +141,22 @@ def with_owned_servers(
     existing = inputs.existing
     if existing.configuration is not None and existing.configuration.clusters:
         return _with_built_clusters(requests, existing.configuration.all_owned(), inputs)
-    servers = [list(_equipment_of(request, existing.servers, context)) for request in requests]
-    equipped = [request for request, own in zip(requests, servers, strict=True) if own]
+    servers_by_request = [list(_equipment_of(request, existing.servers, context)) for request in requests]
+    equipped = [request for request, servers in zip(requests, servers_by_request, strict=True) if servers]
     running = min(equipped, key=lambda request: request.role != "main", default=None)
 
-    def with_servers(request: ClusterRequest, own: list[Server]) -> ClusterRequest:
-        count = sum(server.count for server in own)
+    def with_servers(request: ClusterRequest, servers: list[Server]) -> ClusterRequest:
+        if not servers:
+            return request
+        count = sum(server.count for server in servers)
         described = described_for(existing, count, context.rules, is_first=request is running)
         if existing.datastores:
             datastores = tuple(_equipment_of(request, _mounts(existing.datastores), context))
             described = described.model_copy(update={"datastores": datastores})
-        stated = described.model_copy(update={"servers": tuple(own)})
-        return replace(request, owned=_without_unfit(stated, request, inputs, context)) if own else request
+        stated = described.model_copy(update={"servers": tuple(servers)})
+        return replace(request, owned=_without_unfit(stated, request, inputs, context))
 
-    return tuple(map(with_servers, requests, servers))
+    return tuple(map(with_servers, requests, servers_by_request))
 
 
 def _mounts(datastores: Sequence[Datastore]) -> list[Datastore]:
@@ -166,17 +171,16 @@ def _without_unfit(stated: Existing, request: ClusterRequest, inputs: ExistingIn
     """Return a cluster's servers, of which those that cannot run any VM are retired. A witness need not run any."""
     witnesses = {site.name for site in request.answers.witnesses}
     nodes = [server for server in stated.servers if server.site not in witnesses]
-    unfit = tuple(
-        server
-        for server in (nodes if context.rules(SUPPORTED_UPGRADES_RULE) and not inputs.keeps_unfit else ())
-        if is_unfit(inputs.hardware.completed(server), request.answers.groups, context.rules)
-    )
-    is_all = bool(unfit) and len(unfit) == len(nodes)
-    if unfit and not is_all:
+    unfit: tuple[Server, ...] = ()
+    if context.rules(SUPPORTED_UPGRADES_RULE) and not inputs.keeps_unfit:
+        groups = request.answers.groups
+        unfit = tuple(server for server in nodes if is_unfit(inputs.hardware.completed(server), groups, context.rules))
+    are_all_unfit = bool(unfit) and len(unfit) == len(nodes)
+    if unfit and not are_all_unfit:
         retired = stated.retire + sum(server.count for server in unfit)
         servers = tuple(server for server in stated.servers if server not in unfit)
         stated = stated.model_copy(update={"servers": servers, "retire": retired})
-    return replace(owned_servers(stated, inputs, context.catalogue), unfit=unfit, is_unfit=is_all)
+    return replace(owned_servers(stated, inputs, context.catalogue), unfit=unfit, is_unfit=are_all_unfit)
 
 
 def described_for(existing: Existing, servers: int, rules: Rulebook, *, is_first: bool) -> Existing:
@@ -200,11 +204,17 @@ def _equipment_of(request: ClusterRequest, items: Sequence[Equipment], context: 
     answers: Answers = context.answers
     spans: bool = request.site is None or len(request.rooms) > 1
     known = {site.name for site in (*answers.sites, *answers.witnesses)} - {""}
-    own = {site.name or None for site in (*request.rooms, *(answers.witnesses if spans else ()))}
-    further = {one.name for one in answers.further_clusters if request.site is not None and (one.site or None) in own}
+    request_sites = {room.name or None for room in request.rooms}
+    if spans:
+        request_sites.update(witness.name or None for witness in answers.witnesses)
+    further = set()
+    if request.site is not None:
+        further = {cluster.name for cluster in answers.further_clusters if (cluster.site or None) in request_sites}
+    main_site = answers.main_site.name or None
     for item in items:
-        site = item.site if item.site in known else answers.main_site.name or None
-        if site in own and (item.cluster if item.cluster in further else None) == request.name:
+        site = item.site if item.site in known else main_site
+        cluster_name = item.cluster if item.cluster in further else None
+        if site in request_sites and cluster_name == request.name:
             yield item.model_copy(update={"site": site if spans else None, "cluster": None})
 
 
@@ -212,11 +222,13 @@ def owned_servers(stated: Existing, inputs: ExistingInputs, parts: Catalogue) ->
     """Return the servers of one cluster with the properties that can be looked up."""
     hardware = inputs.hardware
     completed = map(hardware.completed, stated.servers)
-    servers = tuple(one.model_copy(update={"core_share": hardware.core_share(one, parts.cpus)}) for one in completed)
-    vendors = Counter(vendor for server in servers if (vendor := hardware.vendor(server)) is not None)
+    servers = tuple(
+        server.model_copy(update={"core_share": hardware.core_share(server, parts.cpus)}) for server in completed
+    )
+    vendors = Counter(vendor for vendor in map(hardware.vendor, servers) if vendor is not None)
     return OwnedServers(
-        stated.model_copy(update={"servers": servers}),
-        stated,
+        existing=stated.model_copy(update={"servers": servers}),
+        as_stated=stated,
         cpu_vendor=max(vendors, key=vendors.__getitem__, default=None),
         needs_subscriptions=inputs.needs_subscriptions,
     )
@@ -232,11 +244,16 @@ def _with_built_clusters(
     owned = {}
     for request, cluster in zip(matched, built.clusters, strict=False):
         running = inputs.existing.model_copy(update={"servers": (), "topology": cluster.topology, "replication": None})
-        hardware = cluster.unplaced()
-        owned[request.key] = OwnedServers(running, running, hardware, built.quorum_host is not None)
-    return tuple(
-        replace(one, owned=owned[one.key], needs_servers=True) if one.key in owned else one for one in requests
-    )
+        owned[request.key] = OwnedServers(
+            existing=running, as_stated=running, built=cluster.unplaced(), has_quorum_host=built.quorum_host is not None
+        )
+
+    def with_built_cluster(request: ClusterRequest) -> ClusterRequest:
+        if request.key not in owned:
+            return request
+        return replace(request, owned=owned[request.key], needs_servers=True)
+
+    return tuple(map(with_built_cluster, requests))
 
 
 def check_unused_servers(layout: Layout, inputs: ExistingInputs, context: Context) -> Iterator[Finding]:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import chain
+from typing import Literal, NamedTuple
 
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.cluster.shape import StorageKind
@@ -28,7 +29,7 @@ from wizard.engine.existing_servers.unfit import check_unfit, describe_unfit
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.requirements.context import Context, build_finding
-from wizard.engine.requirements.requests import ClusterRequest, requests_of
+from wizard.engine.requirements.requests import ClusterRequest, OwnedServers, requests_of
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.given_hardware import size_closest
@@ -46,6 +47,7 @@ from wizard.model.parts.configuration import NO_HARDWARE, Configuration
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment, Extension, Shortfall, has_ended
+from wizard.model.results.findings import Finding
 from wizard.model.results.runway import ResourceRunway, first_limit
 from wizard.model.values.calculation import Calculation
 from wizard.model.values.judgement import Level
@@ -71,15 +73,29 @@ def assess_existing(inputs: ExistingInputs, search: ProjectSearch, best_new: Des
         because = Text("They have not been specified, so only the additions are sized.")
         extension = describe_extension(size_clusters((), search), inputs, search)
         return ExistingAssessment(
-            "enough", answer, because, None, None, None, Shortfall(), (), extension, (), (), (), ()
+            verdict="enough",
+            answer=answer,
+            because=because,
+            topology=None,
+            failures_tolerated=None,
+            lasts_until=None,
+            missing=Shortfall(),
+            lasting=(),
+            extension=extension,
+            others=(),
+            tried=(),
+            findings=(),
+            calculations=(),
         )
     if best_new is not None:
         backup = plan_backup(search.cache)
-        search = replace(search, max_cents=integer_cents(best_new.comparison_net) - (backup.cents if backup else 0))
+        backup_cents = backup.cents if backup else 0
+        search = replace(search, max_cents=integer_cents(best_new.comparison_net) - backup_cents)
     has_failover = bool(best_new and best_new.recovery.site_loss_survived)
     layouts = owned_layouts(inputs, search, has_failover=has_failover)
     assessment = _assess_layouts(layouts, inputs, search)
-    retires = any(one.owned and one.owned.unfit and not one.owned.is_unfit for one in layouts[0].requests)
+    owned = [request.owned for request in layouts[0].requests if request.owned]
+    retires = any(servers.unfit and not servers.is_unfit for servers in owned)
     if retires and assessment.verdict != "enough" and inputs.existing.runs_proxmox and not inputs.needs_subscriptions:
         # A running cluster that needs nothing is left alone, even if a node only provides a vote or drives.
         inputs = replace(inputs, keeps_unfit=True)
@@ -90,11 +106,17 @@ def assess_existing(inputs: ExistingInputs, search: ProjectSearch, best_new: Des
 
 
 def _assess_layouts(layouts: Sequence[Layout], inputs: ExistingInputs, search: ProjectSearch) -> ExistingAssessment:
-    results = ((layout, _size_extensions(layout, inputs, search)) for layout in layouts)
-    layout, sized = next(((layout, sized) for layout, sized in results if sized), (layouts[0], []))
+    layout = layouts[0]
+    sized: Sequence[SizedLayout] = ()
+    for tried_layout in layouts:
+        sized = _size_extensions(tried_layout, inputs, search)
+        if sized:
+            layout = tried_layout
+            break
     unused = tuple(check_unused_servers(layout, inputs, search.context))
     by_way: dict[ExtensionKind, Extension] = {}
-    for extension in (describe_extension(one, inputs, search, unused) for one in sized):
+    for sized_layout in sized:
+        extension = describe_extension(sized_layout, inputs, search, unused)
         by_way.setdefault(extension.way, extension)
     requests = [request for request, _ in sized[0].clusters] if sized else layout.requests
     searches = [extension_search(request, search) for request in _with_servers(requests, inputs, search.context)]
@@ -176,54 +198,104 @@ def _build_assessment(
 ) -> ExistingAssessment:
     context = project.context
     cheapest = next(iter(extensions), None)
-    clusters = cheapest.design.configuration.clusters if cheapest and cheapest.design else ()
-    extended = {cluster.key: cluster.topology for cluster in clusters}
-    best = [(*_best_unextended_plan(search, extended.get(search.request.key)), search) for search in searches]
-    months, plan, search = min(best, key=lambda entry: entry[0])
+    best = _unextended_clusters(searches, cheapest)
+    # The cluster that runs out first decides the verdict.
+    months, plan, search = min(best, key=lambda cluster: cluster.months)
     sufficient = plan is not None and plan.is_sufficient and not plan.needs_rebuild
-    plans = [site_plan for _, site_plan, _ in best if site_plan is not None]
+    plans = [cluster.plan for cluster in best if cluster.plan is not None]
     designs = [_evaluate_unextended(site_plan, project.owned) for site_plan in plans]
-    lasting, calculations = ((), ()) if plan is None else _runway_before_extension(designs[plans.index(plan)])
+    lasting: tuple[ResourceRunway, ...] = ()
+    calculations: tuple[Calculation, ...] = ()
+    if plan is not None:
+        lasting, calculations = _runway_before_extension(designs[plans.index(plan)])
     first = first_limit(lasting)
     until = first.until if first and months >= 0 else None
     tried = tuple(search.topology_results())
-    answer, because = verdict_texts(plan, months, until) if plan is not None else explain_no_topology(search, tried)
+    if plan is None:
+        answer, because = explain_no_topology(search, tried)
+    else:
+        answer, because = verdict_texts(plan, months, until)
     if sufficient and any(runway.needed > runway.available for runway in lasting if runway.resource == "backup"):
         sufficient = False
         because = Text("The backup server is full before the end of the planning period.")
-        answer = answer if until else Text("No, not as they are")
-    owned = [one.request.owned for one in searches if one.request.owned]
+        if not until:
+            answer = Text("No, not as they are")
     if search.request.owned is not None and search.request.owned.is_unfit:
         because = describe_unfit(search.request.owned.unfit)
-    is_replaced = bool(owned) and all(one.is_unfit for one in owned)
-    shortfalls = [site_plan.shortfall for site_plan in plans]
-    findings = (
-        *(finding for one in owned for finding in check_unfit(one, (), context)),
-        *(
-            finding
-            for design in designs
-            for finding in design.findings
-            if finding.level is Level.WARNING and finding.rule != PIN_RULE
-        ),
-        *(finding for site_plan in plans for finding in check_server_assumptions(site_plan)),
-        *(finding for one in owned for finding in check_compatibility(one.as_stated, (), inputs.hardware, context)),
-    )
+    if search.request.key and not sufficient:
+        because = Text("{site}: {reason}", site=search.request.key, reason=because)
+    owned = [site_search.request.owned for site_search in searches if site_search.request.owned]
+    findings = tuple(_unextended_findings(owned, plans, designs, inputs, context))
+    if months >= 0 and not has_ended(until, context.on):
+        answer = qualify_answer(answer, plans)
+    topology = None if plan is None else plan.hardware.topology
     return ExistingAssessment(
-        verdict="replace" if is_replaced else "enough" if sufficient else "extend",
-        answer=qualify_answer(answer, plans) if months >= 0 and not has_ended(until, context.on) else answer,
-        because=Text("{site}: {reason}", site=search.request.key, reason=because)
-        if search.request.key and not sufficient
-        else because,
-        topology=Topology.FLEET if len(searches) > 1 else None if plan is None else plan.hardware.topology,
-        failures_tolerated=min(_tolerated_failures(site_plan) for _, site_plan, _ in best),
+        verdict=_verdict(owned, sufficient=sufficient),
+        answer=answer,
+        because=because,
+        topology=Topology.FLEET if len(searches) > 1 else topology,
+        failures_tolerated=min(_tolerated_failures(cluster.plan) for cluster in best),
         lasts_until=until,
-        missing=Shortfall(*(sum(getattr(shortfall, name) for shortfall in shortfalls) for name in Shortfall.__slots__)),
+        missing=_summed_shortfall(plans),
         lasting=lasting,
         extension=cheapest,
         others=tuple(extensions[1:]),
         tried=tried,
         findings=sort_by_severity(findings),
         calculations=calculations,
+    )
+
+
+class _UnextendedCluster(NamedTuple):
+    """The best use of one cluster's servers as they are, and how long it lasts."""
+
+    months: int
+    plan: ExtensionPlan | None
+    search: ExtensionSearch
+
+
+def _unextended_clusters(searches: Sequence[ExtensionSearch], cheapest: Extension | None) -> list[_UnextendedCluster]:
+    extended = {}
+    if cheapest is not None and cheapest.design is not None:
+        extended = {cluster.key: cluster.topology for cluster in cheapest.design.configuration.clusters}
+    clusters = []
+    for search in searches:
+        months, plan = _best_unextended_plan(search, extended.get(search.request.key))
+        clusters.append(_UnextendedCluster(months, plan, search))
+    return clusters
+
+
+def _verdict(owned: Sequence[OwnedServers], *, sufficient: bool) -> Literal["enough", "extend", "replace"]:
+    if owned and all(servers.is_unfit for servers in owned):
+        return "replace"
+    return "enough" if sufficient else "extend"
+
+
+def _unextended_findings(
+    owned: Sequence[OwnedServers],
+    plans: Sequence[ExtensionPlan],
+    designs: Sequence[Design],
+    inputs: ExistingInputs,
+    context: Context,
+) -> Iterator[Finding]:
+    for servers in owned:
+        yield from check_unfit(servers, (), context)
+    for design in designs:
+        for finding in design.findings:
+            if finding.level is Level.WARNING and finding.rule != PIN_RULE:
+                yield finding
+    for plan in plans:
+        yield from check_server_assumptions(plan)
+    for servers in owned:
+        yield from check_compatibility(servers.as_stated, (), inputs.hardware, context)
+
+
+def _summed_shortfall(plans: Sequence[ExtensionPlan]) -> Shortfall:
+    shortfalls = [plan.shortfall for plan in plans]
+    return Shortfall(
+        cores=sum(shortfall.cores for shortfall in shortfalls),
+        memory_bytes=sum(shortfall.memory_bytes for shortfall in shortfalls),
+        usable_bytes=sum(shortfall.usable_bytes for shortfall in shortfalls),
     )
 
 
@@ -265,11 +337,9 @@ def select_extension(
     """Drop extensions that cost more than a new design from a priced assessment, and mark the offered one."""
     if assessment.verdict == "replace":
         return assessment
-    affordable = [
-        option
-        for option in assessment.ways
-        if assessment.verdict == "enough" or new_net is None or option.comparison_net <= new_net
-    ]
+    affordable = list(assessment.ways)
+    if assessment.verdict != "enough" and new_net is not None:
+        affordable = [option for option in affordable if option.comparison_net <= new_net]
     if not affordable:
         text = Text(
             "{why} No upgrade was found that fixes this for less than the cost of new servers.", why=assessment.because
@@ -279,5 +349,5 @@ def select_extension(
             assessment, verdict="replace", extension=None, others=(), findings=(warning, *assessment.findings)
         )
     selected = next((option for option in affordable if option.way == existing.way), affordable[0])
-    first, *others = (replace(option, chosen=existing.keep_nodes and option is selected) for option in affordable)
-    return replace(assessment, extension=first, others=tuple(others))
+    marked = [replace(option, chosen=existing.keep_nodes and option is selected) for option in affordable]
+    return replace(assessment, extension=marked[0], others=tuple(marked[1:]))

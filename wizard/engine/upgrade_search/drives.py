@@ -251,5 +251,9 @@ def _grown_pools(
     pools: tuple[PoolLayout, ...], medium: StorageMedium, added: int, context: Context
 ) -> tuple[PoolLayout, ...] | None:
     pool = next((pool for pool in pools if pool.medium == medium), None)
-    grown = grow_pool(pool, added, context.rules) if pool else None
-    return tuple(grown if other is pool else other for other in pools) if grown else None
+    if pool is None:
+        return None
+    grown = grow_pool(pool, added, context.rules)
+    if grown is None:
+        return None
+    return tuple(grown if other is pool else other for other in pools)

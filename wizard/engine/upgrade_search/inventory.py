@@ -33,17 +33,22 @@ def group_of_server(server: Server, storage: StorageKind, context: Context) -> N
     """Return existing servers as a node group whose drives are used in the layout with the most capacity."""
     if sum(drives.count for drives in server.drives) > MAX_POOL_DRIVES:
         raise InputFault(Text("existing.servers: a server can have at most {n:drive|drives}", n=MAX_POOL_DRIVES))
-    pools = []
-    for medium in STORAGE_MEDIA if storage is not StorageKind.EXTERNAL else ():
-        matching = [drives for drives in server.drives if (drives.kind or "flash") == medium]
-        if matching:
-            owned = [
-                Drives(part=_existing_drive(drives.size, medium, is_nvme=drives.nvme), count=drives.count, owned=True)
-                for drives in matching
-            ]
-            pools.append(largest_layout(storage, medium, owned, context))
+    pools = () if storage is StorageKind.EXTERNAL else _existing_pools(server, storage, context)
     one_server = server.model_copy(update={"count": 1, "site": None})
-    return NodeGroup(count=server.count, site=server.site, server=one_server, pools=tuple(pools))
+    return NodeGroup(count=server.count, site=server.site, server=one_server, pools=pools)
+
+
+def _existing_pools(server: Server, storage: StorageKind, context: Context) -> tuple[PoolLayout, ...]:
+    pools = []
+    for medium in STORAGE_MEDIA:
+        owned = [
+            Drives(part=_existing_drive(drives.size, medium, is_nvme=drives.nvme), count=drives.count, owned=True)
+            for drives in server.drives
+            if (drives.kind or "flash") == medium
+        ]
+        if owned:
+            pools.append(largest_layout(storage, medium, owned, context))
+    return tuple(pools)
 
 
 def with_disk_mirrors(group: NodeGroup, width: int) -> NodeGroup:

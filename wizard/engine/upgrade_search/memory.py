@@ -70,7 +70,12 @@ def _memory_kits(group: NodeGroup, context: Context) -> list[_Kit]:
     """Return the kits that a machine takes by rising gain, without those that a cheaper one surpasses."""
     if group.server is None:
         sets = larger_memory_sets(group, context.rules)
-        return [_Kit(one.module, one.count - sets[0].count, one.bytes - sets[0].bytes) for one in sets[1:]]
+        if not sets:
+            return []
+        installed, *larger = sets
+        return [
+            _Kit(memory.module, memory.count - installed.count, memory.bytes - installed.bytes) for memory in larger
+        ]
     useful_kits: list[_Kit] = []
     find_kits = _supported_kits if context.rules(SUPPORTED_UPGRADES_RULE) else _kits_for_free_slots
     all_kits = find_kits(group, group.server, context)

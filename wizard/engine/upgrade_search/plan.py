@@ -78,7 +78,9 @@ class ExtensionPlan:
     @property
     def way(self) -> ExtensionKind:
         """The kind of extension: parts, nodes or both."""
-        return "parts" if not self.new else "both" if any(map(has_additions, self.kept)) else "nodes"
+        if not self.new:
+            return "parts"
+        return "both" if any(map(has_additions, self.kept)) else "nodes"
 
     @cached_property
     def cents(self) -> int:

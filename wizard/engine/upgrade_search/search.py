@@ -14,7 +14,7 @@ from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.pins import pinned_shapes
-from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
+from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.requirements.context import Context
@@ -164,30 +164,43 @@ class ExtensionSearch:
 
         New nodes are like the owned ones if those are known in detail, and otherwise still empty.
         """
+        if self._exclusion_reasons(kind):
+            return
         owned = None
-        for shape in () if self._exclusion_reasons(kind) else self._candidate_shapes(kind):
-            if (owned := owned or self.owned_cluster(shape)) is None:
+        for shape in self._candidate_shapes(kind):
+            owned = owned or self.owned_cluster(shape)
+            if owned is None:
                 return
-            sites = [site.name for site in self.context.answers.sites] if shape.sites > 1 else [None]
-            missing = {
-                site: shape.nodes // shape.sites
-                - sum(group.count for group in owned.groups if site in (None, group.site))
-                for site in sites
-            }
-            if min(missing.values()) < 0:
-                continue
-            model = next((unowned(group) for group in reversed(owned.groups) if group.chassis is not None), NodeGroup())
-            new = tuple(model.changed(count=count, site=site) for site, count in missing.items() if count)
-            hardware = owned.changed(topology=shape.topology, groups=(*owned.groups, *new), copies=shape.copies)
-            if shape.erasure and not owned.erasure:  # a pool keeps its profile for life
-                hardware = hardware.changed(erasure=shape.erasure.profile)
-            if self.built is None:
-                hardware = hardware.changed(storage_specified=self._is_storage_specified(shape, adds_nodes=bool(new)))
-            needs_rebuild = self.server_count > 0 and is_rebuild(self.existing, shape.topology, adds_nodes=bool(new))
-            plan = ExtensionPlan(hardware, self.context, self.existing, needs_rebuild, self.has_quorum_host)
-            plan = replace(plan, is_alike=True) if self.is_alike else plan
-            plan = plan.with_groups(hardware.groups) if new and model.chassis is not None else plan
-            yield _with_fitting_layout(plan) if shape.storage is StorageKind.ZFS and not new else plan
+            missing = self._missing_nodes(owned, shape)
+            if min(missing.values()) >= 0:
+                yield self._padded_plan(owned, shape, missing)
+
+    def _missing_nodes(self, owned: ClusterConfiguration, shape: Shape) -> dict[str | None, int]:
+        """Return how many nodes each site lacks for a shape; negative where it has too many."""
+        sites = [site.name for site in self.context.answers.sites] if shape.sites > 1 else [None]
+        missing: dict[str | None, int] = {}
+        for site in sites:
+            present = sum(group.count for group in owned.groups if site in (None, group.site))
+            missing[site] = shape.nodes // shape.sites - present
+        return missing
+
+    def _padded_plan(self, owned: ClusterConfiguration, shape: Shape, missing: dict[str | None, int]) -> ExtensionPlan:
+        model = next((unowned(group) for group in reversed(owned.groups) if group.chassis is not None), NodeGroup())
+        new = tuple(model.changed(count=count, site=site) for site, count in missing.items() if count)
+        hardware = owned.changed(topology=shape.topology, groups=(*owned.groups, *new), copies=shape.copies)
+        if shape.erasure and not owned.erasure:  # a pool keeps its profile for life
+            hardware = hardware.changed(erasure=shape.erasure.profile)
+        if self.built is None:
+            hardware = hardware.changed(storage_specified=self._is_storage_specified(shape, adds_nodes=bool(new)))
+        needs_rebuild = self.server_count > 0 and is_rebuild(self.existing, shape.topology, adds_nodes=bool(new))
+        plan = ExtensionPlan(hardware, self.context, self.existing, needs_rebuild, self.has_quorum_host)
+        if self.is_alike:
+            plan = replace(plan, is_alike=True)
+        if new and model.chassis is not None:
+            plan = plan.with_groups(hardware.groups)
+        if not new and shape.storage is StorageKind.ZFS:
+            plan = _with_fitting_layout(plan)
+        return plan
 
     @cached_property
     def unextended_plans(self) -> dict[Topology, ExtensionPlan]:
@@ -199,8 +212,10 @@ class ExtensionSearch:
         """Yield each topology with the reasons that rule it out."""
         for kind in self.topology_kinds:
             if (plan := self.unextended_plans.get(kind.id)) is not None:
-                conversion = self.context.reason("existing.storage", Text("This requires a conversion."))
-                yield TopologyTrial(kind.id, (*plan.violations(), *[conversion] * plan.needs_rebuild))
+                obstacles = list(plan.violations())
+                if plan.needs_rebuild:
+                    obstacles.append(self.context.reason("existing.storage", Text("This requires a conversion.")))
+                yield TopologyTrial(kind.id, tuple(obstacles))
                 continue
             if (first := next(self.initial_plans(kind), None)) is None:
                 text = Text("With {n:server|servers}, this topology cannot be built as required.", n=self.server_count)
@@ -315,9 +330,7 @@ class ExtensionSearch:
         self, start: ExtensionPlan, limit: int, chassis_cents: int, *, upgrade_existing: bool
     ) -> ExtensionPlan | None:
         """Return the cheapest sufficient plan; ``chassis_cents`` is the least that its unconfigured nodes add."""
-        if start.cluster.shape.storage is StorageKind.CEPH and any(
-            group.owned and not node.cores for group, node in start.cluster.groups
-        ):
+        if _has_ceph_node_without_cores(start):
             return None
         if self.context.demand.gpus:
             start = replace(start, hardware=with_enough_gpus(start.hardware, self.context))
@@ -329,19 +342,33 @@ class ExtensionSearch:
             if not upgrade_existing and connected.way == "both":
                 continue
             for with_drives in drive_upgrades(connected, limit - chassis_cents, upgrade_existing=upgrade_existing):
-                with_boot, variants = (
-                    add_boot_drives_and_controller(with_drives, self.cache.compute_variants)
-                    if unconfigured
-                    else (with_drives, [])
+                completed = self._cheapest_with_drives(
+                    with_drives, limit, chassis_cents, unconfigured=unconfigured, upgrade_existing=upgrade_existing
                 )
-                for plan in memory_upgrades(with_boot) if upgrade_existing else (with_boot,):
-                    checkpoint()
-                    if plan.cents + chassis_cents >= limit or (unconfigured and not variants):
-                        break
-                    completed = configure_new_nodes(plan, variants, limit) if unconfigured else plan
-                    if completed is not None and completed.is_sufficient:
-                        best = completed
-                        limit = completed.cents
+                if completed is not None:
+                    best = completed
+                    limit = completed.cents
+        return best
+
+    def _cheapest_with_drives(
+        self, start: ExtensionPlan, limit: int, chassis_cents: int, *, unconfigured: bool, upgrade_existing: bool
+    ) -> ExtensionPlan | None:
+        """Return the cheapest sufficient plan that keeps these drives, by adding memory and configuring new nodes."""
+        variants: Sequence[PlatformVariant] = ()
+        if unconfigured:
+            start, variants = add_boot_drives_and_controller(start, self.cache.compute_variants)
+        plans: Iterable[ExtensionPlan] = [start]
+        if upgrade_existing:
+            plans = memory_upgrades(start)
+        best = None
+        for plan in plans:
+            checkpoint()
+            if plan.cents + chassis_cents >= limit or (unconfigured and not variants):
+                break
+            completed = configure_new_nodes(plan, variants, limit) if unconfigured else plan
+            if completed is not None and completed.is_sufficient:
+                best = completed
+                limit = completed.cents
         return best
 
     def _add_infrastructure(self, plan: ExtensionPlan) -> Iterator[ExtensionPlan]:
@@ -368,6 +395,13 @@ class ExtensionSearch:
         return replace(
             plan, has_quorum_host=bool(self.context.catalogue.quorum_hosts), other_cents=qdevice_cents(self.context)
         )
+
+
+def _has_ceph_node_without_cores(plan: ExtensionPlan) -> bool:
+    """Return whether Ceph and the host leave an owned node no core for VMs."""
+    if plan.cluster.shape.storage is not StorageKind.CEPH:
+        return False
+    return any(group.owned and not node.cores for group, node in plan.cluster.groups)
 
 
 def _with_fitting_layout(plan: ExtensionPlan) -> ExtensionPlan:
