@@ -60,7 +60,9 @@ def unwanted_items(hardware: Configuration, answers: Answers) -> set[str]:
     if backup is None or backup.servers.owned:
         return set()
     unwanted = items_in(backup) - requested_items(answers)
-    is_synced = any(one.replication and one.replication.method == "backup-sync" for one in hardware.clusters)
+    is_synced = any(
+        cluster.replication and cluster.replication.method == "backup-sync" for cluster in hardware.clusters
+    )
     if is_synced or has_mutual_standby(answers):
         unwanted -= {"backup", "offsite"}
     return {"backup"} if "backup" in unwanted else unwanted
@@ -88,12 +90,17 @@ def with_backup_requests_checked(design: Design, context: Context, *, expects_ba
     ``expects_backup`` is false where the backup is only a default that does not apply, as for an extension.
     """
     hardware = design.configuration
-    missing = missing_items(hardware.backup, context.answers) if expects_backup or hardware.backup else set()
-    added = list(_findings(missing, unwanted_items(hardware, context.answers), context))
+    missing: set[str] = set()
+    if expects_backup or hardware.backup:
+        missing = missing_items(hardware.backup, context.answers)
+    unwanted = unwanted_items(hardware, context.answers)
+    added = list(_findings(missing, unwanted, context))
+    if not added:
+        return design
     # The evaluation's own findings about these items look for the cause in the catalogue.
     replaced = {finding.key for finding in added}
-    findings = (*added, *(finding for finding in design.findings if finding.key not in replaced))
-    return replace(design, findings=sort_by_severity(findings)) if added else design
+    kept = [finding for finding in design.findings if finding.key not in replaced]
+    return replace(design, findings=sort_by_severity(added + kept))
 
 
 def _findings(missing: set[str], unwanted: set[str], context: Context) -> Iterator[Finding]:

@@ -22,7 +22,10 @@ DesignCheck = Callable[[ResolvedCluster, Context], Iterator[Finding]]
 
 def check_design(cluster: ResolvedCluster, context: Context) -> tuple[Finding, ...]:
     """Return all findings of a design, most severe first."""
-    return sort_by_severity(finding for check in _CHECKS for finding in check(cluster, context))
+    findings: list[Finding] = []
+    for check in _CHECKS:
+        findings += check(cluster, context)
+    return sort_by_severity(findings)
 
 
 def sort_by_severity(findings: Iterable[Finding]) -> tuple[Finding, ...]:

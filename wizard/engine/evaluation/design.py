@@ -65,7 +65,7 @@ from wizard.model.inputs.standard import Deviation
 from wizard.model.parts.configuration import BackupConfiguration, Configuration
 from wizard.model.parts.standby import Standby
 from wizard.model.results.backup import BackupDesign
-from wizard.model.results.bill import NodeSet, Power, SitePower
+from wizard.model.results.bill import BillLine, NodeSet, Power, SitePower
 from wizard.model.results.cabling import CableRun
 from wizard.model.results.design import Compute, Design, Network, Quorum, Recovery, SiteDesign, Traffic
 from wizard.model.results.findings import Finding, Reason
@@ -95,13 +95,14 @@ def build_design(
     shape = cluster.shape
     storage, layout_findings = build_storage_figures(cluster, context, ledger)
     speeds = {need.name: kind.gbps for need, kind in cluster.network.ports}
-    gbps = backup_link_gbps(speeds, context, shape.sites, shares_switches=cluster.network.backup_stack is not None)
+    shares_switches = cluster.network.backup_stack is not None
+    gbps = backup_link_gbps(speeds, context, shape.sites, shares_switches=shares_switches)
     restore_rate = restore_write_rate(cluster, context)
     source = restore_source(backup, gbps, restore_rate)
     own_backup = backup if configuration.backup else None
-    backup_design = (
-        build_backup_design(own_backup, context, ledger, gbps, target_rate=restore_rate) if own_backup else None
-    )
+    backup_design = None
+    if own_backup:
+        backup_design = build_backup_design(own_backup, context, ledger, gbps, target_rate=restore_rate)
     unplaced = placements.find_failure(cluster)
     failed_restart = None if unplaced else find_restart_failure(cluster, context, placements)
     compute = build_compute_figures(cluster, unplaced, context, ledger)
@@ -116,14 +117,14 @@ def build_design(
         recovery = replace(recovery, text=failed_restart.text, shortfall=failed_restart.text)
         compute = replace(compute, placement_after_failure=describe_unplaced(failed_restart.vm.name))
     runs = cluster_cable_runs(cluster, configuration.backup or shared_backup, context)
-    findings = (
-        *as_blockers((*violations(cluster, context, placements), *collect_reasons(rto_violation(recovery, context)))),
-        *check_design(cluster, context),
-        *([restart_warning(failed_restart, context)] if failed_restart else ()),
-        *layout_findings,
-        *check_traffic(cluster, traffic, context),
-        *check_bandwidth_contention(contention, context),
-    )
+    reasons = [*violations(cluster, context, placements), *collect_reasons(rto_violation(recovery, context))]
+    findings = list(as_blockers(reasons))
+    findings += check_design(cluster, context)
+    if failed_restart:
+        findings.append(restart_warning(failed_restart, context))
+    findings += layout_findings
+    findings += check_traffic(cluster, traffic, context)
+    findings += check_bandwidth_contention(contention, context)
     figures = ClusterFigures(
         nodes=tuple(cluster_node_sets(cluster, context)),
         compute=compute,
@@ -134,14 +135,15 @@ def build_design(
         ports_per_node=_count_ethernet_ports(cluster, ledger),
         items=cluster_items(cluster, context),
         runs=runs,
-        findings=findings,
+        findings=tuple(findings),
         deviations=cluster_deviations(cluster, compute, storage, runs, context),
         runway=runway,
         racks=shape.racks,
         traffic=traffic,
     )
+    design = complete_design(configuration, figures, own_backup, backup_design, context, ledger)
     return replace(
-        complete_design(configuration, figures, own_backup, backup_design, context, ledger),
+        design,
         storage_system=build_storage_system(hardware.array) if hardware.array else None,
         drive_groups=tuple(drive_groups(pool.first) for pool in cluster.pools),
         contention=contention,
@@ -154,10 +156,17 @@ def build_design(
 def _record_node_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> None:
     record_anti_affinity_nodes(cluster.shape, context, ledger)
     record_cluster_licences(cluster, context, ledger)
-    draws = [draw for group in fullest_nodes(cluster, context) if (draw := group_power_draw(group)) is not None]
-    if draws:
-        highest = max(draws, key=lambda draw: draw.value(context.rules)) if len(draws) > 1 else draws[0]
-        ledger.record_amount("power.node_watts", Text("Maximum power draw of a node’s components"), highest, "watts")
+    draws = []
+    for group in fullest_nodes(cluster, context):
+        draw = group_power_draw(group)
+        if draw is not None:
+            draws.append(draw)
+    if not draws:
+        return
+    highest = draws[0]
+    if len(draws) > 1:
+        highest = max(draws, key=lambda draw: draw.value(context.rules))
+    ledger.record_amount("power.node_watts", Text("Maximum power draw of a node’s components"), highest, "watts")
 
 
 def _count_ethernet_ports(cluster: ResolvedCluster, ledger: Ledger) -> int:
@@ -175,16 +184,16 @@ def _describe_networks(cluster: ResolvedCluster, traffic: Traffic | None, contex
     for need, kind in cluster.network.ports:
         scheme = redundancy_scheme(need, cluster.network)
         yield Network(
-            need.name,
-            _ports_per_network(need),
-            kind.gbps,
-            need.dedicated,
-            REDUNDANCY_TEXTS[scheme],
-            kind.connector or "",
-            need.rationale,
-            need.fallback,
-            scheme,
-            speed_reason(need, kind.gbps, cluster, traffic, context),
+            name=need.name,
+            links=_ports_per_network(need),
+            gbps=kind.gbps,
+            dedicated=need.dedicated,
+            redundancy=REDUNDANCY_TEXTS[scheme],
+            connector=kind.connector or "",
+            because=need.rationale,
+            fallback=need.fallback,
+            scheme=scheme,
+            speed_reason=speed_reason(need, kind.gbps, cluster, traffic, context),
         )
 
 
@@ -199,10 +208,32 @@ def build_backup_only_design(configuration: Configuration, backup: BackupPlan | 
     unknown = Text("The servers for the VMs are not specified.")
     figures = ClusterFigures(
         nodes=(),
-        compute=Compute(0, 0, 0, 0, 0, 0, 0, 0, 0, unknown),
-        storage=Storage("unknown", 0, None, "", 0, 0, 0, context.demand.disk_bytes, unknown, specified=False),
-        quorum=Quorum(0, 0, 0, qdevice=False, tie_breaker=False),
-        recovery=Recovery(None, None, False, unknown),
+        compute=Compute(
+            failures_tolerated=0,
+            cores_needed=0,
+            cores_available=0,
+            cores_after_failure=0,
+            memory_needed_bytes=0,
+            memory_available_bytes=0,
+            memory_after_failure_bytes=0,
+            cores_needed_after_failure=0,
+            memory_needed_after_failure_bytes=0,
+            placement_after_failure=unknown,
+        ),
+        storage=Storage(
+            kind="unknown",
+            copies=0,
+            min_size=None,
+            layout="",
+            raw_bytes=0,
+            nominal_bytes=0,
+            usable_bytes=0,
+            needed_bytes=context.demand.disk_bytes,
+            limited_by=unknown,
+            specified=False,
+        ),
+        quorum=Quorum(votes=0, needed=0, node_failures_tolerated=0, qdevice=False, tie_breaker=False),
+        recovery=Recovery(rpo_minutes=None, rto_minutes=None, site_loss_survived=False, text=unknown),
         networks=(),
         ports_per_node=0,
         items=[],
@@ -211,14 +242,12 @@ def build_backup_only_design(configuration: Configuration, backup: BackupPlan | 
     )
     if context.answers.backup.own_network or context.answers.management_network:
         text = Text("Separate networks are not included: specify the existing servers, which need ports for them.")
-        figures = figures._replace(
-            findings=(
-                context.omission(
-                    "existing.free_pcie_slots/servers-unknown", text, Text("Separate backup and management networks")
-                ),
-            )
-        )
-    backup_design = build_backup_design(backup, context, ledger, backup_link_gbps({}, context)) if backup else None
+        exclusion = Text("Separate backup and management networks")
+        omission = context.omission("existing.free_pcie_slots/servers-unknown", text, exclusion)
+        figures = figures._replace(findings=(omission,))
+    backup_design = None
+    if backup:
+        backup_design = build_backup_design(backup, context, ledger, backup_link_gbps({}, context))
     return complete_design(configuration, figures, backup, backup_design, context, ledger)
 
 
@@ -247,9 +276,17 @@ class ClusterFigures(NamedTuple):
         if self.per_site or not self.nodes:
             return [ClusterSite.of(site, number) for number, site in enumerate(self.per_site, start=1)]
         uses_qdevice = self.quorum.qdevice and not self.quorum.tie_breaker
-        return [
-            ClusterSite("main", 1, self.nodes, runs, self.racks, self.traffic, uses_qdevice, not self.storage.array)
-        ]
+        only_site = ClusterSite(
+            role="main",
+            count=1,
+            nodes=self.nodes,
+            runs=runs,
+            racks=self.racks,
+            traffic=self.traffic,
+            uses_qdevice=uses_qdevice,
+            has_existing_storage=not self.storage.array,
+        )
+        return [only_site]
 
 
 class _Equipment(NamedTuple):
@@ -268,23 +305,27 @@ class _Equipment(NamedTuple):
 def _locate_equipment(
     configuration: Configuration,
     figures: ClusterFigures,
-    backup: tuple[BackupPlan | None, BackupDesign | None],
+    backup: BackupPlan | None,
+    backup_design: BackupDesign | None,
     outside: OutsideBackupPlan | None,
     context: Context,
     ledger: Ledger,
 ) -> _Equipment:
     """Add the machines that the clusters share, and find what each location must provide."""
     machines = tuple(auxiliary_node_sets(configuration, context))
-    shared = [*auxiliary_items(configuration, backup[0], context), *companion_items(configuration, context)]
+    shared = [*auxiliary_items(configuration, backup, context), *companion_items(configuration, context)]
     if outside is not None:
         shared += outside.items
-    shared += gpu_licence_items(context) if figures.nodes else ()
-    cabled = (*figures.runs, *(run for site in figures.per_site for run in site.design.cabling))
+    if figures.nodes:
+        shared += gpu_licence_items(context)
+    cabled = list(figures.runs)
+    for site in figures.per_site:
+        cabled += site.design.cabling
     shared_runs = list(auxiliary_cable_runs(configuration, cabled, context))
     clusters = figures.cluster_sites([run for run in figures.runs if run.part])
     planner = LocationPlanner(configuration, clusters, machines, context)
     planner.add_equipment(figures.items, shared, (run for run in shared_runs if run.part))
-    planner.add_links(backup[1], figures.standby)
+    planner.add_links(backup_design, figures.standby)
     nodes = (*figures.nodes, *machines)
     runs = [*figures.runs, *shared_runs]
     items = [*figures.items, *shared]
@@ -297,16 +338,25 @@ def _locate_equipment(
     locations = planner.locations(power, ledger)
     names = planner.names
     if MAIN_SITE in names:
-        nodes = tuple(one if one.site else replace(one, site=MAIN_SITE) for one in nodes)
+        nodes = tuple(node_set if node_set.site else replace(node_set, site=MAIN_SITE) for node_set in nodes)
         runs = [run if run.site else replace(run, site=MAIN_SITE) for run in runs]
     if names and not figures.per_site:
         power = replace(power, sites=tuple(_site_powers(locations)))
-    return _Equipment(nodes, items, number_runs(runs), power, locations, names, ups.findings)
+    return _Equipment(
+        nodes=nodes,
+        items=items,
+        runs=number_runs(runs),
+        power=power,
+        locations=locations,
+        names=names,
+        ups_findings=ups.findings,
+    )
 
 
 def _site_powers(locations: Iterable[Location]) -> Iterator[SitePower]:
     for location in locations:
-        if (power := location.power).maximum_watts:
+        power = location.power
+        if power.maximum_watts:
             yield SitePower(location.name, power.typical_watts, power.maximum_watts, power.heat_btu_per_hour)
 
 
@@ -320,14 +370,8 @@ def complete_design(
 ) -> Design:
     """Add the QDevice host, the backup servers, the bill and the project-wide checks to the clusters' figures."""
     answers = context.answers
-    parts = configuration.parts()
     planned = plan_licences(figures.per_site, context, ledger) if figures.nodes else PlannedLicences()
-    licences = build_bill(planned.items, context)
-    transfer = None
-    if planned.additional_items is not None:
-        additional = build_bill(planned.additional_items, context)
-        transfer = LicenceTransfer.of(additional, licences, answers.subscription_years)
-        licences = additional if answers.licences.in_offer else licences
+    licences, transfer = _price_licences(planned, context)
     currency = context.catalogue.currency
     licence_cost, licence_calculations = total_licences(licences, currency, answers.subscription_years)
     ledger.add_calculations(licence_calculations)
@@ -336,32 +380,37 @@ def complete_design(
     outside = plan_outside_backup(context, ledger)
     outside_figures = None if outside is None else outside.figures
     recovery = with_offsite_backup(figures.recovery, backup_design or outside_figures, context, ledger)
-    runway = (*figures.runway, *([backup_runway(backup_design, context, ledger)] if backup_design else ()))
-    equipment = _locate_equipment(configuration, figures, (backup, backup_design), outside, context, ledger)
+    runway = list(figures.runway)
+    if backup_design:
+        runway.append(backup_runway(backup_design, context, ledger))
+    equipment = _locate_equipment(configuration, figures, backup, backup_design, outside, context, ledger)
     runs = equipment.runs
-    machines = equipment.nodes[len(figures.nodes) - len(own_nodes) :]
-    lines = (*build_bill(equipment.items, context, equipment.names), *(licences if answers.licences.in_offer else ()))
-    kept = retained_server_lines(configuration, context, by_location=bool(equipment.names)) if lines else ()
-    cabled_locations = list(dict.fromkeys(nodes.site or "" for nodes in machines)) if equipment.names else ()
-    findings = (
-        *figures.findings,
-        *check_site_targets(recovery, context),
-        *planned.findings,
-        *as_blockers(backup_violations(configuration.backup, backup, context)),
-        *as_blockers(quorum_cable_violations(configuration, context)),
-        *check_cable_runs(runs.cables, machines, parts, context, cabled_locations),
-        *(check_existing_array_ports(runs.cables, parts, context) if figures.storage.existing else ()),
-        *check_backup(backup, backup_design, node_count, context),
-        *(() if outside is None else outside.findings),
-        *check_backup_room(configuration, context),
-        *check_backup_trays(configuration, context),
-        *check_companion_products(configuration, context),
-        *equipment.ups_findings,
-        *(check_missing_ups(context) if figures.nodes else ()),
-        *check_migration_obstacles(context),
-        *check_workload_age(context),
-        *check_size_units(context),
-    )
+    lines = build_bill(equipment.items, context, equipment.names)
+    if answers.licences.in_offer:
+        lines += licences
+    kept: Iterable[BillLine] = ()
+    if lines:
+        kept = retained_server_lines(configuration, context, by_location=bool(equipment.names))
+
+    findings = list(figures.findings)
+    findings += check_site_targets(recovery, context)
+    findings += planned.findings
+    findings += as_blockers(backup_violations(configuration.backup, backup, context))
+    findings += _check_cabling(configuration, figures, equipment, context)
+    findings += check_backup(backup, backup_design, node_count, context)
+    if outside is not None:
+        findings += outside.findings
+    findings += check_backup_room(configuration, context)
+    findings += check_backup_trays(configuration, context)
+    findings += check_companion_products(configuration, context)
+    findings += equipment.ups_findings
+    if figures.nodes:
+        findings += check_missing_ups(context)
+    findings += check_migration_obstacles(context)
+    findings += check_workload_age(context)
+    findings += check_size_units(context)
+
+    uses_qdevice = bool(own_nodes) and figures.quorum.qdevice and not figures.quorum.tie_breaker
     return Design(
         nodes=equipment.nodes,
         compute=figures.compute,
@@ -379,10 +428,7 @@ def complete_design(
         bill=renumber_lines((*lines, *kept)),
         findings=sort_by_severity(findings),
         calculations=tuple(ledger.calculations),
-        links=diagram_links(
-            (*runs.cables, *runs.assumed),
-            qdevice=bool(own_nodes) and figures.quorum.qdevice and not figures.quorum.tie_breaker,
-        ),
+        links=diagram_links((*runs.cables, *runs.assumed), qdevice=uses_qdevice),
         per_site=figures.per_site,
         traffic=figures.traffic,
         cabling=runs.cables,
@@ -392,7 +438,7 @@ def complete_design(
         topology=configuration.topology,
         configuration=configuration,
         assumed_cabling=runs.assumed,
-        runway=runway,
+        runway=tuple(runway),
         licence_cost_net=licence_cost,
         separate_licences=() if answers.licences.in_offer else licences,
         licence_transfer=transfer,
@@ -401,8 +447,40 @@ def complete_design(
     )
 
 
+def _price_licences(planned: PlannedLicences, context: Context) -> tuple[tuple[BillLine, ...], LicenceTransfer | None]:
+    """Return the lines of the licences and, if existing ones may be transferred, the cost with and without that."""
+    answers = context.answers
+    all_lines = build_bill(planned.items, context)
+    if planned.additional_items is None:
+        return all_lines, None
+    additional_lines = build_bill(planned.additional_items, context)
+    transfer = LicenceTransfer.of(additional_lines, all_lines, answers.subscription_years)
+    if answers.licences.in_offer:
+        return additional_lines, transfer
+    return all_lines, transfer
+
+
+def _check_cabling(
+    configuration: Configuration, figures: ClusterFigures, equipment: _Equipment, context: Context
+) -> Iterator[Finding]:
+    parts = configuration.parts()
+    cables = equipment.runs.cables
+    machines = equipment.nodes
+    if figures.per_site:
+        # The nodes of a fleet come first, and the design of each site has checked their cables.
+        machines = machines[len(figures.nodes) :]
+    locations: list[str] = []
+    if equipment.names:
+        locations = list(dict.fromkeys(node_set.site or "" for node_set in machines))
+    yield from as_blockers(quorum_cable_violations(configuration, context))
+    yield from check_cable_runs(cables, machines, parts, context, locations)
+    if figures.storage.existing:
+        yield from check_existing_array_ports(cables, parts, context)
+
+
 def _compare_windows_methods(planned: PlannedLicences, context: Context) -> WindowsLicensing | None:
     if planned.windows_method is None:
         return None
-    per_host, per_vm = (build_bill(items, context) for items in (planned.per_host_items, planned.per_vm_items))
+    per_host = build_bill(planned.per_host_items, context)
+    per_vm = build_bill(planned.per_vm_items, context)
     return WindowsLicensing.of(planned.windows_method, per_host, per_vm, context.answers.subscription_years)

@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
-from itertools import starmap
 
 from wizard.engine.backup.deviations import missed_backup_limits
-from wizard.engine.cluster.resolved import ResolvedCluster
+from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import occupied_bays
 from wizard.engine.network.planning import BONDED_NETWORKS
@@ -28,7 +27,7 @@ from wizard.model.inputs.standard import (
     SubscriptionLevel,
 )
 from wizard.model.labels.names import NETWORK_LABELS, join_labels
-from wizard.model.parts.catalogue import Switch
+from wizard.model.parts.catalogue import Drive, Switch
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.node_group import NodeGroup, total_count
 from wizard.model.results.backup import BackupDesign
@@ -55,8 +54,7 @@ def cluster_deviations(
             "servers": _check_servers(cluster, limits),
             "zfs": _check_raid(cluster, limits),
             "array": _check_array(cluster, limits, context),
-            # The customer's own storage has a fill limit of its own, which is a warning.
-            "capacity": _check_capacity(storage, limits) if cluster.external is None else iter(()),
+            "capacity": _check_capacity(cluster, storage, limits),
             "headroom": _check_headroom(compute, limits),
             "cards": _check_cards(cluster, runs, limits),
             "processors": _check_processors(cluster, limits),
@@ -64,7 +62,9 @@ def cluster_deviations(
             "ports": _check_ports(cluster, limits, context),
             "snapshots": _check_snapshots(cluster, limits),
         }
-        return ((rule, text) for rule, texts in checks.items() for text in texts)
+        for rule, texts in checks.items():
+            for text in texts:
+                yield rule, text
 
     return _with_causes(check, context)
 
@@ -112,11 +112,15 @@ def _with_causes(check: Callable[[Limits], MissedLimits], context: Context) -> t
     still_missed = {rule for rule, _ in check(enforced_limits(answers, context.rules))}
 
     def with_cause(rule: StandardRule, text: Text) -> Deviation:
-        if rule in still_missed or (level := lowered_level(rule, answers)) is None:
+        if rule in still_missed:
             return Deviation(rule, text)
-        return Deviation(rule, text, "waived" if answers.waived.level_of(rule) == level else "budget", level)
+        level = lowered_level(rule, answers)
+        if level is None:
+            return Deviation(rule, text)
+        is_waived = answers.waived.level_of(rule) == level
+        return Deviation(rule, text, cause="waived" if is_waived else "budget", lowered_to=level)
 
-    return tuple(starmap(with_cause, missed))
+    return tuple(with_cause(rule, text) for rule, text in missed)
 
 
 def _new_groups(cluster: ResolvedCluster) -> Iterator[NodeGroup]:
@@ -129,7 +133,8 @@ def _check_memory_channels(cluster: ResolvedCluster, limits: Limits) -> Iterator
             continue
         channels = group.cpus.count * group.chassis.part.channels_per_socket
         least = ceil_exact(channels * limits.min_channel_share)
-        if (modules := total_count(group.memory)) < least:
+        modules = total_count(group.memory)
+        if modules < least:
             text = Text(
                 "A node has {n:memory module|memory modules} on {channels} channels; the standard asks for {least}."
             )
@@ -140,13 +145,19 @@ def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     for group in _new_groups(cluster):
         yield from missed_drive_sizes(group, limits)
         used = occupied_bays(group).total()
-        if used and group.chassis and 0 <= (free := group.chassis.part.bay_count - used) < limits.free_bays:
+        if not used or group.chassis is None:
+            continue
+        free = group.chassis.part.bay_count - used
+        if 0 <= free < limits.free_bays:
             text = Text("A server has {n:free bay|free bays}; the standard asks for {least}.")
             yield text.filled(n=free, least=limits.free_bays)
 
 
 def _check_servers(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
-    for platform in (group.chassis.part for group in _new_groups(cluster) if group.chassis):
+    for group in _new_groups(cluster):
+        if group.chassis is None:
+            continue
+        platform = group.chassis.part
         if not limits.allows_platform(platform, cluster.shape.nodes):
             text = Text("{server} is an edge or tower server; the standard allows these for up to {n:node|nodes}.")
             yield text.filled(server=part_text(platform), n=limits.max_nodes_of(platform))
@@ -157,18 +168,23 @@ def _check_raid(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
         yield Text("The host uses hardware RAID; the standard asks for ZFS.")
 
 
-def _check_capacity(storage: Storage, limits: Limits) -> Iterator[Text]:
-    for pool in stated_pools(storage) if limits.storage_fill < 1 else ():
-        if limits.storage_fill < (fill := _highest_fill((pool.needed_bytes, pool.usable_bytes))) <= 1:
+def _check_capacity(cluster: ResolvedCluster, storage: Storage, limits: Limits) -> Iterator[Text]:
+    # The customer's own storage has a fill limit of its own, which is a warning.
+    if cluster.external is not None or limits.storage_fill >= 1:
+        return
+    for pool in stated_pools(storage):
+        fill = _highest_fill((pool.needed_bytes, pool.usable_bytes))
+        if limits.storage_fill < fill <= 1:
             text = Text("The storage fills to {fill:percent}; the standard allows {most:percent}.")
-            yield with_pool_name(
-                pool.medium if storage.pools[1:] else "", text.filled(fill=fill, most=limits.storage_fill)
-            )
+            medium = pool.medium if len(storage.pools) > 1 else ""
+            yield with_pool_name(medium, text.filled(fill=fill, most=limits.storage_fill))
 
 
 def _check_snapshots(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     array = cluster.hardware.array
-    if array and not array.chassis.owned and has_preview_snapshots(array.chassis.part) and not limits.preview_snapshots:
+    if array is None or array.chassis.owned:
+        return
+    if has_preview_snapshots(array.chassis.part) and not limits.preview_snapshots:
         yield Text("Snapshots on this storage system are a technology preview; the standard does not rely on one.")
 
 
@@ -176,25 +192,40 @@ def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     is_ceph = cluster.shape.storage is StorageKind.CEPH
     if any(group.owned for group, _ in cluster.kinds):
         limits = replace(limits, nvme=False, ceph_nvme=False)
-    for pool in (pool for pool in cluster.node_pools if pool.medium == "flash"):
-        drives = [component.part for _, layout in pool.members for component in layout.drives]
+    for pool in cluster.node_pools:
+        if pool.medium != "flash":
+            continue
+        drives: list[Drive] = []
+        for _, layout in pool.members:
+            drives += (component.part for component in layout.drives)
         weak = next((drive for drive in drives if not limits.allows_flash(drive, is_ceph=is_ceph)), None)
         if limits.needs_nvme(is_ceph=is_ceph) and any(drive.kind != "nvme" for drive in drives):
             yield Text("The VM drives are not NVMe, which the standard asks for with this workload.")
         elif weak is not None:
             text = Text("The VM drives are rated for {dwpd:number} DWPD; the standard asks for {least:number}.")
             yield text.filled(dwpd=weak.dwpd, least=limits.min_dwpd)
-        counts = [layout.drive_count for _, layout in pool.members if is_ceph]
-        for count in (min(counts), max(counts)) if counts and limits.max_osds is not None else ():
-            if not limits.min_osds <= count <= (limits.max_osds or 0):
-                text = Text("A node has {n:OSD|OSDs}; the standard asks for {least} to {most}.")
-                yield text.filled(n=count, least=limits.min_osds, most=limits.max_osds)
+        if is_ceph:
+            yield from _check_osd_counts(pool, limits)
+
+
+def _check_osd_counts(pool: ClusterPool, limits: Limits) -> Iterator[Text]:
+    counts = [layout.drive_count for _, layout in pool.members]
+    if not counts or limits.max_osds is None:
+        return
+    for count in (min(counts), max(counts)):
+        if not limits.min_osds <= count <= limits.max_osds:
+            text = Text("A node has {n:OSD|OSDs}; the standard asks for {least} to {most}.")
+            yield text.filled(n=count, least=limits.min_osds, most=limits.max_osds)
 
 
 def _check_switches(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
-    for stack in cluster.network.stacks if limits.data_centre_switches else ():
+    if not limits.data_centre_switches:
+        return
+    for stack in cluster.network.stacks:
         listed = context.catalogue.parts.get(stack.switch.id)
-        grade = stack.switch.grade or (listed.grade if isinstance(listed, Switch) else None)
+        grade = stack.switch.grade
+        if not grade and isinstance(listed, Switch):
+            grade = listed.grade
         if stack.fabric is Fabric.PAIR and grade != "data-centre":
             text = Text("{switch} is not listed as a data-centre switch, which the standard asks for.")
             yield text.filled(switch=part_text(stack.switch))
@@ -224,7 +255,8 @@ def _check_headroom(compute: Compute, limits: Limits) -> Iterator[Text]:
 
 
 def _highest_fill(*loads: tuple[int, int]) -> Fraction:
-    return max((Fraction(int(needed), int(there)) for needed, there in loads if there), default=Fraction(0))
+    fills = (Fraction(int(needed), int(available)) for needed, available in loads if available)
+    return max(fills, default=Fraction(0))
 
 
 def _check_cards(cluster: ResolvedCluster, runs: Sequence[CableRun], limits: Limits) -> Iterator[Text]:
@@ -235,7 +267,8 @@ def _check_cards(cluster: ResolvedCluster, runs: Sequence[CableRun], limits: Lim
             spread.add(need.name)
     if not spread:
         return
-    if names := [name for name in single_card_networks(runs) if name in spread]:
+    names = [name for name in single_card_networks(runs) if name in spread]
+    if names:
         text = Text("Both ports are on one card ({networks}); the standard asks for two cards.")
         yield text.filled(networks=join_labels(NETWORK_LABELS, *names))
 
@@ -254,7 +287,9 @@ def _check_ports(cluster: ResolvedCluster, limits: Limits, context: Context) -> 
     stated = context.answers.switch_gbps_stated
     for need, kind in cluster.network.ports:
         is_on_lan = need.fabric in (Fabric.LAN, Fabric.PAIR) and cluster.network.stack_for(need.name) is None
-        gbps = min(kind.gbps, cluster.network.lan_gbps) if is_on_lan and stated is not None else kind.gbps
+        gbps = kind.gbps
+        if is_on_lan and stated is not None:
+            gbps = min(gbps, cluster.network.lan_gbps)
         if gbps < required.get(need.name, 0):
             text = Text("{network} runs at {gbps:number} Gbit/s; the standard asks for {least}.")
             yield text.filled(network=NETWORK_LABELS[need.name], gbps=gbps, least=required[need.name])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import fields, replace
+from fractions import Fraction
 from typing import NamedTuple, TypeVar, cast
 
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
@@ -25,17 +26,18 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.names import POOL_LABELS, abbreviate_names, site_label
-from wizard.model.parts.catalogue import ConfiguredPlatform
+from wizard.model.parts.catalogue import ConfiguredPlatform, Part
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration
-from wizard.model.results.bill import PartSource
+from wizard.model.results.bill import BillLine, NodeSet, PartSource
 from wizard.model.results.design import Compute, Design, Quorum, Recovery, SiteDesign
 from wizard.model.results.location import MAIN_SITE
 from wizard.model.results.pools import PoolMedium, Storage, pool_sizes, with_pool_name
 from wizard.model.results.runway import ResourceRunway, months_until_full
-from wizard.model.values.calculation import with_site_prefix
+from wizard.model.values.calculation import Calculation, with_site_prefix
 from wizard.model.values.text import Text
 
 _SiteRecord = TypeVar("_SiteRecord", Quorum, Recovery)
+_Minutes = TypeVar("_Minutes", bound=int | Fraction)
 
 
 def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, context: Context) -> Design:
@@ -47,9 +49,8 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     if takeover is not None and takeover.method == "backup-sync" and backup is not None and backup.locations > 1:
         context = with_backup_sync(context)
     ledger = Ledger(context.rules)
-    per_site, switch_faults = on_shared_switches(
-        configuration, tuple(site_designs(configuration, requests, backup, context)), context
-    )
+    separate_sites = tuple(site_designs(configuration, requests, backup, context))
+    per_site, switch_faults = on_shared_switches(configuration, separate_sites, context)
     figures = _sum_sites(configuration, requests, per_site, context, ledger)
     fleet_findings = tuple(check_fleet(configuration, planned, per_site, context, ledger))
     gbps = _backup_link_gbps(per_site, requests, context)
@@ -59,13 +60,15 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     findings = (*failover.findings, *switch_faults, *fleet_findings, *figures.findings)
     figures = figures._replace(recovery=failover.recovery, findings=findings, standby=failover.standby)
     design = complete_design(configuration, figures, backup, backup_design, context, ledger)
-    site_calculations = (
-        calculation.renamed(f"{number}.{{}}".format)
-        for number, site in enumerate(per_site, start=1)
-        for calculation in site.design.calculations
-        if not is_purchase_calculation(calculation)
-    )
-    return replace(design, calculations=(*design.calculations, *site_calculations))
+    return replace(design, calculations=(*design.calculations, *_site_calculations(per_site)))
+
+
+def _site_calculations(per_site: Sequence[SiteDesign]) -> Iterator[Calculation]:
+    """Yield the calculations of all sites, with the site's number before each key."""
+    for number, site in enumerate(per_site, start=1):
+        for calculation in site.design.calculations:
+            if not is_purchase_calculation(calculation):
+                yield calculation.renamed(f"{number}.{{}}".format)
 
 
 def _has_branches(requests: Sequence[ClusterRequest], context: Context) -> bool:
@@ -86,16 +89,13 @@ def _sum_sites(
     """Return the figures of all sites together. The standby site adds to the bill, but to no capacity."""
     numbered = dict(enumerate(per_site, start=1))
     active = {number: site.design for number, site in numbered.items() if site.role != "standby"}
-    active = active or {number: site.design for number, site in numbered.items()}
+    if not active:
+        active = {number: site.design for number, site in numbered.items()}
     totals = _SiteTotals(numbered, _sites_in_totals(per_site, requests), ledger)
     first = next(iter(active))
     site_findings = merge_site_findings(per_site, configuration)
     return ClusterFigures(
-        nodes=tuple(
-            nodes if site.count == 1 else replace(nodes, count=nodes.count * site.count)
-            for site in per_site
-            for nodes in site.design.nodes
-        ),
+        nodes=tuple(_site_nodes(per_site)),
         compute=_sum_compute(active, totals),
         storage=_sum_storage(active, totals),
         quorum=_with_site_provenance(first, active[first].quorum),
@@ -104,24 +104,30 @@ def _sum_sites(
         ports_per_node=max(with_site_prefix(site.ports_per_node, number) for number, site in active.items()),
         items=list(_site_items(per_site, configuration, context)),
         runs=[],
-        findings=tuple(found for found in site_findings if found.rule not in LICENCE_FINDING_RULES),
+        findings=tuple(finding for finding in site_findings if finding.rule not in LICENCE_FINDING_RULES),
         per_site=per_site,
         deviations=tuple(merge_site_deviations(per_site)),
         runway=_shortest_runway([site.design for site in per_site]),
     )
 
 
+def _site_nodes(per_site: Sequence[SiteDesign]) -> Iterator[NodeSet]:
+    """Yield the node sets of all sites, counting the machines of every identical branch."""
+    for site in per_site:
+        for nodes in site.design.nodes:
+            yield nodes if site.count == 1 else replace(nodes, count=nodes.count * site.count)
+
+
 def _backup_link_gbps(per_site: Sequence[SiteDesign], requests: Sequence[ClusterRequest], context: Context) -> int:
     """Return the speed between the backup servers and the nodes at headquarters, or else the slowest site's."""
     central = [site.design for site, request in zip(per_site, requests, strict=True) if request.is_central]
-    return min(
-        backup_link_gbps(
-            {network.name: network.gbps for network in design.networks},
-            context,
-            shares_switches=any(run.network == "backup" for run in design.cabling),
-        )
-        for design in central or [site.design for site in per_site]
-    )
+    designs = central or [site.design for site in per_site]
+    link_speeds = []
+    for design in designs:
+        speeds = {network.name: network.gbps for network in design.networks}
+        shares_switches = any(run.network == "backup" for run in design.cabling)
+        link_speeds.append(backup_link_gbps(speeds, context, shares_switches=shares_switches))
+    return min(link_speeds)
 
 
 def site_designs(
@@ -133,7 +139,8 @@ def site_designs(
     for cluster, request in zip(configuration.clusters, requests, strict=True):
         hardware = cluster.unplaced()
         similar = known.setdefault(request.workload_key, [])
-        if (design := next((design for other, design in similar if other == hardware), None)) is None:
+        design = next((design for other, design in similar if other == hardware), None)
+        if design is None:
             plan = backup_for(request, backup, context)
             design = evaluate_site(hardware, request, (plan, configuration.backup), context, has_vote=has_vote)
             if request.role == "standby":
@@ -141,7 +148,14 @@ def site_designs(
             similar.append((hardware, design))
         if len(request.rooms) == 1 or cluster.rooms == 1:
             design = replace(design, nodes=tuple(replace(nodes, site=request.site or None) for nodes in design.nodes))
-        yield SiteDesign(request.rooms[0].name, cluster.topology, design, request.count, request.role, request.name)
+        yield SiteDesign(
+            site=request.rooms[0].name,
+            topology=cluster.topology,
+            design=design,
+            count=request.count,
+            role=request.role,
+            cluster=request.name,
+        )
 
 
 def evaluate_site(
@@ -168,12 +182,14 @@ def _sites_in_totals(per_site: Sequence[SiteDesign], requests: Sequence[ClusterR
 
     If the data sites stand in for each other, each holds all guests, so only the smallest of them counts.
     """
-    sizes = [
-        (site.design.storage.usable_bytes, number)
-        for number, (site, request) in enumerate(zip(per_site, requests, strict=True), start=1)
-        if request.takes_over and request.role != "standby"
-    ]
-    return (min(sizes)[1],) if sizes else range(1, len(per_site) + 1)
+    sizes = {}
+    for number, (site, request) in enumerate(zip(per_site, requests, strict=True), start=1):
+        if request.takes_over and request.role != "standby":
+            sizes[number] = site.design.storage.usable_bytes
+    if not sizes:
+        return range(1, len(per_site) + 1)
+    smallest = min(sizes, key=lambda number: sizes[number])
+    return (smallest,)
 
 
 class _SiteTotals(NamedTuple):
@@ -185,69 +201,87 @@ class _SiteTotals(NamedTuple):
     ledger: Ledger
 
     def record(self, key: str, title: Text, unit: str, values: Mapping[int, int], included: Container[int]) -> int:
-        terms = [
-            self._for_all_branches(f"{key}.{number}", title, unit, number, value) if number in included else 0
-            for number, value in values.items()
-        ]
+        terms = []
+        for number, value in values.items():
+            if number in included:
+                terms.append(self._for_all_branches(f"{key}.{number}", title, unit, number, value))
+            else:
+                terms.append(0)
         return self.ledger.record_figure(key, title, "sum(sites)", unit, {"sites": (terms, unit)})
 
     def _for_all_branches(self, key: str, title: Text, unit: str, number: int, value: int) -> int:
         site = self.sites[number]
-        each = with_site_prefix(value, number)
+        per_branch = with_site_prefix(value, number)
         if site.count == 1:
-            return cast(int, each)
+            return cast(int, per_branch)
         title = Text("{site}: {text}", site=site_label(site.key, site.count), text=title)
-        inputs = {"each": (each, unit), "branches": (site.count, "")}
+        inputs = {"each": (per_branch, unit), "branches": (site.count, "")}
         return self.ledger.record_figure(key, title, "each * branches", unit, inputs)
 
 
 def _shortest_runway(designs: Sequence[Design]) -> tuple[ResourceRunway, ...]:
     """Return the runway of the site that runs out first."""
 
-    def end(site: tuple[int, Design]) -> tuple[bool, int]:
-        months = months_until_full(site[1].runway)
-        return months is None, months or 0
+    runways = {number: design.runway for number, design in enumerate(designs, start=1)}
 
-    number, design = min(enumerate(designs, start=1), key=end)
-    return tuple(runway.renamed(f"{number}.{{}}".format) for runway in design.runway)
+    def earliest_end_first(number: int) -> tuple[bool, int]:
+        months = months_until_full(runways[number])
+        never_ends = months is None
+        return never_ends, months or 0
+
+    number = min(runways, key=earliest_end_first)
+    return tuple(runway.renamed(f"{number}.{{}}".format) for runway in runways[number])
 
 
 def _site_items(per_site: Sequence[SiteDesign], configuration: Configuration, context: Context) -> Iterator[BillItem]:
     """Yield the items of all sites, including the contents of configured servers, which only draw power."""
     parts = {part.id: part for part in context.catalogue.accessories} | configuration.parts()
     for index, site in enumerate(per_site):
-        count = site.count
-        for line in (line for line in site.design.bill if line.group != KEPT_HEADING):
-            item = BillItem(
-                line.group,
-                parts[line.part],
-                line.quantity * count,
-                line.because,
-                line.per,
-                tuple(
-                    PartSource(("clusters", index, *source.path[2:]), source.machines * count, source.count, count)
-                    for source in line.sources
-                ),
-                location=line.location or site.site or MAIN_SITE,
-                location_count=count,
-                server=line.server and replace(line.server, count=line.server.count * count, cluster=site.cluster),
-                names_server=line.is_upgrade,
-                article=line.article,
-            )
+        for line in site.design.bill:
+            if line.group == KEPT_HEADING:
+                continue
+            item = _item_of_line(line, parts[line.part], site, index)
             yield item
-            for row in item.part.contents if isinstance(item.part, ConfiguredPlatform) else ():
+            if not isinstance(item.part, ConfiguredPlatform):
+                continue
+            for row in item.part.contents:
                 if row.part in parts:
                     quantity = item.quantity * row.count * row.pieces
                     yield replace(item, part=parts[row.part], quantity=quantity, is_included=True)
+
+
+def _item_of_line(line: BillLine, part: Part, site: SiteDesign, index: int) -> BillItem:
+    """Return a site's bill line as an item of the fleet, for all identical branches; ``index`` is its cluster's."""
+    branches = site.count
+    sources = []
+    for source in line.sources:
+        # In the site's own configuration, every path starts with ("clusters", 0).
+        path = ("clusters", index, *source.path[2:])
+        sources.append(PartSource(path, machines=source.machines * branches, count=source.count, sites=branches))
+    server = line.server
+    if server is not None:
+        server = replace(server, count=server.count * branches, cluster=site.cluster)
+    return BillItem(
+        group=line.group,
+        part=part,
+        quantity=line.quantity * branches,
+        purpose=line.because,
+        per=line.per,
+        sources=tuple(sources),
+        location=line.location or site.site or MAIN_SITE,
+        location_count=branches,
+        server=server,
+        names_server=line.is_upgrade,
+        article=line.article,
+    )
 
 
 def _sum_compute(designs: Mapping[int, Design], totals: _SiteTotals) -> Compute:
     def record_total(name: str, title: Text, include: Callable[[Compute], bool] = lambda _: True) -> int:
         values = {number: getattr(design.compute, name) for number, design in designs.items()}
         included = {number for number in designs if number in totals.counted and include(designs[number].compute)}
-        return totals.record(
-            f"compute.{name}", title, "bytes" if name.endswith("_bytes") else "cores", values, included
-        )
+        unit = "bytes" if name.endswith("_bytes") else "cores"
+        return totals.record(f"compute.{name}", title, unit, values, included)
 
     def record_total_after_failure(name: str, title: Text) -> int:
         # Available and required capacity are compared, so sites that plan for no failure count in neither.
@@ -278,8 +312,10 @@ def _sum_compute(designs: Mapping[int, Design], totals: _SiteTotals) -> Compute:
 
 
 def _worst_placement(placements: Sequence[Text]) -> Text:
-    unplaced = (text for text in placements if text not in (HA_PLACED, ALL_PLACED))
-    return next(unplaced, HA_PLACED if HA_PLACED in placements else ALL_PLACED)
+    for text in placements:
+        if text not in (HA_PLACED, ALL_PLACED):
+            return text
+    return HA_PLACED if HA_PLACED in placements else ALL_PLACED
 
 
 def _sum_storage(designs: Mapping[int, Design], totals: _SiteTotals) -> Storage:
@@ -287,7 +323,8 @@ def _sum_storage(designs: Mapping[int, Design], totals: _SiteTotals) -> Storage:
     sites = {number: design.storage for number, design in designs.items()}
     by_medium: dict[PoolMedium, dict[int, Storage]] = {}
     for number, storage in sites.items():
-        for size, pool in zip(pool_sizes(storage), storage.pools or (storage,), strict=True):
+        pools = storage.pools or (storage,)
+        for size, pool in zip(pool_sizes(storage), pools, strict=True):
             by_medium.setdefault(size.medium, {})[number] = pool
     total = _sum_site_storage(sites, "", totals)
     if by_medium.keys() <= {"flash", "bulk", "existing"} or len(by_medium) == 1:
@@ -321,9 +358,8 @@ def _sum_site_storage(sites: dict[int, Storage], medium: PoolMedium, totals: _Si
 
 def _with_site_provenance(number: int, record: _SiteRecord) -> _SiteRecord:
     """Return a site's record with the site number prefixed to the calculation key of each figure."""
-    return replace(
-        record, **{field.name: with_site_prefix(getattr(record, field.name), number) for field in fields(record)}
-    )
+    prefixed = {field.name: with_site_prefix(getattr(record, field.name), number) for field in fields(record)}
+    return replace(record, **prefixed)
 
 
 def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery:
@@ -332,19 +368,19 @@ def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery
     If a cluster spans rooms, the figures for the loss of a site are those for the loss of one of its rooms.
     """
     sites = [_with_site_provenance(number, design.recovery) for number, design in designs.items()]
-    losses = [site.rpo_minutes for site in sites]
-    times = [site.rto_minutes for site in sites]
-    known_losses = [loss for loss in losses if loss is not None]
-    known_times = [time for time in times if time is not None]
+    text = sites[0].text
+    if len(sites) > 1:
+        text = Text("Each cluster recovers independently; the worst case is shown.")
     recovery = Recovery(
-        max(known_losses) if len(known_losses) == len(losses) else None,
-        max(known_times) if len(known_times) == len(times) else None,
-        False,
-        sites[0].text if len(sites) == 1 else Text("Each cluster recovers independently; the worst case is shown."),
+        rpo_minutes=_longest([site.rpo_minutes for site in sites]),
+        rto_minutes=_longest([site.rto_minutes for site in sites]),
+        site_loss_survived=False,
+        text=text,
         manual_restart=any(site.manual_restart for site in sites),
         shortfall=next((site.shortfall for site in sites if site.shortfall is not None), None),
     )
-    if (spanning := next((site for site in sites if site.site_loss_survived), None)) is None:
+    spanning = next((site for site in sites if site.site_loss_survived), None)
+    if spanning is None:
         return recovery
     text = Text("If one of {rooms} is lost, HA restarts its VMs in another of these rooms.")
     return replace(
@@ -354,3 +390,9 @@ def _worst_recovery(designs: Mapping[int, Design], context: Context) -> Recovery
         site_rto_minutes=spanning.site_rto_minutes,
         site_text=text.filled(rooms=abbreviate_names(context.answers.rooms)),
     )
+
+
+def _longest(durations: Sequence[_Minutes | None]) -> _Minutes | None:
+    """Return the longest duration; None if one is unknown."""
+    known = [duration for duration in durations if duration is not None]
+    return max(known) if len(known) == len(durations) else None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, fields, replace
+from dataclasses import dataclass, field, replace
 
 from wizard.engine.bill.power import estimate_location_power
 from wizard.engine.bill.ups import UpsPlan
@@ -59,16 +59,21 @@ class ClusterSite:
     def of(cls, site: SiteDesign, number: int) -> ClusterSite:
         """Return the part of a fleet's site, whose calculations have this number."""
         design = site.design
-        powers = [
-            (location.name or site.site or MAIN_SITE, _with_site_provenance(location.power, number))
-            for location in design.locations
-        ]
-        uses_qdevice = design.quorum.qdevice and not design.quorum.tie_breaker
-        is_existing = not design.storage.array
-        runs = design.cabling
-        racks = design.racks
-        traffic = design.traffic
-        return cls(site.role, site.count, design.nodes, runs, racks, traffic, uses_qdevice, is_existing, powers)
+        powers = []
+        for location in design.locations:
+            name = location.name or site.site or MAIN_SITE
+            powers.append((name, _with_site_provenance(location.power, number)))
+        return cls(
+            role=site.role,
+            count=site.count,
+            nodes=design.nodes,
+            runs=design.cabling,
+            racks=design.racks,
+            traffic=design.traffic,
+            uses_qdevice=design.quorum.qdevice and not design.quorum.tie_breaker,
+            has_existing_storage=not design.storage.array,
+            powers=powers,
+        )
 
     @property
     def rooms(self) -> list[str]:
@@ -77,7 +82,12 @@ class ClusterSite:
 
 
 def _with_site_provenance(power: Power, number: int) -> Power:
-    return Power(*(with_site_prefix(getattr(power, one.name), number) for one in fields(Power) if one.name != "sites"))
+    return Power(
+        typical_watts=with_site_prefix(power.typical_watts, number),
+        maximum_watts=with_site_prefix(power.maximum_watts, number),
+        heat_btu_per_hour=with_site_prefix(power.heat_btu_per_hour, number),
+        rack_units=with_site_prefix(power.rack_units, number),
+    )
 
 
 @dataclass
@@ -118,19 +128,24 @@ class LocationPlanner:
         self._qdevice = qdevice_location(configuration, context) or MAIN_SITE
         for cluster in clusters:
             self._add_cluster(cluster)
-        for nodes in sorted(shared, key=lambda nodes: (nodes.site or MAIN_SITE) != self._main):
-            self._place(nodes.site, "backup" if nodes.role == "backup" else "witness").machines.append(nodes)
-        if configuration.mirror_host is not None or configuration.mirror_medium is not None or not self._places:
+        main_first = sorted(shared, key=lambda nodes: (nodes.site or MAIN_SITE) != self._main)
+        for nodes in main_first:
+            role: LocationRole = "backup" if nodes.role == "backup" else "witness"
+            self._place(nodes.site, role).machines.append(nodes)
+        has_mirror = configuration.mirror_host is not None or configuration.mirror_medium is not None
+        if has_mirror or not self._places:
             self._place(self._main, "main")
         if self._qdevice != self._main and any(cluster.uses_qdevice for cluster in clusters):
             self._place(self._qdevice, "witness")
 
     def _place(self, name: str | None, role: LocationRole, count: int = 1) -> _Contents:
-        key = (name or MAIN_SITE, count)
-        if (place := self._places.get(key)) is None:
-            is_main = role in ("backup", "witness") and key[0] == self._main
-            place = self._places[key] = _Contents("main" if is_main else role)
-        return place
+        """Return the contents of a location; ``role`` applies only if the location is new."""
+        name = name or MAIN_SITE
+        if (name, count) not in self._places:
+            if name == self._main and role in ("backup", "witness"):
+                role = "main"
+            self._places[name, count] = _Contents(role)
+        return self._places[name, count]
 
     def _add_cluster(self, cluster: ClusterSite) -> None:
         role: LocationRole = "branch" if cluster.role == "further" else cluster.role
@@ -152,13 +167,17 @@ class LocationPlanner:
     def names(self) -> tuple[str, ...]:
         """The names of the locations in order; empty if there is only one."""
         is_single = sum(count for _, count in self._places) == 1
-        return () if is_single else tuple(dict.fromkeys(name for name, _ in self._places))
+        if is_single:
+            return ()
+        return tuple(dict.fromkeys(name for name, _ in self._places))
 
     def add_equipment(self, own: Iterable[BillItem], shared: Iterable[BillItem], runs: Iterable[CableRun]) -> None:
         """Add the items of the clusters, and the items and cables of the machines that they share."""
         for item in own:
             self._place(item.location, "witness", item.location_count).items.append(item)
-        for item in (item for item in shared if item.location is not None):
+        for item in shared:
+            if item.location is None:
+                continue
             place = self._place(item.location, "witness")
             place.items.append(item)
             place.power = None
@@ -181,34 +200,46 @@ class LocationPlanner:
         """Give each link between two locations to the one that depends on it."""
         voters = []
         for cluster in self._clusters:
-            first, *others = rooms = cluster.rooms
-            gbps = cluster.traffic.site_gbps_needed if cluster.traffic else None
-            for number, room in enumerate(others, start=1):
-                link = LocationLink("cluster", tuple(rooms[:number]), ceil_exact(gbps * GB / MB) if gbps else None)
-                self._places[room, cluster.count].links.append(link)
-            for nodes in (nodes for nodes in cluster.nodes if nodes.role == "tie-breaker"):
-                self._place(nodes.site, "witness", cluster.count).links.append(LocationLink("witness", tuple(rooms)))
-            voters += [room for room in rooms if cluster.uses_qdevice and room != self._qdevice]
-            if backup is not None and self._main not in rooms and cluster.role in ("main", "branch"):
-                copy = backup.offsite_copy
-                mbps = copy.mbps_needed if copy is not None and copy.mode == "many-to-one" else None
-                self._places[first, cluster.count].links.append(LocationLink("backup", (self._main,), mbps))
-        if voters and (place := self._places.get((self._qdevice, 1))) is not None:
-            place.links.append(LocationLink("witness", tuple(dict.fromkeys(voters))))
+            self._add_cluster_links(cluster, backup)
+            if cluster.uses_qdevice:
+                voters += [room for room in cluster.rooms if room != self._qdevice]
+        qdevice_place = self._places.get((self._qdevice, 1))
+        if voters and qdevice_place is not None:
+            qdevice_place.links.append(LocationLink("witness", tuple(dict.fromkeys(voters))))
         if standby is not None:
             self._add_replication_links(standby)
         if standby is None or standby.method != "backup-sync":
             self._add_offsite_link(backup)
 
+    def _add_cluster_links(self, cluster: ClusterSite, backup: BackupDesign | None) -> None:
+        """Add the links between a cluster's rooms, to its tie-breaker and to the backup at the main site."""
+        rooms = cluster.rooms
+        gbps = cluster.traffic.site_gbps_needed if cluster.traffic else None
+        for number, room in enumerate(rooms[1:], start=1):
+            earlier_rooms = tuple(rooms[:number])
+            mbps = ceil_exact(gbps * GB / MB) if gbps else None
+            self._places[room, cluster.count].links.append(LocationLink("cluster", earlier_rooms, mbps))
+        for nodes in cluster.nodes:
+            if nodes.role == "tie-breaker":
+                self._place(nodes.site, "witness", cluster.count).links.append(LocationLink("witness", tuple(rooms)))
+        if backup is not None and self._main not in rooms and cluster.role in ("main", "branch"):
+            copy = backup.offsite_copy
+            backup_mbps = None
+            if copy is not None and copy.mode == "many-to-one":
+                backup_mbps = copy.mbps_needed
+            self._places[rooms[0], cluster.count].links.append(LocationLink("backup", (self._main,), backup_mbps))
+
     def _add_replication_links(self, standby: Standby) -> None:
         target = standby.site or backup_location(1, self._context) or MAIN_SITE
         for link in standby.links:
-            if (place := self._places.get((link.site, link.count))) is not None:
+            place = self._places.get((link.site, link.count))
+            if place is not None:
                 place.links.append(LocationLink("replication", (target,), link.mbps_needed))
 
     def _add_offsite_link(self, backup: BackupDesign | None) -> None:
-        if backup is None or (copy := backup.offsite_copy) is None:
+        if backup is None or backup.offsite_copy is None:
             return
+        copy = backup.offsite_copy
         if backup.servers > backup.side_by_side:
             link = LocationLink("backup", (self._main,), copy.mbps_needed)
             self._place(backup_location(1, self._context), "backup").links.append(link)
@@ -218,31 +249,41 @@ class LocationPlanner:
     def locations(self, total: Power, ledger: Ledger) -> tuple[Location, ...]:
         """Return the locations; ``total`` is the power of the whole design."""
         is_single = not self.names
-        result = []
+        locations = []
         for number, ((name, count), place) in enumerate(self._places.items()):
             power = total if is_single else place.power
-            power = power or estimate_location_power(place.items_of_one(count), name, number, ledger)
-            result.append(
-                Location(
-                    None if is_single and name == MAIN_SITE else name,
-                    place.role,
-                    count,
-                    power,
-                    tuple(_rack_devices(place.items, count)),
-                    place.racks,
-                    _free_ports(place.runs, "lan", uncabled_bmc_count(place.runs, place.machines)),
-                    _free_ports(place.runs, "array") if place.has_existing_storage else (),
-                    tuple(place.links),
-                    place.ups,
-                )
+            if power is None:
+                power = estimate_location_power(place.items_of_one(count), name, number, ledger)
+            is_unnamed = is_single and name == MAIN_SITE
+            bmc_ports = uncabled_bmc_count(place.runs, place.machines)
+            location = Location(
+                name=None if is_unnamed else name,
+                role=place.role,
+                count=count,
+                power=power,
+                devices=tuple(_rack_devices(place.items, count)),
+                racks=place.racks,
+                switch_ports=_free_ports(place.runs, "lan", bmc_ports),
+                storage_ports=_free_ports(place.runs, "array") if place.has_existing_storage else (),
+                links=tuple(place.links),
+                ups=place.ups,
             )
-        return tuple(result)
+            locations.append(location)
+        return tuple(locations)
 
 
 def _rack_devices(items: Iterable[BillItem], branches: int) -> Iterator[RackDevices]:
     counts: Counter[RackDevices] = Counter()
-    for item in (item for item in items if item.part.rack_units and item.quantity):
-        device = RackDevices(_device_kind(item), item.part.id, short_part_name(item.part), 0, item.part.rack_units)
+    for item in items:
+        if not item.part.rack_units or not item.quantity:
+            continue
+        device = RackDevices(
+            kind=_device_kind(item),
+            part=item.part.id,
+            name=short_part_name(item.part),
+            count=0,
+            rack_units=item.part.rack_units,
+        )
         if device.kind in ("switch", "array", "other"):
             device = replace(device, name=item.part.full_name)
         counts[device] += item.quantity // branches
@@ -267,5 +308,5 @@ def _device_kind(item: BillItem) -> DeviceKind:
 def _free_ports(runs: Iterable[CableRun], device: str, bmc: int = 0) -> tuple[FreePorts, ...]:
     counts = Counter(run.gbps for run in runs if device in (run.start.device, run.end.device))
     counts[_BMC_GBPS] += bmc
-    ports = sorted((+counts).items(), reverse=True)
-    return tuple(FreePorts(gbps, count, bmc if gbps == _BMC_GBPS else 0) for gbps, count in ports)
+    fastest_first = sorted(counts.items(), reverse=True)
+    return tuple(FreePorts(gbps, count, bmc if gbps == _BMC_GBPS else 0) for gbps, count in fastest_first if count > 0)

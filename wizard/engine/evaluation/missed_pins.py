@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.pins import CLUSTER_PINS
-from wizard.model.labels.pin_table import PINS, PinnedHardware, describe_pin
+from wizard.model.labels.pin_table import PINS, Pin, PinnedHardware, describe_pin
 from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
@@ -18,22 +20,40 @@ from wizard.model.values.text import Text
 def check_pins(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about each pin that a cluster misses. If it has new nodes, pins for nodes concern only these."""
     chunks = cluster.shape.erasure
-    answers = context.answers
-    hardware = cluster.hardware.changed(erasure=chunks and chunks.profile)
-    rooms = (site.preferences for site in answers.sites[: cluster.shape.sites])
-    pinned = dict.fromkeys(
-        (name, getattr(pins, name)) for pins in (answers.pins, *rooms) for name in pins.pinned(CLUSTER_PINS)
-    )
+    hardware = cluster.hardware.changed(erasure=chunks.profile if chunks else None)
     gbps = {need.name: kind.gbps for need, kind in cluster.network.ports}
-    new = [group for group in hardware.groups if not group.owned]
-    for name, asked in pinned:
+    new_groups = [group for group in hardware.groups if not group.owned]
+    for name, asked in _pinned_values(cluster, context):
         pin = PINS[name]
-        for nodes in new if new or pin.scope == "purchase" else hardware.groups:
+        groups: Sequence[NodeGroup] = hardware.groups
+        if new_groups or pin.scope == "purchase":
+            groups = new_groups
+        for nodes in groups:
             values = list(pin.read(PinnedHardware(hardware, nodes, gbps)))
-            classes = (part.class_id for value in values if (part := context.catalogue.parts.get(value)))
-            if values and not any(pin.allows(asked, value) for value in values) and asked not in classes:
+            if values and not _is_met(pin, asked, values, context):
                 text = _describe_miss(name, asked, values[0], cluster, context)
                 yield context.finding(Level.WARNING, f"{PIN_RULE}/{name}", text)
+
+
+def _pinned_values(cluster: ResolvedCluster, context: Context) -> list[tuple[str, object]]:
+    """Return the distinct pins of the project and of the cluster's rooms, each as its name and value."""
+    rooms = context.answers.sites[: cluster.shape.sites]
+    room_pins = [site.preferences for site in rooms]
+    pinned = []
+    for pins in (context.answers.pins, *room_pins):
+        pinned += [(name, getattr(pins, name)) for name in pins.pinned(CLUSTER_PINS)]
+    return list(dict.fromkeys(pinned))
+
+
+def _is_met(pin: Pin, asked: object, values: Sequence[Any], context: Context) -> bool:
+    """Return whether a pin allows one of the hardware's values, or names the class of one of its parts."""
+    if any(pin.allows(asked, value) for value in values):
+        return True
+    for value in values:
+        part = context.catalogue.parts.get(value)
+        if part is not None and part.class_id == asked:
+            return True
+    return False
 
 
 def _describe_miss(name: str, asked: object, value: object, cluster: ResolvedCluster, context: Context) -> Text:

@@ -20,7 +20,7 @@ from wizard.model.results.bill import DriveSet, NodeSet, PortSet
 from wizard.model.results.failures import DriveGroups
 
 _DRIVE_USE = {StorageKind.CEPH: "osd", StorageKind.ZFS: "zfs", StorageKind.RAID: "raid", StorageKind.SINGLE: "single"}
-_NO_DRIVES = DriveGroups(0, 1, 0, 0, "", 0)
+_NO_DRIVES = DriveGroups(groups=0, width=1, tolerated=0, bytes=0, kind="", specials=0)
 
 
 def cluster_node_sets(cluster: ResolvedCluster, context: Context) -> Iterator[NodeSet]:
@@ -28,18 +28,18 @@ def cluster_node_sets(cluster: ResolvedCluster, context: Context) -> Iterator[No
     shape = cluster.shape
     only_site = cluster_site_names(cluster, context)[0]
     for (group, capacity), links in zip(cluster.groups, cluster.network.links, strict=True):
+        site = only_site
+        if shape.sites > 1:
+            site = group.site or None
+        nodes = _node_set(group, "compute", site, _DRIVE_USE.get(shape.storage, ""))
+        ports = []
+        for need, kinds in zip(shape.networks, links, strict=True):
+            slowest = min(kind.gbps for kind in kinds)
+            ports.append(PortSet(need.name, count=len(kinds), gbps=slowest, connector=kinds[-1].connector or ""))
         layouts = (group.pool(pool.medium) for pool in cluster.node_pools)
         yield replace(
-            _node_set(
-                group,
-                "compute",
-                group.site or None if shape.sites > 1 else only_site,
-                _DRIVE_USE.get(shape.storage, ""),
-            ),
-            ports=tuple(
-                PortSet(need.name, len(kinds), min(kind.gbps for kind in kinds), kinds[-1].connector or "")
-                for need, kinds in zip(shape.networks, links, strict=True)
-            ),
+            nodes,
+            ports=tuple(ports),
             guest_cores=capacity.cores,
             guest_memory_bytes=capacity.memory_bytes,
             reserved_memory_bytes=host_reservation(cluster.shape, group, context.rules).memory.value(context.rules),
@@ -53,19 +53,19 @@ def auxiliary_node_sets(configuration: Configuration, context: Context) -> Itera
     """Yield the QDevice host, then one node set per backup server."""
     if (host := configuration.quorum_host) is not None:
         yield NodeSet(
-            qdevice_location(configuration, context),
-            "qdevice",
-            1,
-            host.part.id,
-            short_part_name(host.part),
-            None,
-            "",
-            0,
-            0,
-            0,
-            "",
-            (),
-            (),
+            site=qdevice_location(configuration, context),
+            role="qdevice",
+            count=1,
+            platform=host.part.id,
+            platform_text=short_part_name(host.part),
+            cpu=None,
+            cpu_text="",
+            sockets=0,
+            cores=0,
+            memory_bytes=0,
+            memory_modules="",
+            drives=(),
+            ports=(),
             owned=host.owned,
         )
     if (backup := configuration.backup) is not None:
@@ -77,9 +77,12 @@ def auxiliary_node_sets(configuration: Configuration, context: Context) -> Itera
 def _node_set(
     group: NodeGroup, role: Literal["compute", "tie-breaker", "backup"], site: str | None, use: str
 ) -> NodeSet:
-    drives: list[DriveSet] = [*drive_sets(filter(None, (group.boot,)), "boot")]
+    drives: list[DriveSet] = []
+    if group.boot is not None:
+        drives += drive_sets([group.boot], "boot")
     for pool in group.pools:
-        drives += (*drive_sets((*pool.drives, *pool.spares), use), *drive_sets(pool.special, "special"))
+        drives += drive_sets((*pool.drives, *pool.spares), use)
+        drives += drive_sets(pool.special, "special")
     modules: dict[str, int] = {}
     for component in group.memory:
         name = short_part_name(component.part)
@@ -89,11 +92,7 @@ def _node_set(
         role=role,
         count=group.count,
         platform=group.chassis.part.id if group.chassis else "",
-        platform_text=short_part_name(group.chassis.part)
-        if group.chassis
-        else group.server.name
-        if group.server
-        else "",
+        platform_text=_platform_name(group),
         cpu=group.cpus.part.id if group.cpus else None,
         cpu_text=group.cpu_name,
         sockets=group.sockets or 0,
@@ -107,3 +106,9 @@ def _node_set(
         owned=group.owned,
         threads=group.threads,
     )
+
+
+def _platform_name(group: NodeGroup) -> str:
+    if group.chassis:
+        return short_part_name(group.chassis.part)
+    return group.server.name if group.server else ""

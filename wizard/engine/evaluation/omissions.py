@@ -24,14 +24,17 @@ def block_omissions(design: Design, backup: BackupPlan | None, cache: SearchCach
     ``backup`` is the plan of the requested backup servers. Hardware that is fixed entirely, or reduced in the bill,
     gets only warnings, since leaving something out was then a decision.
     """
-    findings = tuple(
-        replace(finding, level=Level.BLOCKER, seller_only=False) if finding.omits_request else finding
-        for finding in design.findings
-    )
+    findings = []
+    for finding in design.findings:
+        if finding.omits_request:
+            finding = replace(finding, level=Level.BLOCKER, seller_only=False)
+        findings.append(finding)
     if backup is not None and design.backup is None:
-        others = (finding for finding in findings if finding.rule != "backup.copies")
-        findings = (*others, _missing_backup_server(backup, cache))
-    return design if findings == design.findings else replace(design, findings=sort_by_severity(findings))
+        findings = [finding for finding in findings if finding.rule != "backup.copies"]
+        findings.append(_missing_backup_server(backup, cache))
+    if tuple(findings) == design.findings:
+        return design
+    return replace(design, findings=sort_by_severity(findings))
 
 
 def has_omissions(design: Design) -> bool:
@@ -61,9 +64,10 @@ def with_idle_servers_named(design: Design, context: Context) -> Design:
     """Return a design with a warning about each fixed cluster that has nothing to run."""
     if not design.per_site:
         return design
-    idle = (
-        one.key for one in requests_of(design.configuration, context.answers, context.rules) if not one.needs_servers
-    )
+    requests = requests_of(design.configuration, context.answers, context.rules)
+    idle_sites = [request.key for request in requests if not request.needs_servers]
+    if not idle_sites:
+        return design
     text = Text("{site} has no VMs, but its servers are fixed and still offered.")
-    found = [context.seller_warning(IDLE_SERVERS_KEY, text.filled(site=site)) for site in idle]
-    return replace(design, findings=sort_by_severity((*found, *design.findings))) if found else design
+    warnings = [context.seller_warning(IDLE_SERVERS_KEY, text.filled(site=site)) for site in idle_sites]
+    return replace(design, findings=sort_by_severity((*warnings, *design.findings)))

@@ -84,9 +84,11 @@ def check_memory_limit(cluster: ResolvedCluster, context: Context) -> Iterator[F
 def check_memory_speed(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about bought modules that are slower than the processors' memory bus."""
     for group, _ in cluster.kinds:
-        rated = rated_mts([group.cpus.part.family] if group.cpus else [], context.rules)
-        for module in (modules.part for modules in group.memory if not modules.owned):
-            if (module.stated_mts or rated) >= rated:
+        families = [group.cpus.part.family] if group.cpus else []
+        rated = rated_mts(families, context.rules)
+        bought = [modules.part for modules in group.memory if not modules.owned]
+        for module in bought:
+            if not module.stated_mts or module.stated_mts >= rated:
                 continue
             text = Text("The memory runs at {speed} MT/s, although the processors support {rated} MT/s.")
             text = text.filled(speed=str(module.mts), rated=str(rated))
@@ -102,7 +104,10 @@ def check_memory_speed(cluster: ResolvedCluster, context: Context) -> Iterator[F
 def check_power_supplies(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the smallest power supply size that can power a node alone."""
     for group in fullest_nodes(cluster, context):
-        if group.chassis is None or (draw := group_power_draw(group)) is None:
+        if group.chassis is None:
+            continue
+        draw = group_power_draw(group)
+        if draw is None:
             continue
         watts = draw.value(context.rules)
         size = min((rating for rating in group.chassis.part.supply_watts if rating >= watts), default=None)
@@ -126,8 +131,10 @@ def _at_node_limit(cluster: ResolvedCluster, context: Context) -> bool:
     """Return whether the project, the topology or a storage system's ports rule out another node."""
     shape = cluster.shape
     array = cluster.hardware.array
-    if array is not None and (ports := array.chassis.part.ports).medium != "ethernet" and shape.nodes >= ports.count:
-        return True
+    if array is not None:
+        ports = array.chassis.part.ports
+        if ports.medium != "ethernet" and shape.nodes >= ports.count:
+            return True
     if shape.storage is StorageKind.ZFS and shape.nodes >= context.rules("cluster.replicated_nodes_maximum"):
         return True
     return shape.nodes == 1 or shape.nodes >= context.answers.nodes_maximum * shape.sites
@@ -135,7 +142,8 @@ def _at_node_limit(cluster: ResolvedCluster, context: Context) -> bool:
 
 def _describe_memory_slots(cluster: ResolvedCluster, context: Context) -> Text | None:
     group = cluster.kinds[0].group
-    if not (sets := larger_memory_sets(group, context.rules)):
+    sets = larger_memory_sets(group, context.rules)
+    if not sets:
         return None
     memory = sets[0]
     largest = sets[-1]
@@ -156,12 +164,14 @@ def _describe_drive_bays(cluster: ResolvedCluster, context: Context) -> Text | N
     array = cluster.hardware.array
     group = cluster.kinds[0].group
     if array is not None:
-        if (free := array.chassis.part.bays - array.occupied_bays) > 0:
+        free = array.chassis.part.bays - array.occupied_bays
+        if free > 0:
             return Text("The storage system has {n:free bay|free bays}.", n=free)
         return Text("The storage system’s bays are full: adding capacity means a second system.")
     if group.chassis is None or not group.pools or cluster.shape.storage is StorageKind.SINGLE:
         return None
-    drive = max(group.pools, key=lambda pool: pool.raw_bytes).drives[-1].part
+    largest_pool = max(group.pools, key=lambda pool: pool.raw_bytes)
+    drive = largest_pool.drives[-1].part
     free = free_bays(group.chassis.part, group, drive)
     if free and drive.kind == "nvme":
         per_drive = context.rules.whole(NVME_LANES_RULE)

@@ -32,7 +32,9 @@ def resolve_cluster(
     Any valid configuration resolves, however unsuitable; :func:`~wizard.engine.violations.violations` judges it.
     """
     shape = _derive_shape(hardware, context, has_quorum_host)
-    external = _external_storage(context) if shape.storage is StorageKind.EXTERNAL and not hardware.array else None
+    external = None
+    if shape.storage is StorageKind.EXTERNAL and not hardware.array:
+        external = _external_storage(context)
     site_order = {site.name: index for index, site in enumerate(context.answers.sites)}
     groups = list(hardware.groups)
     if shape.sites > 1:
@@ -41,13 +43,13 @@ def resolve_cluster(
     shape = replace(shape, networks=tuple(with_installed_links(need, groups) for need in needs))
     shape, network = _connect_backup_servers(shape, groups, hardware, backup, context)
     return ResolvedCluster(
-        hardware,
-        shape,
-        tuple(NodeKind(group, node_capacity(shape, group, context)) for group in groups),
-        network,
-        external,
-        backup,
-        has_quorum_host,
+        hardware=hardware,
+        shape=shape,
+        groups=tuple(NodeKind(group, node_capacity(shape, group, context)) for group in groups),
+        network=network,
+        external=external,
+        backup=backup,
+        has_quorum_host=has_quorum_host,
     )
 
 
@@ -62,14 +64,19 @@ def _connect_backup_servers(
     network = resolve_network(shape, groups, hardware.switch_sets, context)
     stack = network.stack_for("production")
     servers = local_server_count(backup)
-    if stack is None or backup is None or backup.server is None or not servers or shape.find_network("backup"):
+    if stack is None or backup is None or backup.server is None:
+        return shape, network
+    if not servers or shape.find_network("backup"):
         return shape, network
     if any(PortClass(ports.gbps, ports.connector) != stack.kind for ports in backup.server.machine.connections):
         return shape, network
-    shared = replace(shape, networks=(replace(shape.networks[0], backup_servers=servers), *shape.networks[1:]))
+    vm_network, *other_networks = shape.networks
+    shared = replace(shape, networks=(replace(vm_network, backup_servers=servers), *other_networks))
     shared_network = resolve_network(shared, groups, hardware.switch_sets, context)
     has_ports = shared_network.backup_stack is not None and shared_network.backup_stack.sets == stack.sets
-    return (shared, shared_network) if has_ports else (shape, network)
+    if has_ports:
+        return shared, shared_network
+    return shape, network
 
 
 def _derive_shape(hardware: ClusterConfiguration, context: Context, has_quorum_host: bool) -> Shape:
@@ -120,15 +127,20 @@ def _further_networks(
     if hardware.array is not None:
         part = hardware.array.chassis.part
         fits_directly = part.protocol in BLOCK_KINDS and shape.nodes <= part.ports.count
-        needs.append(networks.new_array_network(context, part, direct=fits_directly or part.ports.medium != "ethernet"))
+        is_direct = fits_directly or part.ports.medium != "ethernet"
+        needs.append(networks.new_array_network(context, part, direct=is_direct))
     elif external is not None:
         needs.append(networks.existing_storage_network(context, external, shape.networks[0].fabric))
-    ports = {connection.network: connection for group in hardware.groups for connection in group.connections}
+    ports = {}
+    for group in hardware.groups:
+        for connection in group.connections:
+            ports[connection.network] = connection
     if "backup" in ports:
-        servers = backup.servers_per_location if backup is not None and backup.server is not None else 0
-        needs.append(
-            networks.backup_network(context, ports["backup"].gbps, ports["backup"].connector, servers, shape.sites)
-        )
+        backup_ports = ports["backup"]
+        servers = 0
+        if backup is not None and backup.server is not None:
+            servers = backup.servers_per_location
+        needs.append(networks.backup_network(context, backup_ports.gbps, backup_ports.connector, servers, shape.sites))
     if "management" in ports:
         needs.append(networks.management_network(context))
     return needs

@@ -18,9 +18,11 @@ def find_restart_failure(
     cluster: ResolvedCluster, context: Context, placements: GuestPlacements
 ) -> FailedRestart | None:
     """Return a planned failure after which a cluster cannot restart its VMs, however they are placed."""
-    is_replicated = cluster.shape.storage is StorageKind.ZFS
-    pools = pool_capacities(cluster, context) if is_replicated else None
-    return placements.find_failed_restart(cluster, None if pools is None else sum(pools))
+    usable_bytes = None
+    if cluster.shape.storage is StorageKind.ZFS:
+        pools = pool_capacities(cluster, context)
+        usable_bytes = None if pools is None else sum(pools)
+    return placements.find_failed_restart(cluster, usable_bytes)
 
 
 def restart_warning(failure: FailedRestart, context: Context) -> Finding:

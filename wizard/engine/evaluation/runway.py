@@ -30,7 +30,8 @@ def resource_runways(
     """Yield the runway of each resource's total, with all nodes up and after the planned failure."""
     demand = context.demand
     needed = Resources(compute.cores_needed, compute.memory_needed_bytes)
-    cases = [(0, demand.weighted_vcpus, needed, Resources(compute.cores_available, compute.memory_available_bytes))]
+    available = Resources(compute.cores_available, compute.memory_available_bytes)
+    cases = [(0, demand.weighted_vcpus, needed, available)]
     if compute.failures_tolerated and demand.surviving_guests:
         needed = Resources(compute.cores_needed_after_failure, compute.memory_needed_after_failure_bytes)
         available = Resources(compute.cores_after_failure, compute.memory_after_failure_bytes)
@@ -40,15 +41,24 @@ def resource_runways(
         cores_today = CORES_NEEDED_FORMULA(vcpus=_today(vcpus, context), ratio=demand.vcpus_per_core)
         today = Resources(cores_today, _today(needed.memory_bytes, context))
         for resource in get_args(ComputeResource):
-            amounts = today.amount(resource), needed.amount(resource), available.amount(resource)
-            yield _with_end_date(ResourceRunway(resource, failures, *amounts, None, None), context, ledger)
-        if space is not None:  # the usable capacity already allows for the planned failure
-            yield replace(
-                space, failures=failures, pools=tuple(replace(pool, failures=failures) for pool in space.pools)
+            runway = ResourceRunway(
+                resource=resource,
+                failures=failures,
+                today=today.amount(resource),
+                needed=needed.amount(resource),
+                available=available.amount(resource),
+                months=None,
+                until=None,
             )
+            yield _with_end_date(runway, context, ledger)
+        if space is not None:  # the usable capacity already allows for the planned failure
+            pools = tuple(replace(pool, failures=failures) for pool in space.pools)
+            yield replace(space, failures=failures, pools=pools)
     if gpu is not None:
-        grown = ceil_exact(gpu.today * (1 + context.answers.growth) ** context.answers.years)  # not in whole VMs
-        yield replace(_with_end_date(replace(gpu, needed=grown), context, ledger), needed=gpu.needed)
+        # The end date follows from steady growth, not from the need in whole VMs.
+        grown = ceil_exact(gpu.today * (1 + context.answers.growth) ** context.answers.years)
+        dated = _with_end_date(replace(gpu, needed=grown), context, ledger)
+        yield replace(dated, needed=gpu.needed)
 
 
 def backup_runway(backup: BackupDesign, context: Context, ledger: Ledger) -> ResourceRunway:
@@ -65,9 +75,16 @@ def backup_runway(backup: BackupDesign, context: Context, ledger: Ledger) -> Res
         inputs |= {"offsite": (offsite.count, "servers"), "offsite_usable": (offsite.usable_bytes, "bytes")}
     room = ledger.record_figure("runway.backup_bytes", Text("Backup capacity per location"), formula, "bytes", inputs)
     stored = backup.stored.typical_bytes
-    return _with_end_date(
-        ResourceRunway("backup", 0, _data_today(stored, context), stored, room, None, None), context, ledger
+    runway = ResourceRunway(
+        resource="backup",
+        failures=0,
+        today=_data_today(stored, context),
+        needed=stored,
+        available=room,
+        months=None,
+        until=None,
     )
+    return _with_end_date(runway, context, ledger)
 
 
 def _today(grown: int, context: Context) -> int:
@@ -83,8 +100,9 @@ def _storage_runway(storage: Storage, context: Context, ledger: Ledger) -> Resou
     """Return the runway of the storage, with each of two pools. Flash takes what the hard disks have no room for."""
     demand = context.demand
     sizes = {pool.medium: pool.usable_bytes for pool in storage.pools if not pool.shares_drives}
-    for pool in (pool for pool in storage.pools if pool.shares_drives):
-        sizes[pool.medium] += pool.usable_bytes
+    for pool in storage.pools:
+        if pool.shares_drives:
+            sizes[pool.medium] += pool.usable_bytes
     on_flash = demand.flash.disk_bytes if demand.flash else 0
     flash_size = sizes.get("flash", 0)
     disk_size = sizes.get("disk", 0)
@@ -99,14 +117,22 @@ def _storage_runway(storage: Storage, context: Context, ledger: Ledger) -> Resou
             {name: (size, "bytes") for name, size in inputs.items()},
         )
     total = ResourceRunway(
-        "storage", 0, _data_today(demand.disk_bytes, context), storage.needed_bytes, available, None, None
+        resource="storage",
+        failures=0,
+        today=_data_today(demand.disk_bytes, context),
+        needed=storage.needed_bytes,
+        available=available,
+        months=None,
+        until=None,
     )
     total = _with_end_date(total, context, ledger)
     if not flash_size or not disk_size or demand.disk is None:
         return total
     on_disk = demand.disk.disk_bytes
     on_disk_today = _data_today(demand.disk.disk_bytes, context)
-    overflows = not total.short_today and on_disk * flash_size > on_flash * disk_size
+    # on_disk / disk_size > on_flash / flash_size, without a division.
+    disks_fill_first = on_disk * flash_size > on_flash * disk_size
+    overflows = disks_fill_first and not total.short_today
     if overflows:
         on_disk_today = min(on_disk_today, disk_size)
         on_disk = min(on_disk, disk_size)
@@ -133,7 +159,8 @@ def _with_end_date(runway: ResourceRunway, context: Context, ledger: Ledger) -> 
         "growth": (growth, "share"),
     }
     title = Text("Months until exhausted: {resource}", resource=with_pool_name(runway.medium, resource_title(runway)))
-    key = ".".join(filter(None, ("runway", runway.medium, f"{runway.resource}_{runway.failures}_months")))
+    prefix = f"runway.{runway.medium}" if runway.medium else "runway"
+    key = f"{prefix}.{runway.resource}_{runway.failures}_months"
     months = ledger.record_figure(key, title, MONTHS_LEFT_FORMULA, "months", inputs)
     if months > _max_runway_months(context):
         return runway
@@ -164,8 +191,12 @@ def last_fitting_month(cluster: ResolvedCluster, context: Context, limit: int | 
 
     if not context.answers.grows:
         return -1 if any(capacity_violations(cluster, context)) else None
-    limit = _max_runway_months(context) if limit is None else limit
-    return bisect_left(range(limit), True, key=is_too_small) - 1 if is_too_small(limit) else None
+    if limit is None:
+        limit = _max_runway_months(context)
+    if not is_too_small(limit):
+        return None
+    first_too_small = bisect_left(range(limit), True, key=is_too_small)
+    return first_too_small - 1
 
 
 def _max_runway_months(context: Context) -> int:
@@ -176,5 +207,8 @@ def runway_end_date(start: date, months: int | None) -> date | None:
     """Return the date ``months`` later, or None if the runway is unlimited or already over."""
     if months is None or months < 0:
         return None
-    years, month = divmod(start.month - 1 + months, MONTHS_PER_YEAR)
-    return date(start.year + years, month + 1, min(start.day, monthrange(start.year + years, month + 1)[1]))
+    years, month_index = divmod(start.month - 1 + months, MONTHS_PER_YEAR)
+    year = start.year + years
+    month = month_index + 1
+    _, days_in_month = monthrange(year, month)
+    return date(year, month, min(start.day, days_in_month))

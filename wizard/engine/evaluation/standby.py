@@ -66,17 +66,20 @@ def plan_takeover(
     configuration: Configuration, requests: Sequence[ClusterRequest], context: Context
 ) -> Takeover | None:
     """Return the stored method, or else the first that the hardware allows; None if no site takes over."""
-    clusters = [pair for pair in zip(configuration.clusters, requests, strict=True) if pair[1].takes_over]
+    pairs = zip(configuration.clusters, requests, strict=True)
+    clusters = [(cluster, request) for cluster, request in pairs if request.takes_over]
     if not clusters or not replicated_guests(context.answers):
         return None
     sources = [request for request in requests if request.is_replicated]
     ends = {request.key for request in requests if request.is_replicated or request.takes_over}
-    stored = clusters[0][0].replication
+    first_cluster, _ = clusters[0]
+    stored = first_cluster.replication
     methods: list[ReplicationMethod] = ["backup-sync"]
     if context.answers.standby is not None:
         methods = [stored.method] if stored else list(COMPATIBLE_TOPOLOGIES)
     for method in methods:
-        if not (reasons := tuple(_violations(method, configuration, ends, context))):
+        reasons = tuple(_violations(method, configuration, ends, context))
+        if not reasons:
             break
     return Takeover(method, clusters, reasons, sources)
 
@@ -110,28 +113,33 @@ def evaluate_site_failover(
     method = takeover.method
     clusters = takeover.clusters
     window = backup_design.backup_window_minutes if backup_design else 0
-    replication = (answers.standby and clusters[0][0].replication) or plan_replication(method, window, context)
+    first_cluster, _ = clusters[0]
+    replication = first_cluster.replication
+    if answers.standby is None or replication is None:
+        replication = plan_replication(method, window, context)
     links = record_links(replication, context, ledger)
     groups = replicated_groups(context)
     guests = sum(group.count for group in groups)
     standby = Standby(
-        None if answers.standby is None else answers.standby.name,
-        method,
-        replication.interval_minutes,
-        guests,
-        sum(group.count for group in answers.groups if not group.standby),
-        links,
+        site=None if answers.standby is None else answers.standby.name,
+        method=method,
+        interval_minutes=replication.interval_minutes,
+        guests=guests,
+        unprotected_guests=sum(group.count for group in answers.groups if not group.standby),
+        links=links,
     )
-    if reasons := (*takeover.violations, *link_violations(links, context)):
+    reasons = (*takeover.violations, *link_violations(links, context))
+    if reasons:
         return SiteFailover(standby, recovery, tuple(as_blockers(reasons)))
     demand = demand_of(groups, context)
-    restore = _record_restore(clusters, demand.backup_bytes, plan, context, ledger) if method == "backup-sync" else None
+    restore = None
+    if method == "backup-sync":
+        restore = _record_restore(clusters, demand.backup_bytes, plan, context, ledger)
     duration = start_duration(demand.grown_guests, restore)
+    loss = data_loss(replication, window, context)
     recovery = replace(
         recovery,
-        site_rpo_minutes=ledger.record_amount(
-            SITE_RPO_KEY, SITE_RPO_TITLE, data_loss(replication, window, context), "minutes"
-        ),
+        site_rpo_minutes=ledger.record_amount(SITE_RPO_KEY, SITE_RPO_TITLE, loss, "minutes"),
         site_rto_minutes=ledger.record_amount(SITE_RTO_KEY, SITE_RTO_TITLE, duration, "minutes"),
         site_text=MANUAL_FAILOVER_NOTICE,
     )
@@ -153,10 +161,10 @@ def _record_restore(
     for hardware, request in clusters:
         local = request.context_in(context)
         cluster = resolve_cluster(hardware.changed(site=None), local)
-        gbps = backup_link_gbps({need.name: kind.gbps for need, kind in cluster.network.ports}, local)
-        durations.append(
-            restore_duration(int(data), plan.servers_per_location, plan, gbps, restore_write_rate(cluster, local))
-        )
+        speeds = {need.name: kind.gbps for need, kind in cluster.network.ports}
+        gbps = backup_link_gbps(speeds, local)
+        write_rate = restore_write_rate(cluster, local)
+        durations.append(restore_duration(int(data), plan.servers_per_location, plan, gbps, write_rate))
     slowest = max(durations, key=lambda duration: duration.value(context.rules))
     return ledger.record_amount("standby.restore_minutes", Text("Restore at the standby site"), slowest, "minutes")
 
@@ -168,11 +176,14 @@ def _check_standby(
         text = Text("{n:VM is|VMs are} not replicated and cannot be started at another site.")
         yield context.finding(Level.ADVICE, "fleet.failover", text.filled(n=standby.unprotected_guests))
     yield from _check_method(replication, context)
-    copy = backup.offsite_copy if backup is not None and backup.offsite in ("one-way", "two-way") else None
+    copy = None
+    if backup is not None and backup.offsite in ("one-way", "two-way"):
+        copy = backup.offsite_copy
     for link in standby.links:
         values = {"site": link.site, "needed": link.mbps_needed, "hours": link.first_copy_hours}
         shares_line = replication.method != "backup-sync" and link.site == context.answers.headquarters.name
-        total = link.mbps_needed + (copy.mbps_needed if copy is not None and shares_line else 0)
+        copy_mbps = copy.mbps_needed if copy is not None and shares_line else 0
+        total = link.mbps_needed + copy_mbps
         if link.mbps_stated is None:
             text = Text(
                 "The bandwidth from {site} to the other site is unknown; replication needs {needed:number} Mbit/s."
@@ -196,11 +207,11 @@ def _check_standby(
 
 
 def _check_branches(takeover: Takeover, context: Context) -> Iterator[Finding]:
-    names = [
-        one.rooms[0].name
-        for one in takeover.sources
-        if one.role == "branch" and not one.answers.node_failures and not one.answers.ha
-    ]
+    names = []
+    for request in takeover.sources:
+        needs_cluster = request.answers.node_failures or request.answers.ha
+        if request.role == "branch" and not needs_cluster:
+            names.append(request.rooms[0].name)
     if names and takeover.method.startswith("rbd"):
         text = Text(
             "{sites}: mirroring needs a Ceph cluster here, although no VM uses HA. One server suffices if these VMs "
