@@ -37,15 +37,22 @@ def mirror_storage_bytes(configuration: Configuration, context: Context) -> int:
     Backup Server, Mail Gateway and Datacenter Manager, and the reserve for older snapshots, are planning values.
     """
     rules = context.rules
-    pools = (pool for cluster in configuration.clusters for group in cluster.groups for pool in group.pools)
-    products = (
-        any(pool.layout == "osd" for pool in pools),
-        configuration.backup is not None,
-        context.answers.mail_gateways > 0,
-        configuration.topology is Topology.FLEET,
+    further_products = (
+        _has_osds(configuration),  # Ceph
+        configuration.backup is not None,  # Backup Server
+        context.answers.mail_gateways > 0,  # Mail Gateway
+        configuration.topology is Topology.FLEET,  # Datacenter Manager
     )
-    current = rules("mirror.storage") + sum(products) * rules("mirror.repository_storage")
+    current = rules("mirror.storage") + further_products.count(True) * rules("mirror.repository_storage")
     return ceil(current * (1 + rules("mirror.snapshot_reserve")))
+
+
+def _has_osds(configuration: Configuration) -> bool:
+    for cluster in configuration.clusters:
+        for group in cluster.groups:
+            if any(pool.layout == "osd" for pool in group.pools):
+                return True
+    return False
 
 
 def with_offline_mirror(configuration: Configuration, context: Context) -> Configuration:
@@ -86,8 +93,9 @@ def companion_items(configuration: Configuration, context: Context) -> Iterator[
     answers = context.answers
     if hosts := answers.mail_gateways:
         purpose = Text("One subscription per mail gateway")
-        if (subscription := cheapest_subscription(context, "pmg")) is not None:
-            yield BillItem("subscriptions", subscription, hosts, purpose, "year")
+        subscription = cheapest_subscription(context, "pmg")
+        if subscription is not None:
+            yield BillItem(group="subscriptions", part=subscription, quantity=hosts, purpose=purpose, per="year")
         else:
             name = Text("Proxmox Mail Gateway {level}, 1 year", level=answers.subscription.capitalize())
             yield _subscription_on_request(f"pmg-{answers.subscription}", name, hosts, purpose)
@@ -100,17 +108,26 @@ def companion_items(configuration: Configuration, context: Context) -> Iterator[
 
 def _subscription_on_request(part_id: str, name: Text, quantity: int, purpose: Text) -> BillItem:
     part = Part(id=part_id, vendor="Proxmox Server Solutions", name=part_id)
-    return BillItem("subscriptions", part, quantity, purpose, "year", text=name)
+    return BillItem(group="subscriptions", part=part, quantity=quantity, purpose=purpose, per="year", text=name)
 
 
 def _mirror_hardware_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
     storage = mirror_storage_bytes(configuration, context)
     location = backup_location(0, context) or MAIN_SITE
     for field, purpose in _MIRROR_PURPOSES.items():
-        if (component := getattr(configuration, field)) is not None and not component.owned:
-            source = PartSource((field,), 1, component.count)
+        component = getattr(configuration, field)
+        if component is not None and not component.owned:
+            source = PartSource((field,), machines=1, count=component.count)
             text = purpose.filled(storage=storage)
-            yield BillItem("network", component.part, component.count, text, "once", (source,), location=location)
+            yield BillItem(
+                group="network",
+                part=component.part,
+                quantity=component.count,
+                purpose=text,
+                per="once",
+                sources=(source,),
+                location=location,
+            )
 
 
 def check_companion_products(configuration: Configuration, context: Context) -> tuple[Finding, ...]:
@@ -181,8 +198,10 @@ def _check_mail_gateway(context: Context) -> Iterator[Finding]:
             "The design includes a VM for each mail gateway, with {vcpus:vCPU|vCPUs}, {memory:size} of memory and a "
             "disk of {disk:size}."
         )
-    sizes = {name: rules.whole(f"mail.{name}") for name in ("vcpus", "memory", "disk")}
-    yield context.finding(Level.ADVICE, "mail.memory", text.filled(**sizes))
+    text = text.filled(
+        vcpus=rules.whole("mail.vcpus"), memory=rules.whole("mail.memory"), disk=rules.whole("mail.disk")
+    )
+    yield context.finding(Level.ADVICE, "mail.memory", text)
     if hosts == 1:
         text = Text(
             "Only one mail gateway: if it fails, mail is delayed until it is back. A second one in a cluster would "

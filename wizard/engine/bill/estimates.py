@@ -33,14 +33,14 @@ def server_estimates(part: Part, rules: Rulebook, catalogue: Catalogue) -> tuple
     """Return the estimate for each thing that a server's article does not include; none for any other part."""
     if not isinstance(part, Platform):
         return ()
-    lacking = [(name, rule) for name, rule in _ACCESSORY_RULES.items() if name in part.article.lacks]
-    prices: dict[Accessory | Literal["warranty"], Price] = {
-        name: rule_price(rules[rule], catalogue) for name, rule in lacking
-    }
+    prices: dict[Accessory | Literal["warranty"], Price] = {}
+    for accessory, rule in _ACCESSORY_RULES.items():
+        if accessory in part.article.lacks:
+            prices[accessory] = rule_price(rules[rule], catalogue)
     if not part.warranty.strip():
         prices["warranty"] = rule_price(rules["estimate.warranty_price"], catalogue)
     return tuple(
-        ServerEstimate(name, price.net, price.converted_from, price.currency is not None)
+        ServerEstimate(name, price.net, price.converted_from, lacks_rate=price.currency is not None)
         for name, price in prices.items()
         if price.net
     )
@@ -54,24 +54,37 @@ def with_estimate_lines(bill: Sequence[BillLine], terms: OfferTerms, edits: Mapp
     terms, edits
         The offer's terms and the edits of the bill's lines. What they sell or promise for a server is not estimated.
     """
-    estimates: dict[int, list[BillLine]] = {}
-    last = {(line.group, line.location, line.server): index for index, line in enumerate(bill)}
+    estimates_after: dict[int, list[BillLine]] = {}
+    last_index = {(line.group, line.location, line.server): index for index, line in enumerate(bill)}
     for key, line in zip(line_keys(bill), bill, strict=True):
         edit = edits.get(key, NO_EDIT)
-        if line.estimates and line.quantity and edit.is_counted:
-            billed = (other for other in bill if other.article.provides and other.server == line.server)
-            stated: set[str | None] = {other.article.provides for other in billed if other.location == line.location}
-            stated |= set(_stated_subjects(key, line, terms, edit))
-            if (estimate := _line_for_unstated(key, line, stated, terms, edits)) is not None:
-                estimates.setdefault(last[line.group, line.location, line.server], []).append(estimate)
-    return [one for index, line in enumerate(bill) for one in (line, *estimates.get(index, ()))]
+        if not line.estimates or not line.quantity or not edit.is_counted:
+            continue
+        stated = {*_billed_subjects(line, bill), *_stated_subjects(key, line, terms, edit)}
+        estimate = _line_for_unstated(key, line, stated, terms, edits)
+        if estimate is not None:
+            index = last_index[line.group, line.location, line.server]
+            estimates_after.setdefault(index, []).append(estimate)
+    lines = []
+    for index, line in enumerate(bill):
+        lines.append(line)
+        lines += estimates_after.get(index, ())
+    return lines
+
+
+def _billed_subjects(server: BillLine, bill: Sequence[BillLine]) -> Iterator[str]:
+    """Yield what the bill's lines provide for the same servers at the same location."""
+    for line in bill:
+        if line.article.provides and line.server == server.server and line.location == server.location:
+            yield line.article.provides
 
 
 def _line_for_unstated(
-    key: str, server: BillLine, stated: Set[str | None], terms: OfferTerms, edits: Mapping[str, SizedEdit]
+    key: str, server: BillLine, stated: Set[str], terms: OfferTerms, edits: Mapping[str, SizedEdit]
 ) -> BillLine | None:
     """Return the line for what a server still lacks. Without a price, it is an open question of a binding offer."""
-    if not (unstated := [estimate for estimate in server.estimates if estimate.subject not in stated]):
+    unstated = [estimate for estimate in server.estimates if estimate.subject not in stated]
+    if not unstated:
         return None
     line = _estimate_line(key, server, unstated)
     subjects = [estimate.subject for estimate in unstated]
@@ -80,14 +93,16 @@ def _line_for_unstated(
         text = Text("Accessories and warranty") if "warranty" in subjects else Text("Accessories")
         return replace(line, text=text, because=Text("Completes the server"), article=Article(includes=lacks))
     # An open question is no reason to ask for an exchange rate: the server's own item asks it as well.
-    return line if terms.mode == "indication" or not line.lacks_rate else None
+    if line.lacks_rate and terms.mode != "indication":
+        return None
+    return line
 
 
 def _stated_subjects(key: str, server: BillLine, terms: OfferTerms, edit: SizedEdit) -> Iterator[str]:
     yield from edit.includes
-    for own in terms.positions:
-        if own.accessory and own.after in covering_keys(key):
-            yield own.accessory
+    for position in terms.positions:
+        if position.accessory and position.after in covering_keys(key):
+            yield position.accessory
     if not lacks_warranty(server, terms, edit):
         yield "warranty"
 
@@ -103,13 +118,12 @@ def lacks_warranty(server: BillLine, terms: OfferTerms, edit: SizedEdit) -> bool
 
 def _estimate_line(key: str, server: BillLine, estimates: Sequence[ServerEstimate]) -> BillLine:
     unit_net = sum((estimate.net for estimate in estimates), ZERO)
+    things = join_texts(ACCESSORY_LABELS[estimate.subject] for estimate in estimates)
     return replace(
         server,
         key=key.replace("/", f"/{ESTIMATE_PREFIX}", 1),
         part=ESTIMATE_PREFIX + server.part,
-        text=Text(
-            "Estimate for {things}", things=join_texts(ACCESSORY_LABELS[estimate.subject] for estimate in estimates)
-        ),
+        text=Text("Estimate for {things}", things=things),
         because=Text("The binding offer specifies these and replaces the estimate"),
         unit_net=unit_net,
         net=to_cents(server.quantity * unit_net),

@@ -25,7 +25,7 @@ from wizard.engine.topologies.site_pairs import backup_location, qdevice_locatio
 from wizard.model.labels.names import NETWORK_LABELS, join_labels, short_part_name
 from wizard.model.parts.article import ACCESSORY_LABELS
 from wizard.model.parts.catalogue import Part, Platform
-from wizard.model.parts.configuration import Configuration, unowned
+from wizard.model.parts.configuration import BackupConfiguration, Configuration, unowned
 from wizard.model.parts.node_group import BootDevices, Cables, Cards, NodeGroup, PoolLayout, StorageMedium, total_count
 from wizard.model.parts.servers import ASSUMED_SOCKETS
 from wizard.model.results.bill import UNNAMED_SERVER, ConfigurationPath, PartSource, ServerRole, ServerType
@@ -46,7 +46,8 @@ class _Owner(NamedTuple):
     """The machines that the components are or go into."""
 
     def child(self, model: object, *path: str) -> _Owner:
-        return self._replace(model=model, places={(*place, *path): n for place, n in self.places.items()})
+        places = {(*place, *path): machines for place, machines in self.places.items()}
+        return self._replace(model=model, places=places)
 
     def pools(self) -> Iterator[_Owner]:
         return (self.child(pool, "pools", pool.medium) for pool in self.model.pools)
@@ -56,18 +57,24 @@ class _Owner(NamedTuple):
         per: Literal["once", "year"] = "year" if heading == "subscriptions" else "once"
         for field in fields:
             value = getattr(self.model, field)
-            for component in value if isinstance(value, tuple) else (value,):
-                if component is not None and not component.owned:
-                    yield BillItem(
-                        heading,
-                        component.part,
-                        component.count * sum(self.places.values()),
-                        purpose if isinstance(purpose, Text) else purpose(component),
-                        per,
-                        tuple(PartSource((*path, field), n, component.count) for path, n in self.places.items()),
-                        location=self.location or MAIN_SITE,
-                        server=self.server if per == "once" else None,
-                    )
+            if not isinstance(value, tuple):
+                value = (value,)
+            for component in value:
+                if component is None or component.owned:
+                    continue
+                sources = tuple(
+                    PartSource((*path, field), machines, component.count) for path, machines in self.places.items()
+                )
+                yield BillItem(
+                    group=heading,
+                    part=component.part,
+                    quantity=component.count * sum(self.places.values()),
+                    purpose=purpose if isinstance(purpose, Text) else purpose(component),
+                    per=per,
+                    sources=sources,
+                    location=self.location or MAIN_SITE,
+                    server=self.server if per == "once" else None,
+                )
 
 
 def _machine_owner(
@@ -76,11 +83,13 @@ def _machine_owner(
     name = short_part_name(machine.chassis.part) if machine.chassis else ""
     if machine.server:
         name = "" if ", " in machine.server.name else machine.server.name  # a list of nodes is no model
-    return _Owner(machine, places, location, _server_type(role, sum(places.values()), name, machine.owned, index))
+    server = _server_type(role, sum(places.values()), name, machine.owned, index)
+    return _Owner(machine, places, location, server)
 
 
 def _server_type(role: ServerRole, count: int, name: str | None, is_existing: bool, index: int = 0) -> ServerType:
-    return ServerType(role, count, Text("{name:part}", name=name) if name else UNNAMED_SERVER, is_existing, index)
+    label = Text("{name:part}", name=name) if name else UNNAMED_SERVER
+    return ServerType(role, count, label, is_existing, index)
 
 
 _CLUSTER = ("clusters", 0)
@@ -96,25 +105,20 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
     items: list[BillItem] = []
     rooms = cluster_site_names(cluster, context)
     root = _Owner(hardware, {_CLUSTER: 1}, rooms[0])
-    owners = [
-        (kind, nodes, fullest)
-        for number, (kind, fullest) in enumerate(zip(cluster.kinds, fullest_nodes(cluster, context), strict=True))
-        for nodes in _owners_of(kind.group, hardware.groups, rooms, number)
-    ]
-    for kind, nodes, fullest in owners:
-        parts = _added_items(nodes) if kind.group.owned else _new_node_items(cluster, kind, nodes, usable, context)
-        cards = nodes.items("nodes", ["cards"], partial(_card_purpose, kind.group))
-        gpus = nodes.items("nodes", ["gpus"], Text("GPUs for the VMs, the same in every node"))
-        items += _with_accessories(
-            _mark_included((*parts, *cards, *gpus), nodes), nodes._replace(model=fullest), context
-        )
-    items += _dedicated_gpu_items(cluster, root, rooms, context) if hardware.dedicated_gpus else ()
+    owners = []
+    for number, (kind, fullest) in enumerate(zip(cluster.kinds, fullest_nodes(cluster, context), strict=True)):
+        for nodes in _owners_of(kind.group, hardware.groups, rooms, number):
+            owners.append(nodes)
+            node_items = _mark_included(_node_items(cluster, kind, nodes, usable, context), nodes)
+            items += _with_accessories(node_items, nodes._replace(model=fullest), context)
+    if hardware.dedicated_gpus:
+        items += _dedicated_gpu_items(cluster, root, rooms, context)
     if hardware.array is not None:
         chassis = hardware.array.chassis
         system = _server_type("storage", 1, short_part_name(chassis.part), chassis.owned)
         items += _array_items(root.child(hardware.array, "array")._replace(server=system), usable)
     items += _network_items(cluster, root, rooms, context)
-    for _, nodes, _ in owners:
+    for nodes in owners:
         purpose = Text("One key per node, for {n:socket|sockets}", n=nodes.model.sockets or ASSUMED_SOCKETS)
         items += nodes.items("subscriptions", ["subscription"], purpose)
     if hardware.tie_breaker is not None:
@@ -127,6 +131,17 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
     return items
 
 
+def _node_items(
+    cluster: ResolvedCluster, kind: NodeKind, nodes: _Owner, usable: Mapping[StorageMedium, int], context: Context
+) -> Iterator[BillItem]:
+    if kind.group.owned:
+        yield from _added_items(nodes)
+    else:
+        yield from _new_node_items(cluster, kind, nodes, usable, context)
+    yield from nodes.items("nodes", ["cards"], partial(_card_purpose, kind.group))
+    yield from nodes.items("nodes", ["gpus"], Text("GPUs for the VMs, the same in every node"))
+
+
 def _mark_included(items: Iterable[BillItem], nodes: _Owner) -> Iterator[BillItem]:
     """Yield the items of some machines, split into what a configured server's price covers and what is added."""
     included = nodes.model.included_parts()
@@ -135,7 +150,8 @@ def _mark_included(items: Iterable[BillItem], nodes: _Owner) -> Iterator[BillIte
         if component.owned and included:
             included[component.part.id] -= component.count
     for item in items:
-        if (covered := min(item.quantity, included[item.part.id] * machines)) <= 0:
+        covered = min(item.quantity, included[item.part.id] * machines)
+        if covered <= 0:
             yield item
             continue
         included[item.part.id] -= covered // machines
@@ -149,17 +165,12 @@ def _with_accessories(items: Iterable[BillItem], machines: _Owner, context: Cont
     group = machines.model
     added = list[BillItem]()
     for item in items:
-        if isinstance(platform := item.part, Platform):
+        platform = item.part
+        if isinstance(platform, Platform):
             if platform.needs_drive_cage and not group.pools:
-                item = replace(item, article=platform.model_copy(update={"needs_drive_cage": False}).article)
-            draw = group_power_draw(group) if context.catalogue.accessories else None
-            needs = ServerNeeds(
-                sockets=group.sockets or 1,
-                supply_watts=draw.value(context.rules) if draw else 0,
-                cpu_watts=group.cpus.part.tdp_watts if group.cpus else 0,
-                bays=occupied_bays(group),
-                warranty=context.answers.warranty,
-            )
+                without_cage = platform.model_copy(update={"needs_drive_cage": False})
+                item = replace(item, article=without_cage.article)
+            needs = _server_needs(group, context)
             for part, units in accessories_for(platform, needs, context.catalogue, context.rules):
                 purpose = Text("Not included in the server: {thing}", thing=ACCESSORY_LABELS[part.kind])
                 quantity = item.quantity * units
@@ -168,17 +179,29 @@ def _with_accessories(items: Iterable[BillItem], machines: _Owner, context: Cont
     yield from added
 
 
+def _server_needs(group: NodeGroup, context: Context) -> ServerNeeds:
+    draw = group_power_draw(group) if context.catalogue.accessories else None
+    return ServerNeeds(
+        sockets=group.sockets or 1,
+        supply_watts=draw.value(context.rules) if draw else 0,
+        cpu_watts=group.cpus.part.tdp_watts if group.cpus else 0,
+        bays=occupied_bays(group),
+        warranty=context.answers.warranty,
+    )
+
+
 def _owners_of(
     merged: NodeGroup, groups: Sequence[NodeGroup], rooms: Sequence[str | None], number: int
 ) -> Iterator[_Owner]:
     """Yield a kind of node in each room, with the groups that it was merged from."""
     for room in rooms:
-        places: dict[ConfigurationPath, int] = {
-            (*_CLUSTER, "groups", index): group.count
-            for index, group in enumerate(groups)
-            if len(rooms) == 1 or (group.site or None) == room
-            if group is merged or group.changed(site=merged.site, count=merged.count) == merged
-        }
+        places: dict[ConfigurationPath, int] = {}
+        for index, group in enumerate(groups):
+            is_in_room = len(rooms) == 1 or (group.site or None) == room
+            if not is_in_room:
+                continue
+            if group is merged or group.changed(site=merged.site, count=merged.count) == merged:
+                places[(*_CLUSTER, "groups", index)] = group.count
         if places:
             yield _machine_owner(merged, places, room, "compute", number)
 
@@ -193,11 +216,14 @@ def _stored_bytes(cluster: ResolvedCluster, pool: ClusterPool, context: Context)
 def _new_node_items(
     cluster: ResolvedCluster, kind: NodeKind, nodes: _Owner, usable: Mapping[StorageMedium, int], context: Context
 ) -> Iterator[BillItem]:
-    (group, capacity) = kind
+    group, capacity = kind
     sites = context.answers.sites
-    site = Text(" at {site}", site=sites[0].name) if len(sites) == 1 and sites[0].name else Text("")
     if cluster.shape.sites > 1:
         site = Text(" in all rooms together")
+    elif len(sites) == 1 and sites[0].name:
+        site = Text(" at {site}", site=sites[0].name)
+    else:
+        site = Text("")
     host_threads = host_reservation(cluster.shape, group, context.rules).threads.value(context.rules)
     cores = Text("{cores:core|cores} per node for VMs, {threads:thread|threads} for the host")
     memory = Text("{total:size} per node, including {host:size} for the host")
@@ -237,13 +263,14 @@ def _controller_purpose(group: NodeGroup) -> Text:
 def _added_items(nodes: _Owner) -> Iterator[BillItem]:
     """Yield the parts that are added to machines which the customer has."""
     for_free_slots = Text("For free slots, {n} per server")
-    memory = Text("In place of all fitted modules, {n} per server") if nodes.model.replaces_memory else for_free_slots
+    for_free_bays = Text("For free bays, {n} per server")
+    memory = for_free_slots
+    if nodes.model.replaces_memory:
+        memory = Text("In place of all fitted modules, {n} per server")
     yield from nodes.items("nodes", ["cpus"], lambda added: for_free_slots.filled(n=added.count))
     yield from nodes.items("nodes", ["memory"], lambda added: memory.filled(n=added.count))
     for pool in nodes.pools():
-        yield from pool.items(
-            "nodes", _DRIVE_FIELDS, lambda added: Text("For free bays, {n} per server", n=added.count)
-        )
+        yield from pool.items("nodes", _DRIVE_FIELDS, lambda added: for_free_bays.filled(n=added.count))
     yield from nodes.items("nodes", ["controller"], _controller_purpose(nodes.model))
     yield from nodes.items("nodes", ["boot"], _boot_purpose)
 
@@ -251,16 +278,21 @@ def _added_items(nodes: _Owner) -> Iterator[BillItem]:
 def _card_purpose(group: NodeGroup, card: Cards) -> Text:
     kind = (card.part.ports.gbps, card.part.ports.connector)
     names = dict.fromkeys(ports.network for ports in group.connections if group.port_type_of(ports) == kind)
-    return Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *names)) if names else Text("Spare ports")
+    if not names:
+        return Text("Spare ports")
+    return Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *names))
 
 
 def _dedicated_gpu_items(
     cluster: ResolvedCluster, root: _Owner, rooms: Sequence[str | None], context: Context
 ) -> Iterator[BillItem]:
     installed = installed_cards(cluster, context)
-    nodes = cluster.shape.nodes // len(rooms)
     assert installed is not None
-    needs = {room: sum(installed.dedicated[index * nodes : (index + 1) * nodes]) for index, room in enumerate(rooms)}
+    nodes_per_room = cluster.shape.nodes // len(rooms)
+    needs = {}
+    for index, room in enumerate(rooms):
+        first_node = index * nodes_per_room
+        needs[room] = sum(installed.dedicated[first_node : first_node + nodes_per_room])
     for item in root.items("nodes", ["dedicated_gpus"], Text("Whole cards for VMs without HA, only in their node")):
         yield from _divide_among_rooms(item, needs)
 
@@ -291,7 +323,7 @@ def _network_items(
     uses = Counter((link.kind, link.network, link.site) for link in cluster_links(cluster, context))
 
     def uses_of(cable: Part) -> list[tuple[PortClass, str, str | None]]:
-        return [use for use in uses if find_cable(use[0], hardware.cables) == cable]
+        return [(kind, network, room) for kind, network, room in uses if find_cable(kind, hardware.cables) == cable]
 
     def cable_purpose(cable: Cables) -> Text:
         names = dict.fromkeys(network for _, network, _ in uses_of(cable.part))
@@ -300,8 +332,12 @@ def _network_items(
         return Text("Cables for: {networks}", networks=join_labels(NETWORK_LABELS, *names))
 
     for item in root.items("network", ["cables"], cable_purpose):
-        own = uses_of(item.part) if len(rooms) > 1 else ()
-        yield from _divide_among_rooms(item, {room: sum(uses[use] for use in own if use[2] == room) for room in rooms})
+        needs = dict.fromkeys(rooms, 0)
+        if len(rooms) > 1:
+            for kind, network, room in uses_of(item.part):
+                if room in needs:
+                    needs[room] += uses[kind, network, room]
+        yield from _divide_among_rooms(item, needs)
 
 
 def _divide_among_rooms(item: BillItem, needs: Mapping[str | None, int]) -> Iterator[BillItem]:
@@ -317,7 +353,8 @@ def _divide_among_rooms(item: BillItem, needs: Mapping[str | None, int]) -> Iter
 
 
 def _machine_items(heading: str, owner: _Owner, purpose: Text, context: Context) -> Iterator[BillItem]:
-    return _with_accessories(_mark_included(_machine_parts(heading, owner, purpose), owner), owner, context)
+    items = _mark_included(_machine_parts(heading, owner, purpose), owner)
+    return _with_accessories(items, owner, context)
 
 
 def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillItem]:
@@ -332,38 +369,69 @@ def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillI
 
 def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, context: Context) -> Iterator[BillItem]:
     """Yield the items of the QDevice host, the backup servers, hosted backup and backup media."""
-    purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
     if configuration.quorum_host is not None or configuration.quorum_cable is not None:
-        host = configuration.quorum_host
-        server = None if host is None else _server_type("qdevice", host.count, short_part_name(host.part), host.owned)
-        root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context), server)
-        yield from root.items("quorum", ["quorum_host", "quorum_cable"], purpose)
-    if (backup := configuration.backup) is None or plan is None or plan.server is None:
+        yield from _qdevice_items(configuration, context)
+    backup = configuration.backup
+    if backup is None or plan is None or plan.server is None:
         return
     purpose = Text("Backup server with {usable:size} of backup capacity", usable=plan.server.usable_bytes)
-    if (second := plan.second_location.server) is not None and second.usable_bytes != plan.server.usable_bytes:
+    second = plan.second_location.server
+    if second is not None and second.usable_bytes != plan.server.usable_bytes:
         purpose = Text("Backup server")  # a part with one purpose is one line, with one price for both locations
-    machines = Counter((machine.location, machine.is_added) for machine in backup.machines())
-    for is_added in (False, True):
-        if is_added and not any(build.added_servers for build in backup.builds):
-            break
-        hardware = unowned(backup) if is_added else backup
-        for index in (index for index in range(backup.locations) if machines[index, is_added]):
-            servers = hardware.servers
-            path = _BACKUP_SERVERS
-            if index and hardware.offsite is not None:
-                servers = hardware.offsite.servers
-                path = _OFFSITE_SERVERS
-            places = {path: machines[index, is_added]}
-            owner = _machine_owner(servers, places, backup_location(index, context), "backup", int(is_added))
-            yield from _machine_items("backup", owner, purpose, context)
-        if total := backup.added_servers if is_added else backup.servers.count:
-            holders = _Owner(hardware, {("backup",): total // backup.equal_locations}, backup_location(0, context))
-            yield from _media_items(holders, plan.media)
-    for hosted in (units for units in backup.hosted if not units.owned):
+    yield from _backup_server_items(backup, plan.media, purpose, context, is_added=False)
+    if any(build.added_servers for build in backup.builds):
+        yield from _backup_server_items(backup, plan.media, purpose, context, is_added=True)
+    yield from _hosted_items(backup)
+
+
+def _qdevice_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
+    purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
+    host = configuration.quorum_host
+    server = None
+    if host is not None:
+        server = _server_type("qdevice", host.count, short_part_name(host.part), host.owned)
+    root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context), server)
+    return root.items("quorum", ["quorum_host", "quorum_cable"], purpose)
+
+
+def _backup_server_items(
+    backup: BackupConfiguration, media: BackupMedia, purpose: Text, context: Context, *, is_added: bool
+) -> Iterator[BillItem]:
+    """Yield the items of the backup servers and their media. Servers added to owned ones are bought in full."""
+    hardware = unowned(backup) if is_added else backup
+    machines = Counter(machine.location for machine in backup.machines() if machine.is_added == is_added)
+    type_index = 1 if is_added else 0
+    for location in range(backup.locations):
+        if not machines[location]:
+            continue
+        servers = hardware.servers
+        path = _BACKUP_SERVERS
+        if location > 0 and hardware.offsite is not None:
+            servers = hardware.offsite.servers
+            path = _OFFSITE_SERVERS
+        places = {path: machines[location]}
+        owner = _machine_owner(servers, places, backup_location(location, context), "backup", type_index)
+        yield from _machine_items("backup", owner, purpose, context)
+    total = backup.added_servers if is_added else backup.servers.count
+    if total:
+        holders = _Owner(hardware, {("backup",): total // backup.equal_locations}, backup_location(0, context))
+        yield from _media_items(holders, media)
+
+
+def _hosted_items(backup: BackupConfiguration) -> Iterator[BillItem]:
+    for hosted in backup.hosted:
+        if hosted.owned:
+            continue
         purpose = Text("Backup copy at a provider: {size:sold} for 12 months", size=hosted.count * hosted.part.bytes)
         source = PartSource(("backup", "hosted"), MONTHS_PER_YEAR, hosted.count)
-        yield BillItem("backup", hosted.part, hosted.count * MONTHS_PER_YEAR, purpose, "year", (source,))
+        yield BillItem(
+            group="backup",
+            part=hosted.part,
+            quantity=hosted.count * MONTHS_PER_YEAR,
+            purpose=purpose,
+            per="year",
+            sources=(source,),
+        )
 
 
 def _media_items(owner: _Owner, media: BackupMedia) -> Iterator[BillItem]:
@@ -375,9 +443,8 @@ def _media_items(owner: _Owner, media: BackupMedia) -> Iterator[BillItem]:
         yield from tape.items("backup", ["device"], Text("Tape copies"))
         yield from tape.items("backup", ["adapters"], Text("Connects the tape drives"))
         purpose = Text("Tape sets: {sets}, with {n:cartridge|cartridges} each, uncompressed")
-        yield from tape.items(
-            "backup", ["cartridges"], purpose.filled(sets=servers * media.tape.sets, n=media.tape.per_set)
-        )
+        purpose = purpose.filled(sets=servers * media.tape.sets, n=media.tape.per_set)
+        yield from tape.items("backup", ["cartridges"], purpose)
         yield from tape.items("backup", ["cleaning"], Text("Cleans the tape drives"))
     if (disks := media.removable) is not None:
         purpose = Text("Removable disk sets: {sets}, disks per set: {n}", sets=servers * disks.sets, n=disks.per_set)

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 
 from wizard.engine.bill.estimates import server_estimates
 from wizard.engine.bill_item import BillItem
@@ -25,10 +26,17 @@ from wizard.model.values.text import Text
 
 BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", UPS_HEADING, "subscriptions", KEPT_HEADING, LICENCE_HEADING)
 """Bill headings in order."""
-_LineId = tuple[str, str, str, Text]
-"""Heading, part, period and purpose."""
 _Section = tuple[str | None, str]
 """A location, or else a heading."""
+
+
+class _LineId(NamedTuple):
+    """What the items of one line have in common."""
+
+    heading: str
+    part: str
+    per: str
+    purpose: Text
 
 
 def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[str] = ()) -> tuple[BillLine, ...]:
@@ -47,23 +55,29 @@ def build_bill(items: Iterable[BillItem], context: Context, locations: Sequence[
     tuple of BillLine
         In the order of :data:`BILL_GROUP_ORDER`, and of the locations within each heading.
     """
-    order = {name: number for number, name in enumerate(locations)}
-    keyed = sorted(
-        _merge_items(items, by_location=bool(locations)),
-        key=lambda pair: (BILL_GROUP_ORDER.index(pair[1].group), order.get(pair[1].location or "", len(order))),
-    )
-    places = [item.location if locations else None for _, item in keyed]
-    positions = _positions([(place, item.group) for place, (_, item) in zip(places, keyed, strict=True)])
+    location_order = {name: number for number, name in enumerate(locations)}
+
+    def bill_order(keyed_item: tuple[str, BillItem]) -> tuple[int, int]:
+        _, item = keyed_item
+        return BILL_GROUP_ORDER.index(item.group), location_order.get(item.location or "", len(location_order))
+
+    def stated_location(item: BillItem) -> str | None:
+        return item.location if locations else None
+
+    keyed_items = sorted(_merge_items(items, by_location=bool(locations)), key=bill_order)
+    positions = _positions([(stated_location(item), item.group) for _, item in keyed_items])
     return tuple(
-        _build_line(position, key, item, place, context)
-        for position, place, (key, item) in zip(positions, places, keyed, strict=True)
+        _build_line(position, key, item, stated_location(item), context)
+        for position, (key, item) in zip(positions, keyed_items, strict=True)
     )
 
 
 def _positions(places: Sequence[tuple[str | None, str]]) -> Iterator[str]:
     """Yield a position number for each location and heading: that of its section, then steps of ten."""
     sections = [(location, heading if location is None else "") for location, heading in places]
-    ordered = sorted(dict.fromkeys(sections), key=lambda section: section[0] is None)
+    distinct = dict.fromkeys(sections)
+    ordered: list[_Section] = [(location, heading) for location, heading in distinct if location is not None]
+    ordered += [(location, heading) for location, heading in distinct if location is None]
     numbers = {section: number for number, section in enumerate(ordered, start=1)}
     seen = Counter[_Section]()
     for section in sections:
@@ -84,33 +98,49 @@ def _merge_items(items: Iterable[BillItem], *, by_location: bool) -> Iterator[tu
     """Yield the merged items, with keys unless these follow from the order. Keys are numbered before sorting."""
     shares: dict[tuple[_LineId, str | None, ServerType | None], BillItem] = {}
     servers: dict[_LineId, dict[str | None, list[ServerType | None]]] = {}
-    for item in (item for item in items if item.quantity and not item.is_included):
-        line: _LineId = (item.group, item.part.id, item.per, item.purpose)
+    for item in items:
+        if not item.quantity or item.is_included:
+            continue
+        line = _LineId(item.group, item.part.id, item.per, item.purpose)
         location = item.location if by_location else None
-        if (previous := shares.get(share := (line, location, item.server))) is None:
+        share = (line, location, item.server)
+        previous = shares.get(share)
+        if previous is None:
             servers.setdefault(line, {}).setdefault(location, []).append(item.server)
         else:
             item = replace(item, quantity=previous.quantity + item.quantity, sources=previous.sources + item.sources)
         shares[share] = item
-    if not by_location and len(shares) == len(servers):
-        yield from (("", item) for item in shares.values())
+    has_one_share_per_line = len(shares) == len(servers)
+    if not by_location and has_one_share_per_line:
+        for item in shares.values():
+            yield "", item
         return
-    seen = Counter[str]()
-    keys = dict[_LineId, str]()
-    for line in servers:
-        seen[name := f"{line[0]}/{line[1]}"] += 1
-        keys[line] = numbered_key(name, seen[name])
+    keys = _numbered_keys(servers)
     for (line, location, server), item in shares.items():
-        if len(types := servers[line][location]) > 1:
-            yield server_share_key(keys[line], location, types.index(server) + 1), item
+        server_types = servers[line][location]
+        if len(server_types) > 1:
+            yield server_share_key(keys[line], location, server_types.index(server) + 1), item
         else:
-            yield share_key(keys[line], location if len(servers[line]) > 1 else None), item
+            has_several_locations = len(servers[line]) > 1
+            yield share_key(keys[line], location if has_several_locations else None), item
+
+
+def _numbered_keys(lines: Iterable[_LineId]) -> dict[_LineId, str]:
+    """Return the key of each line; those with the same heading and part are numbered."""
+    seen = Counter[str]()
+    keys = {}
+    for line in lines:
+        name = f"{line.heading}/{line.part}"
+        seen[name] += 1
+        keys[line] = numbered_key(name, seen[name])
+    return keys
 
 
 def _build_line(position: str, key: str, item: BillItem, location: str | None, context: Context) -> BillLine:
     """Return an item at its catalogue price; a part that the catalogue does not list is priced on request."""
     part = item.part
-    listed = part if item.text and part.price is not NO_PRICE else context.catalogue.parts.get(part.id)
+    has_own_price = item.text and part.price is not NO_PRICE
+    listed = part if has_own_price else context.catalogue.parts.get(part.id)
     price = NO_PRICE.model_copy(update={"date": context.on}) if listed is None else listed.price
     return BillLine(
         position=position,
@@ -157,12 +187,12 @@ def _describe_purpose(item: BillItem) -> Text:
 def retained_server_lines(configuration: Configuration, context: Context, *, by_location: bool) -> Iterator[BillLine]:
     """Yield an unpriced, unnumbered line for each group of existing servers that remains in use."""
     branches = {site.name: site.count for site in context.answers.sites}
-    servers = [
-        (group.server, group.count, group_location(group, cluster, context), branches.get(cluster.site or "", 1))
-        for cluster in configuration.clusters
-        for group in (*cluster.groups, cluster.tie_breaker)
-        if group is not None and group.server is not None
-    ]
+    servers = []
+    for cluster in configuration.clusters:
+        sites = branches.get(cluster.site or "", 1)
+        for group in (*cluster.groups, cluster.tie_breaker):
+            if group is not None and group.server is not None:
+                servers.append((group.server, group.count, group_location(group, cluster, context), sites))
     for number, (server, count, location, sites) in enumerate(servers, start=1):
         name = server_label(server)
         yield BillLine(
@@ -190,4 +220,6 @@ def group_location(group: NodeGroup, cluster: ClusterConfiguration, context: Con
     """Return the location of a cluster's nodes or tie-breaker."""
     if group is cluster.tie_breaker:
         return witness_location(context)
-    return (group.site if cluster.rooms > 1 else cluster.site or context.answers.sites[0].name) or MAIN_SITE
+    if cluster.rooms > 1:
+        return group.site or MAIN_SITE
+    return cluster.site or context.answers.sites[0].name or MAIN_SITE

@@ -61,7 +61,7 @@ def estimate_location_power(items: Iterable[BillItem], name: str, number: int, l
     load = sum_power_load(items)
     text = Text("{site}: {text}", site=location_label(name))
     if not (load.tdp or load.board or load.maximum or load.rack_units):
-        return Power(0, 0, 0, 0)
+        return Power(typical_watts=0, maximum_watts=0, heat_btu_per_hour=0, rack_units=0)
     return _record_power(load, ledger, f"power.sites.{number}", lambda title: text.filled(text=title))
 
 
@@ -94,8 +94,9 @@ def record_draw(load: PowerLoad, ledger: Ledger, key: str, *titles: Text) -> tup
 
 def _record_power(load: PowerLoad, ledger: Ledger, key: str, title: Callable[[Text], Text]) -> Power:
     """Record and return the typical and maximum power [watts], the heat output [BTU/h] and the rack units."""
-    titles = title(Text("Power draw, typical")), title(Text("Power draw, maximum"))
-    typical, maximum = record_draw(load, ledger, key, *titles)
+    typical_title = title(Text("Power draw, typical"))
+    maximum_title = title(Text("Power draw, maximum"))
+    typical, maximum = record_draw(load, ledger, key, typical_title, maximum_title)
     heat = ledger.record_figure(
         f"{key}.heat_btu_per_hour",
         title(Text("Heat output, maximum")),
@@ -105,9 +106,5 @@ def _record_power(load: PowerLoad, ledger: Ledger, key: str, title: Callable[[Te
         btu="power.btu_per_watt_hour",
     )
     units = {"units": (load.rack_units, "U")}
-    return Power(
-        typical,
-        maximum,
-        heat,
-        ledger.record_figure(f"{key}.rack_units", title(Text("Rack space")), "units", "U", units),
-    )
+    rack_units = ledger.record_figure(f"{key}.rack_units", title(Text("Rack space")), "units", "U", units)
+    return Power(typical, maximum, heat, rack_units)

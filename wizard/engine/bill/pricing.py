@@ -19,7 +19,7 @@ from wizard.model.inputs.offer_terms import LICENCE_HEADING, OfferTerms, SizedEd
 from wizard.model.inputs.project import Budget
 from wizard.model.parts.catalogue import Catalogue, Part, Price
 from wizard.model.results.assessment import JudgedTopology
-from wizard.model.results.bill import ESTIMATE_PREFIX, BillLine, DesignPrice, ServerEstimate
+from wizard.model.results.bill import ESTIMATE_PREFIX, BillLine, ConfigurationPath, DesignPrice, ServerEstimate
 from wizard.model.results.conversion import last_resort_surcharge
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.existing import ExistingAssessment
@@ -32,6 +32,10 @@ from wizard.model.values.calculation import Calculation, FormulaInputs, with_pro
 from wizard.model.values.exchange import NO_RATES, MissingRate, MissingRateFault
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
+
+_EditedLine = tuple[BillLine, SizedEdit]
+_PartAtPath = tuple[str, ConfigurationPath]
+"""The id of a part, and where it is in a configuration."""
 
 _NO_TERMS = OfferTerms()
 _BILL_GROUP_BY_PART_LIST = {
@@ -89,32 +93,33 @@ def _calculate_totals(
         currency,
         {"once": once.figure, "years": (years, "years"), "per_year": yearly.figure},
     )
-    return DesignPrice(currency, _net_amount(once), _net_amount(yearly), years, _net_amount(total)), (
-        once,
-        yearly,
-        total,
+    price = DesignPrice(
+        currency=currency,
+        once_net=_net_amount(once),
+        per_year_net=_net_amount(yearly),
+        years=years,
+        total_net=_net_amount(total),
     )
+    return price, (once, yearly, total)
 
 
 def total_licences(lines: Iterable[BillLine], currency: str, years: int) -> tuple[Decimal, tuple[Calculation, ...]]:
     """Return the cost of the licences among some bill lines over the years, and its calculations."""
-    amounts = [
-        build_calculation(
-            f"{LICENCE_COST_PATH}.{line.part}",
-            line.text,
-            "packs * price" if line.per == "once" else "packs * price * years",
-            currency,
-            {"packs": (line.quantity, ""), "price": (line.unit_net, currency)}
-            | ({} if line.per == "once" else {"years": (years, "years")}),
-        )
-        for line in lines
-        if line.group == LICENCE_HEADING
-    ]
+    amounts = [_calculate_licence_cost(line, currency, years) for line in lines if line.group == LICENCE_HEADING]
     if not amounts:
         return ZERO, ()
     inputs = {"licences": ([amount.figure for amount in amounts], currency)}
     total = build_calculation(LICENCE_COST_PATH, Text("Licence cost over the term"), "sum(licences)", currency, inputs)
     return _net_amount(total), (*amounts, total)
+
+
+def _calculate_licence_cost(line: BillLine, currency: str, years: int) -> Calculation:
+    formula = "packs * price"
+    inputs = {"packs": (line.quantity, ""), "price": (line.unit_net, currency)}
+    if line.per != "once":
+        formula = "packs * price * years"
+        inputs["years"] = (years, "years")
+    return build_calculation(f"{LICENCE_COST_PATH}.{line.part}", line.text, formula, currency, inputs)
 
 
 def _net_amount(calculation: Calculation) -> Decimal:
@@ -131,12 +136,11 @@ def with_bill(
     totals, total_calculations = _calculate_totals(lines, currency, design.price.years)
     licence_cost, licence_calculations = total_licences((*lines, *design.separate_licences), currency, totals.years)
     updated = {calculation.key: calculation for calculation in (*total_calculations, *licence_calculations)}
-    updated |= {
-        f"{number}.{calculation.key}": calculation.renamed(f"{number}.{{}}".format)
-        for number, site in enumerate(sites, start=1)
-        for calculation in site.design.calculations
-        if calculation.key in updated
-    }
+    total_keys = set(updated)
+    for number, site in enumerate(sites, start=1):
+        for calculation in site.design.calculations:
+            if calculation.key in total_keys:
+                updated[f"{number}.{calculation.key}"] = calculation.renamed(f"{number}.{{}}".format)
     calculations = tuple(updated.get(calculation.key, calculation) for calculation in design.calculations)
     return replace(
         design, price=totals, bill=lines, per_site=sites, calculations=calculations, licence_cost_net=licence_cost
@@ -153,7 +157,8 @@ def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms, *, has
     if not (has_markup or stock.catalogue.foreign_currencies):
         return stock.catalogue
     surcharge = last_resort_surcharge(stock.catalogue)
-    numerator, denominator = (None if has_licences else markup_ratio(terms)) or (Decimal(1), Decimal(1))
+    ratio = None if has_licences else markup_ratio(terms)
+    numerator, denominator = ratio or (Decimal(1), Decimal(1))
 
     def compared_net(group: str, price: Price) -> Decimal:
         net = selling_price(NO_EDIT, terms, group, None, price.purchase_net, price.net).unit_net or Decimal(0)
@@ -162,14 +167,11 @@ def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms, *, has
         is_last_resort = price.currency is not None and group != "subscriptions"
         return compared + surcharge if is_last_resort else compared
 
-    lists = stock.catalogue.groups.items()
-    return stock.with_net_prices(
-        tuple(
-            compared_net(_BILL_GROUP_BY_PART_LIST.get(name, "nodes"), part.price)
-            for name, parts in lists
-            for part in parts
-        )
-    )
+    nets = []
+    for name, parts in stock.catalogue.groups.items():
+        heading = _BILL_GROUP_BY_PART_LIST.get(name, "nodes")
+        nets += [compared_net(heading, part.price) for part in parts]
+    return stock.with_net_prices(tuple(nets))
 
 
 @dataclass(frozen=True, slots=True)
@@ -206,7 +208,8 @@ class OfferPrices:
         if budget.net is None or budget.currency == self.offer_currency:
             return budget.net
         rates = self.catalogue.rates if self.catalogue else NO_RATES
-        if (factor := rates.factor(budget.currency, self.currency)) is None:
+        factor = rates.factor(budget.currency, self.currency)
+        if factor is None:
             text = Text(
                 "budget.currency: the budget is in {budget}, but catalogue prices are in {prices}",
                 budget=budget.currency,
@@ -220,8 +223,11 @@ class OfferPrices:
         price = part.price
         if price.currency is not None:
             return part.at(ZERO)
-        nets = (self.convert(net) for net in (price.list_net, price.purchase_net, price.net))
-        return part.at(to_cents(selling_price(NO_EDIT, self.terms, "nodes", *nets).unit_net or Decimal(0)))
+        list_net = self.convert(price.list_net)
+        purchase = self.convert(price.purchase_net)
+        net = self.convert(price.net)
+        selling = selling_price(NO_EDIT, self.terms, "nodes", list_net, purchase, net)
+        return part.at(to_cents(selling.unit_net or Decimal(0)))
 
     def reprice_topology(self, topology: JudgedTopology) -> JudgedTopology:
         """Return a sized topology at these prices; the same object if nothing changes."""
@@ -245,12 +251,15 @@ class OfferPrices:
         if not may_have_server_prices(bill, self.terms):
             return design
         servers = price_servers(find_builds(bill, self.terms), self.terms)
-        server_by_key = {key: server for server in servers for key in server.build.lines}
+        server_by_key = {}
+        for priced in servers:
+            server_by_key.update(dict.fromkeys(priced.build.lines, priced))
         lines = []
         line_terms = []
         for key, line in zip(line_keys(bill), bill, strict=True):
             edit = edits.get(key, NO_EDIT)
-            if (server := server_by_key.get(key)) is not None:
+            server = server_by_key.get(key)
+            if server is not None:
                 if line.is_estimate and not edit.has_price and server.origin != "shares":
                     continue
                 edit = with_server_price(key, edit, server)
@@ -264,7 +273,8 @@ class OfferPrices:
         usable = [price for price in self.catalogue.server_prices if price.currency == self.currency]
         kept = {}
         for build in find_builds(bill, self.terms):
-            if price := next((price for price in usable if price.contents == build.counts), None):
+            price = next((price for price in usable if price.contents == build.counts), None)
+            if price is not None:
                 amounts = {"unit_net": self.convert(price.unit_net), "purchase_net": self.convert(price.purchase_net)}
                 kept[build.key] = price.model_copy(update=amounts)
         keyed = zip(line_keys(bill), bill, strict=True)
@@ -288,11 +298,10 @@ class OfferPrices:
         lines = tuple(self._reprice_line(line, edit, design.price.currency) for line, edit in edited)
         if lines == design.bill and self.offer_currency == design.price.currency:
             return design
-        sites = tuple(
-            replace(site, design=self._reprice(site.design, *site_bill))
-            for site, site_bill in zip(design.per_site, _site_bills(design, edited), strict=True)
-        )
-        return with_bill(self._with_unbilled_repriced(design), lines, self.offer_currency, sites)
+        sites = []
+        for site, (site_bill, site_edits) in zip(design.per_site, _site_bills(design, edited), strict=True):
+            sites.append(replace(site, design=self._reprice(site.design, site_bill, site_edits)))
+        return with_bill(self._with_unbilled_repriced(design), lines, self.offer_currency, tuple(sites))
 
     def _with_unbilled_repriced(self, design: Design) -> Design:
         """Return a design with the items that count beside its bill at these prices."""
@@ -300,13 +309,17 @@ class OfferPrices:
         def repriced(lines: Iterable[BillLine]) -> tuple[BillLine, ...]:
             return tuple(self._reprice_line(line, NO_EDIT, design.price.currency) for line in lines)
 
-        if (windows := design.windows_licensing) is not None:
+        windows = design.windows_licensing
+        if windows is not None:
             per_host = repriced(windows.per_host_lines)
             per_vm = repriced(windows.per_vm_lines)
             windows = WindowsLicensing.of(windows.method, per_host, per_vm, design.price.years)
-        if (transfer := design.licence_transfer) is not None:
-            cases = repriced(transfer.additional_lines), repriced(transfer.all_lines)
-            design = replace(design, licence_transfer=LicenceTransfer.of(*cases, design.price.years))
+        transfer = design.licence_transfer
+        if transfer is not None:
+            additional_lines = repriced(transfer.additional_lines)
+            all_lines = repriced(transfer.all_lines)
+            transfer = LicenceTransfer.of(additional_lines, all_lines, design.price.years)
+            design = replace(design, licence_transfer=transfer)
         licences = repriced(design.separate_licences)
         switches = repriced(design.assumed_switches)
         return replace(design, separate_licences=licences, assumed_switches=switches, windows_licensing=windows)
@@ -320,20 +333,24 @@ class OfferPrices:
         if line.as_sent:
             return line
         part = None if self.catalogue is None else self.catalogue.parts.get(line.part)
-        catalogue_price: Price | None = None if part is None else part.price
-        recorded = (line.usual_net, line.list_net, line.purchase_net)
-        net, list_net, purchase = recorded if currency == self.offer_currency else map(self.convert, recorded)
-        if catalogue_price is not None:
-            net = self.convert(catalogue_price.net)
+        is_in_offer_currency = currency == self.offer_currency
+        net: Decimal | None = line.usual_net
+        list_net = line.list_net
+        purchase = line.purchase_net
+        if not is_in_offer_currency:
+            net = self.convert(net)
+            list_net = self.convert(list_net)
+            purchase = self.convert(purchase)
+        at_cost = line.at_cost
+        if part is not None:
+            net = self.convert(part.price.net)
+            at_cost = part.price.at_cost
         selling = selling_price(edit, self.terms, line.group, list_net, purchase, net)
         unit_net = to_cents(selling.unit_net or Decimal(0))
-        has_selling_price = selling.from_purchase or selling.is_entered
-        at_cost = (line.at_cost if catalogue_price is None else catalogue_price.at_cost) and not has_selling_price
-        if (unit_net, net, at_cost) == (
-            line.unit_net,
-            line.usual_net,
-            line.at_cost,
-        ) and self.offer_currency == currency:
+        if selling.from_purchase or selling.is_entered:
+            at_cost = False
+        is_unchanged = unit_net == line.unit_net and net == line.usual_net and at_cost == line.at_cost
+        if is_unchanged and is_in_offer_currency:
             return line
         return replace(
             line,
@@ -343,7 +360,7 @@ class OfferPrices:
             purchase_net=purchase,
             catalogue_net=None if net == unit_net else net,
             at_cost=at_cost,
-            estimates=line.estimates if currency == self.offer_currency else self._convert_estimates(line),
+            estimates=line.estimates if is_in_offer_currency else self._convert_estimates(line),
             on_request=line.on_request and not unit_net,
         )
 
@@ -352,42 +369,77 @@ class OfferPrices:
 
 
 def _site_bills(
-    fleet: Design, fleet_lines: Sequence[tuple[BillLine, SizedEdit]]
+    fleet: Design, fleet_lines: Sequence[_EditedLine]
 ) -> Iterator[tuple[tuple[BillLine, ...], list[SizedEdit]]]:
     """Yield the bill of each site with its edits. Both estimates and edits are those of the fleet's same parts."""
     if not fleet.per_site:
         return
-    edits = {
-        (line.part, source.path): edit for line, edit in fleet_lines if edit is not NO_EDIT for source in line.sources
-    }
-    estimates = {
-        (line.part, line.location, line.server): (line, edit) for line, edit in fleet_lines if line.is_estimate
-    }
-    by_server = {
-        (line.part, source.path): estimates[place]
-        for line, _ in fleet_lines
-        if line.estimates and (place := (ESTIMATE_PREFIX + line.part, line.location, line.server)) in estimates
-        for source in line.sources
-    }
+    edits = _edits_by_source(fleet_lines)
+    estimates = _estimates_by_source(fleet_lines)
     for index, site in enumerate(fleet.per_site):
-        lines: list[tuple[BillLine, SizedEdit]] = []
-        added = []
-        for line in (line for line in site.design.bill if not line.is_estimate):
-            source = (line.part, ("clusters", index, *line.sources[0].path[2:]) if line.sources else ())
+        lines: list[_EditedLine] = []
+        estimate_lines: list[_EditedLine] = []
+        for line in site.design.bill:
+            if line.is_estimate:
+                continue
+            source = _source_in_fleet(line, index)
             lines.append((line, edits.get(source, NO_EDIT)))
-            if source in by_server:
-                estimate, edit = by_server[source]
-                net = to_cents(line.quantity * estimate.unit_net)
-                estimate = replace(estimate, key="", quantity=line.quantity, net=net)
-                added.append((replace(estimate, location=line.location, location_count=1, server=line.server), edit))
-        lines += added
+            if source in estimates:
+                estimate, edit = estimates[source]
+                estimate_lines.append((_site_estimate(estimate, line), edit))
+        lines += estimate_lines
         yield renumber_lines([line for line, _ in lines]), [edit for _, edit in lines]
+
+
+def _edits_by_source(fleet_lines: Sequence[_EditedLine]) -> dict[_PartAtPath, SizedEdit]:
+    edits = {}
+    for line, edit in fleet_lines:
+        if edit is not NO_EDIT:
+            for source in line.sources:
+                edits[line.part, source.path] = edit
+    return edits
+
+
+def _estimates_by_source(fleet_lines: Sequence[_EditedLine]) -> dict[_PartAtPath, _EditedLine]:
+    """Return the estimate line of each server that has one, by the server's part and path."""
+    by_place = {(line.part, line.location, line.server): (line, edit) for line, edit in fleet_lines if line.is_estimate}
+    estimates = {}
+    for line, _ in fleet_lines:
+        if not line.estimates:
+            continue
+        place = (ESTIMATE_PREFIX + line.part, line.location, line.server)
+        if place in by_place:
+            for source in line.sources:
+                estimates[line.part, source.path] = by_place[place]
+    return estimates
+
+
+def _source_in_fleet(line: BillLine, cluster_index: int) -> _PartAtPath:
+    """Return the part of a site's line, and its path in the fleet's configuration."""
+    if not line.sources:
+        return line.part, ()
+    # In the site's own configuration, every path starts with ("clusters", 0).
+    return line.part, ("clusters", cluster_index, *line.sources[0].path[2:])
+
+
+def _site_estimate(fleet_estimate: BillLine, server: BillLine) -> BillLine:
+    """Return a fleet's estimate for only the servers of one site."""
+    return replace(
+        fleet_estimate,
+        key="",
+        quantity=server.quantity,
+        net=to_cents(server.quantity * fleet_estimate.unit_net),
+        location=server.location,
+        location_count=1,
+        server=server.server,
+    )
 
 
 def without_estimates(design: Design) -> Design:
     """Return a design that has no estimates for its servers, and gets none when it is priced again."""
     if not any(line.estimates or line.is_estimate for line in design.bill):
         return design
-    bill = [replace(line, estimates=()) if line.estimates else line for line in design.bill if not line.is_estimate]
+    other_lines = [line for line in design.bill if not line.is_estimate]
+    bill = [replace(line, estimates=()) if line.estimates else line for line in other_lines]
     sites = tuple(replace(site, design=without_estimates(site.design)) for site in design.per_site)
     return with_bill(design, renumber_lines(bill), design.price.currency, sites)

@@ -28,17 +28,28 @@ def assumed_switch_items(cluster: ResolvedCluster, context: Context) -> Iterator
         return
     need = shape.networks[0]
     need = replace(need, pin=need.pin._replace(data_centre=limits.data_centre_switches))
-    ports = (ports for switch in context.catalogue.switches for ports in switch.ports if ports.gbps >= gbps)
     planner = SwitchPlanner(context.catalogue, context.rules)
-    stacks = (
-        planner.cheapest_stack(stack_request(shape, kind, [need], context.rules))
-        for kind in dict.fromkeys(PortClass(one.gbps, one.connector) for one in ports)
-    )
-    if stack := min(filter(None, stacks), key=lambda stack: (stack.sets, stack.cents), default=None):
-        yield BillItem("network", stack.switch, stack.switch_count, Text("switches for the VMs"))
+    stacks = []
+    for kind in _switch_port_classes(gbps, context):
+        stack = planner.cheapest_stack(stack_request(shape, kind, [need], context.rules))
+        if stack is not None:
+            stacks.append(stack)
+    if stacks:
+        best = min(stacks, key=lambda stack: (stack.sets, stack.cents))
+        yield BillItem("network", best.switch, best.switch_count, Text("switches for the VMs"))
+
+
+def _switch_port_classes(min_gbps: int, context: Context) -> list[PortClass]:
+    """Return the distinct types of the catalogue's switch ports with at least this speed."""
+    kinds = []
+    for switch in context.catalogue.switches:
+        kinds += [PortClass(ports.gbps, ports.connector) for ports in switch.ports if ports.gbps >= min_gbps]
+    return list(dict.fromkeys(kinds))
 
 
 def assumed_support_share(cluster: ResolvedCluster, context: Context) -> Fraction:
     """Return the yearly cost of the support contract as a share of the price of a new storage system, if any."""
     array = cluster.hardware.array
-    return Fraction(0) if array is None or array.chassis.owned else array_support_share(context.answers, context.rules)
+    if array is None or array.chassis.owned:
+        return Fraction(0)
+    return array_support_share(context.answers, context.rules)

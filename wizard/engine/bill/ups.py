@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
-from itertools import chain, islice
 
 from wizard.engine.bill.power import record_draw, sum_power_load
 from wizard.engine.bill.ups_load import KeptLoad, Place, cluster_places, kept_loads
@@ -132,11 +131,16 @@ def cheapest_ups(need: UpsNeed, context: Context) -> UpsUnits | None:
 
     def rank(units: UpsUnits) -> tuple[bool, int, int, str]:
         is_own = units.part.price.is_own and (units.battery is None or units.battery.price.is_own)
-        cents = units.part.cents + (units.batteries * units.battery.cents if units.battery else 0)
+        cents = units.part.cents
+        if units.battery is not None:
+            cents += units.batteries * units.battery.cents
         return not is_own, units.sharing, cents, units.part.id
 
-    models = (model for model in context.catalogue.ups if model.available)
-    return min(chain.from_iterable(_smallest_sets(model, need, context) for model in models), key=rank, default=None)
+    candidates: list[UpsUnits] = []
+    for model in context.catalogue.ups:
+        if model.available:
+            candidates += _smallest_sets(model, need, context)
+    return min(candidates, key=rank, default=None)
 
 
 def _smallest_sets(model: Ups, need: UpsNeed, context: Context) -> Iterator[UpsUnits]:
@@ -150,8 +154,11 @@ def _smallest_sets(model: Ups, need: UpsNeed, context: Context) -> Iterator[UpsU
             return
         extended = list[UpsUnits]()
         for pack in packs:
-            sets = (plain.model_copy(update={"battery": pack, "batteries": n + 1}) for n in range(pack.most_per_ups))
-            extended += islice((units for units in sets if is_sufficient(units, need, context)), 1)
+            for batteries in range(1, pack.most_per_ups + 1):
+                units = plain.model_copy(update={"battery": pack, "batteries": batteries})
+                if is_sufficient(units, need, context):
+                    extended.append(units)
+                    break
         if extended:
             yield from extended
             return
@@ -164,15 +171,19 @@ def plan_ups(
     plan = UpsPlan()
     kept = kept_loads(configuration, context)
     vms_per_node = _vms_per_node(configuration, context)
-    sold = {(u.location, u.branches): u for u in context.sold_ups}
-    sets = context.rules.whole("ups.units.performance" if context.answers.standard == "performance" else "ups.units")
+    sold = {(units.location, units.branches): units for units in context.sold_ups}
+    sets_rule = "ups.units.performance" if context.answers.standard == "performance" else "ups.units"
+    sets = context.rules.whole(sets_rule)
     for number, (place, items) in enumerate(bought.items()):
         name, branches = place
         local = UpsLedger(ledger, f"ups.{number}", name if len(bought) > 1 else None)
-        if (load := _record_load(items, kept[place], local)) is None:
+        load = _record_load(items, kept[place], local)
+        if load is None:
             continue
-        need = record_need(*load, vms_per_node.get(place, 0), local)
-        if (units := sold.get(place)) is None:
+        typical, maximum = load
+        need = record_need(typical, maximum, vms_per_node.get(place, 0), local)
+        units = sold.get(place)
+        if units is None:
             chosen = cheapest_ups(need, context) or UpsUnits(location=name, part=_ups_on_request(need))
             units = UpsUnits(
                 location=name,
@@ -180,7 +191,7 @@ def plan_ups(
                 part=chosen.part.specification,
                 count=sets * chosen.sharing,
                 sharing=chosen.sharing,
-                battery=chosen.battery and chosen.battery.specification,
+                battery=chosen.battery.specification if chosen.battery else None,
                 batteries=chosen.batteries,
             )
         plan.by_place[place] = _describe_ups(units, need, context, local)
@@ -195,11 +206,11 @@ def _vms_per_node(configuration: Configuration, context: Context) -> dict[Place,
     answers = answers_for(configuration, context.answers)
     is_fleet = configuration.topology is Topology.FLEET
     requests = match_requests(configuration, plan_clusters(answers, context.rules, is_fleet=is_fleet))
-    return {
-        place: ceil_div(request.answers.guests.guest_count, cluster.nodes)
-        for cluster, request in zip(configuration.clusters, requests, strict=True)
-        for place in cluster_places(cluster, context)
-    }
+    vms_per_node = {}
+    for cluster, request in zip(configuration.clusters, requests, strict=True):
+        for place in cluster_places(cluster, context):
+            vms_per_node[place] = ceil_div(request.answers.guests.guest_count, cluster.nodes)
+    return vms_per_node
 
 
 def _record_load(items: Sequence[BillItem], kept: KeptLoad, ledger: UpsLedger) -> tuple[int, int] | None:
@@ -208,18 +219,24 @@ def _record_load(items: Sequence[BillItem], kept: KeptLoad, ledger: UpsLedger) -
     has_servers = kept.stated_watts or kept.unknown_servers
     if not (load.tdp or load.board or load.typical or has_servers):
         return None
-    titles = Text("Typical UPS load"), Text("Maximum UPS load")
+    typical_title = Text("Typical UPS load")
+    maximum_title = Text("Maximum UPS load")
     if not has_servers:
-        return record_draw(load, ledger.ledger, ledger.key, *map(ledger.title, titles))
-    others = Text("Typical UPS load without existing servers"), Text("Maximum UPS load without existing servers")
-    typical, maximum = record_draw(load, ledger.ledger, f"{ledger.key}.equipment", *map(ledger.title, others))
+        return record_draw(load, ledger.ledger, ledger.key, ledger.title(typical_title), ledger.title(maximum_title))
+    typical, maximum = record_draw(
+        load,
+        ledger.ledger,
+        f"{ledger.key}.equipment",
+        ledger.title(Text("Typical UPS load without existing servers")),
+        ledger.title(Text("Maximum UPS load without existing servers")),
+    )
     servers = {"stated_draw": (kept.stated_watts, "watts"), "unknown_sockets": (kept.unknown_sockets, "")}
     rules = {"socket_draw": "ups.socket_watts"}
     with_typical = BoundFormula(_KEPT_TYPICAL, {"equipment": (typical, "watts"), **servers}, **rules)
     with_maximum = BoundFormula(_KEPT_MAXIMUM, {"equipment": (maximum, "watts"), **servers}, peak="ups.peak", **rules)
     return (
-        ledger.record("typical_watts", titles[0], with_typical, "watts"),
-        ledger.record("maximum_watts", titles[1], with_maximum, "watts"),
+        ledger.record("typical_watts", typical_title, with_typical, "watts"),
+        ledger.record("maximum_watts", maximum_title, with_maximum, "watts"),
     )
 
 
@@ -242,15 +259,15 @@ def _describe_ups(units: UpsUnits, need: UpsNeed, context: Context, ledger: UpsL
         formula = runtime_formula(units, need.typical_watts)
         runtime = ledger.record("runtime_minutes", Text("Estimated UPS runtime"), formula, "minutes")
     return LocationUps(
-        units,
-        need.typical_watts,
-        need.maximum_watts,
-        need.watts,
-        need.va,
-        context.rules.whole("ups.wait"),
-        need.minutes,
-        runtime,
-        units.part.va > context.rules("ups.largest_plugged"),
+        units=units,
+        typical_watts=need.typical_watts,
+        maximum_watts=need.maximum_watts,
+        watts_needed=need.watts,
+        va_needed=need.va,
+        wait_minutes=context.rules.whole("ups.wait"),
+        minutes_needed=need.minutes,
+        runtime_minutes=runtime,
+        needs_fixed_wiring=units.part.va > context.rules("ups.largest_plugged"),
     )
 
 

@@ -37,12 +37,15 @@ class KeptLoad:
 
     def add_parts(self, components: Iterable[Component[Part]], machines: int = 1, rooms: int = 1) -> None:
         """Add the owned ones among some components, which are divided among ``rooms``."""
-        for owned in (component for component in components if component.owned):
-            self.items.append(BillItem(UPS_HEADING, owned.part, ceil_div(owned.count * machines, rooms), Text("")))
+        for component in components:
+            if component.owned:
+                quantity = ceil_div(component.count * machines, rooms)
+                self.items.append(BillItem(UPS_HEADING, component.part, quantity, Text("")))
 
     def add_machines(self, group: NodeGroup, count: int) -> None:
         """Add machines of a group, without the parts that are bought for them."""
-        if (server := group.server) is None:
+        server = group.server
+        if server is None:
             self.add_parts(group.components(), count)
         elif server.typical_watts:
             self.stated_watts += count * server.typical_watts
@@ -56,16 +59,19 @@ def kept_loads(configuration: Configuration, context: Context) -> defaultdict[Pl
     loads = defaultdict[Place, KeptLoad](KeptLoad)
     for cluster in configuration.clusters:
         rooms = cluster_places(cluster, context)
-        for group in filter(None, (*cluster.groups, cluster.tie_breaker)):
-            loads[group_location(group, cluster, context), rooms[0][1]].add_machines(group, group.count)
+        _, branches = rooms[0]
+        for group in (*cluster.groups, cluster.tie_breaker):
+            if group is not None:
+                loads[group_location(group, cluster, context), branches].add_machines(group, group.count)
         for room in rooms:
             loads[room].add_parts(components_of(cluster.switch_sets), rooms=len(rooms))
         loads[rooms[0]].add_parts(components_of(cluster.array))
     if configuration.quorum_host is not None:
         loads[qdevice_location(configuration, context) or MAIN_SITE, 1].add_parts([configuration.quorum_host])
     if (backup := configuration.backup) is not None:
-        for machine in (machine for machine in backup.machines() if not machine.is_added):
-            loads[backup_location(machine.location, context) or MAIN_SITE, 1].add_machines(machine.build, 1)
+        for machine in backup.machines():
+            if not machine.is_added:
+                loads[backup_location(machine.location, context) or MAIN_SITE, 1].add_machines(machine.build, 1)
         loads[backup_location(0, context) or MAIN_SITE, 1].add_parts(components_of(backup.tape))
     return loads
 
