@@ -64,12 +64,12 @@ def count_copies(held: BackupCopies, context: Context, ledger: Ledger) -> CopyRu
     backup = context.answers.backup
     rules = context.rules
     remote_servers = held.remote_servers
-    offsite_servers = remote_servers + held.has_provider
+    offsite_servers = remote_servers + 1 if held.has_provider else remote_servers
     servers = 1 if held.is_only_remote else 1 + offsite_servers
     media_copies = {
-        "tape": int(held.media.tape is not None),
-        "removable": int(held.media.removable is not None),
-        "object": int(held.has_object_store),
+        "tape": 0 if held.media.tape is None else 1,
+        "removable": 0 if held.media.removable is None else 1,
+        "object": 1 if held.has_object_store else 0,
     }
     kinds = ("disk", *(name for name, number in media_copies.items() if number))
     pulled = remote_servers if backup.sync == "pull" else 0
@@ -92,15 +92,15 @@ def count_copies(held: BackupCopies, context: Context, ledger: Ledger) -> CopyRu
         removable=media_copies["removable"],
     )
     result = CopyRule(
-        copies,
-        rules.whole("backup.copies"),
-        kinds,
-        rules.whole("backup.media_kinds"),
-        offsite_copies,
-        rules.whole("backup.offsite_copies"),
-        offline,
-        rules.whole("backup.offline_copies"),
-        (),
+        copies=copies,
+        copies_wanted=rules.whole("backup.copies"),
+        media=kinds,
+        media_wanted=rules.whole("backup.media_kinds"),
+        offsite=offsite_copies,
+        offsite_wanted=rules.whole("backup.offsite_copies"),
+        offline=offline,
+        offline_wanted=rules.whole("backup.offline_copies"),
+        missing=(),
     )
     return replace(result, missing=tuple(warning.text for warning in _copy_rule_warnings(result, context)))
 
@@ -108,27 +108,25 @@ def count_copies(held: BackupCopies, context: Context, ledger: Ledger) -> CopyRu
 def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator[Finding]:
     """Yield one warning for all unmet parts of the copy rule. A ``central`` server is off site for the branches."""
     site = context.answers.headquarters.name
-    causes = tuple(
-        replace(cause, text=Text("{sites}: {text}", sites=site, text=cause.text))
-        if central and cause.rule == "backup.offsite_copies"
-        else cause
-        for cause in _copy_rule_warnings(rule, context)
-    )
+    causes = []
+    for cause in _copy_rule_warnings(rule, context):
+        if central and cause.rule == "backup.offsite_copies":
+            cause = replace(cause, text=Text("{sites}: {text}", sites=site, text=cause.text))
+        causes.append(cause)
     if len(causes) <= 1:
         yield from causes
         return
+    offsite_label = Text("an off-site copy for {site}", site=site) if central else Text("an off-site copy")
     # Any of these also adds to the number of copies, so that is not listed.
     labels = {
-        "backup.offsite_copies": Text("an off-site copy for {site}", site=site)
-        if central
-        else Text("an off-site copy"),
+        "backup.offsite_copies": offsite_label,
         "backup.offline_copies": Text("a further offline copy") if rule.offline else Text("an offline copy"),
         "backup.media_kinds": Text("a second media type"),
     }
     unmet = {cause.rule for cause in causes}
     missing = join_with_and([label for rule_id, label in labels.items() if rule_id in unmet])
     text = Text("The backup lacks {missing} (3-2-1 rule).", missing=missing)
-    yield replace(causes[0], text=text, combined=causes)
+    yield replace(causes[0], text=text, combined=tuple(causes))
 
 
 def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
@@ -154,7 +152,7 @@ def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
             "Off-site copies: {n} of {wanted} (3-2-1 rule). A fire at the backup location would destroy both the "
             "backups and the data there."
         )
-        if {"tape", "removable"} & set(rule.media):
+        if "tape" in rule.media or "removable" in rule.media:
             key = "backup.offsite_copies/media-on-site"
             text = Text(
                 "Off-site copies: {n} of {wanted} (3-2-1 rule). Take the ejected media off site, and decide who is "

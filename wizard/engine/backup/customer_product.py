@@ -46,7 +46,8 @@ def _check_veeam(context: Context) -> Iterator[Finding]:
         "passed-through disks and directly attached iSCSI disks, and does not restore HA settings."
     )
     yield context.finding(Level.ADVICE, "backup.product", text)
-    if containers := sum(group.count for group in context.answers.groups if group.kind == "container"):
+    containers = sum(group.count for group in context.answers.groups if group.kind == "container")
+    if containers:
         text = Text(
             "Veeam does not back up containers: plan another backup for {n:container|containers}.", n=containers
         )

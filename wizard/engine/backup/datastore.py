@@ -29,14 +29,23 @@ def datastore_of(pool: PoolLayout, rules: Rulebook) -> Datastore:
     drive = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
     pool_bytes = zfs.empty_pool_space(pool.layout, pool.width, pool.groups, drive.bytes, rules).pool_bytes
     special = pool.special[0].part if pool.special else None
-    return Datastore(drive, pool.layout, pool.width, pool.groups, pool_bytes, special, total_count(pool.special))
+    return Datastore(
+        drive=drive,
+        layout=pool.layout,
+        width=pool.width,
+        groups=pool.groups,
+        pool_bytes=pool_bytes,
+        special=special,
+        special_count=total_count(pool.special),
+    )
 
 
 @lru_cache(maxsize=8)
 def datastore_layouts(rules: Rulebook) -> tuple[tuple[str, int], ...]:
     """Return the permitted vdev layouts, each with its width in drives."""
     widths = range(rules.whole("backup.raidz_width_minimum"), rules.whole("backup.raidz_width_maximum") + 1)
-    return ("mirror", 2), *(("raidz2", width) for width in widths)
+    raidz_layouts = [("raidz2", width) for width in widths]
+    return (("mirror", 2), *raidz_layouts)
 
 
 def build_datastore(
@@ -51,11 +60,23 @@ def build_datastore(
     """Build a datastore for a platform; None if a hard disk pool has no bays for its metadata mirror."""
     pool_bytes = zfs.empty_pool_space(layout, width, groups, drive.bytes, context.rules).pool_bytes
     if drive.kind != "hdd":
-        return Datastore(drive, layout, width, groups, pool_bytes, None, 0)
+        return Datastore(
+            drive=drive, layout=layout, width=width, groups=groups, pool_bytes=pool_bytes, special=None, special_count=0
+        )
     mirror_width = 2 if layout == "mirror" else context.rules.whole("backup.special_drives")
     occupied = Counter({(drive.form, drive.interface): width * groups + reserved_bays})
     special = _cheapest_special_drive(pool_bytes, mirror_width, occupied, variant, context)
-    return None if special is None else Datastore(drive, layout, width, groups, pool_bytes, special, mirror_width)
+    if special is None:
+        return None
+    return Datastore(
+        drive=drive,
+        layout=layout,
+        width=width,
+        groups=groups,
+        pool_bytes=pool_bytes,
+        special=special,
+        special_count=mirror_width,
+    )
 
 
 def min_drive_groups(
@@ -78,9 +99,13 @@ def min_drive_groups(
     def is_sufficient(groups: int) -> bool:
         return zfs.empty_pool_space(layout, width, groups, drive.bytes, rules).pool_bytes >= pool_bytes
 
+    for_rate = 0
+    if min_rate:
+        group_rate = width * rules.number(chunk_rate_rule(drive))
+        for_rate = ceil_exact(Fraction(min_rate, group_rate))
     # A group holds less than its raw size, which gives a lower bound to start from.
-    for_rate = ceil_exact(Fraction(min_rate, width * rules.number(chunk_rate_rule(drive)))) if min_rate else 0
-    return find_smallest(max(1, for_rate, ceil_div(pool_bytes, width * drive.bytes)), max_groups, is_sufficient)
+    for_size = ceil_div(pool_bytes, width * drive.bytes)
+    return find_smallest(max(1, for_rate, for_size), max_groups, is_sufficient)
 
 
 def chunk_rate_rule(drive: Drive) -> str:

@@ -13,6 +13,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.project import Keep
 from wizard.model.results.backup import BackupRange
+from wizard.model.values.calculation import FormulaInputs
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div, ceil_exact
@@ -33,8 +34,9 @@ def retention_gaps_days(keep: Keep, rules: Rulebook, interval: int | None = None
     With an ``interval`` of less than a day [minutes], the last and the hourly backups cover fewer days.
     """
     if interval is not None:
-        days = {name: ceil_div(getattr(keep, name) * interval, MINUTES_PER_DAY) for name in ("last", "hourly")}
-        keep = keep.model_copy(update=days)
+        last_days = ceil_div(keep.last * interval, MINUTES_PER_DAY)
+        hourly_days = ceil_div(keep.hourly * interval, MINUTES_PER_DAY)
+        keep = keep.model_copy(update={"last": last_days, "hourly": hourly_days})
     year = rules.whole("backup.days_per_year")
     # Every year after the second is identical, so only two are simulated.
     simulated = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
@@ -47,7 +49,8 @@ def retention_gaps_days(keep: Keep, rules: Rulebook, interval: int | None = None
         + (1 + keep.monthly) * rules.whole("backup.days_per_month")
         + simulated.yearly * year
     )
-    return (*daily_backup_gaps(simulated, span), *(keep.yearly - simulated.yearly) * (year,))
+    further_years = keep.yearly - simulated.yearly
+    return daily_backup_gaps(simulated, span) + (year,) * further_years
 
 
 @lru_cache(maxsize=4096)
@@ -70,9 +73,9 @@ def changed_share(change: Fraction, days: int, spread: Fraction) -> Fraction:
     """
     exponent = 1 + spread * (days - 1)
     with localcontext(DefaultContext):
-        unchanged = (1 - Decimal(change.numerator) / Decimal(change.denominator)) ** (
-            Decimal(exponent.numerator) / Decimal(exponent.denominator)
-        )
+        daily_change = Decimal(change.numerator) / Decimal(change.denominator)
+        effective_days = Decimal(exponent.numerator) / Decimal(exponent.denominator)
+        unchanged = (1 - daily_change) ** effective_days
     return Fraction((1 - unchanged).quantize(_SHARE_PRECISION))
 
 
@@ -96,7 +99,13 @@ def estimate_stored_bytes(context: Context, ledger: Ledger, interval: int | None
     keep = context.answers.keep
     change = context.answers.daily_change
     gaps = retention_gaps_days(keep, context.rules, interval)
-    runs = {} if interval is None else {"runs": (MINUTES_PER_DAY // interval, "backups")}
+    formula = STORED_BYTES_FORMULA
+    runs = {}
+    rule_ids = {"compression": "backup.compression", "gc_days": "backup.gc_days", "dedup": "backup.dedup"}
+    if interval is not None:
+        formula = FREQUENT_STORED_BYTES_FORMULA
+        runs["runs"] = (MINUTES_PER_DAY // interval, "backups")
+        rule_ids["peak"] = "replication.peak"
     figures = []
     for name, title in (
         ("low", Text("Backup space used, low change rate")),
@@ -105,24 +114,12 @@ def estimate_stored_bytes(context: Context, ledger: Ledger, interval: int | None
     ):
         spread = context.rules(f"backup.spread_{name}")
         changed = [changed_share(change, days, spread) for days in gaps]
-        data = guest_used_bytes(context)
-        figures.append(
-            ledger.record_figure(
-                f"backup.stored.{name}_bytes",
-                title,
-                FREQUENT_STORED_BYTES_FORMULA if runs else STORED_BYTES_FORMULA,
-                "bytes",
-                {
-                    "data": (data, "bytes"),
-                    "change": (change, "share"),
-                    "changed": (changed, "share"),
-                    "domains": (context.answers.backup.domains, ""),
-                    **runs,
-                },
-                compression="backup.compression",
-                gc_days="backup.gc_days",
-                dedup="backup.dedup",
-                **({"peak": "replication.peak"} if runs else {}),
-            )
-        )
+        inputs: FormulaInputs = {
+            "data": (guest_used_bytes(context), "bytes"),
+            "change": (change, "share"),
+            "changed": (changed, "share"),
+            "domains": (context.answers.backup.domains, ""),
+            **runs,
+        }
+        figures.append(ledger.record_figure(f"backup.stored.{name}_bytes", title, formula, "bytes", inputs, **rule_ids))
     return BackupRange(*figures)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from fractions import Fraction
 from typing import Any
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
@@ -47,9 +48,13 @@ def backup_link_gbps(
     lan = floor_exact(context.answers.switch_gbps)
     gbps = ports.get("backup") or ports.get("production", lan)
     if "backup" not in ports and not shares_switches:
-        return gbps if context.answers.switch_gbps_stated is None else min(gbps, lan)
+        if context.answers.switch_gbps_stated is None:
+            return gbps
+        return min(gbps, lan)
     site_gbps = slowest_site_gbps(context) if sites > 1 else None
-    return gbps if site_gbps is None else min(gbps, max(1, floor_exact(site_gbps)))
+    if site_gbps is None:
+        return gbps
+    return min(gbps, max(1, floor_exact(site_gbps)))
 
 
 def build_backup_design(
@@ -81,6 +86,8 @@ def build_backup_design(
     per_location = _record_servers_per_location(server, plan, ledger)
     backup = context.answers.backup
     gbps = _record_link_speed(server, node_gbps, ledger)
+    kept_per_period = [kept for kept in context.answers.keep.model_dump().values() if kept]
+    is_copy_complete = _link_keeps_up(copy) and not _is_partial_copy(context)
     return BackupDesign(
         gbps=gbps,
         servers=per_location if plan.locations == 1 else plan.server_count,
@@ -90,7 +97,7 @@ def build_backup_design(
             Text("Backups kept per VM"),
             "sum(periods)",
             "backups",
-            {"periods": ([kept for kept in context.answers.keep.model_dump().values() if kept], "backups")},
+            {"periods": (kept_per_period, "backups")},
         ),
         retention=describe_retention(context.answers.keep),
         stored=plan.stored,
@@ -120,7 +127,7 @@ def build_backup_design(
         tape=_build_tape_copy(server, plan, ledger),
         removable=_build_removable_copy(plan, ledger),
         object_store=ObjectCopy(plan.stored.typical_bytes, plan.media.cache) if backup.s3 else None,
-        copy_rule=evaluate_copy_rule(plan, _link_keeps_up(copy) and not _is_partial_copy(context), context, ledger),
+        copy_rule=evaluate_copy_rule(plan, is_copy_complete, context, ledger),
     )
 
 
@@ -148,18 +155,24 @@ def _record_offsite_servers(plan: BackupPlan, ledger: Ledger) -> OffsiteServers 
     usable = datastore_usable_bytes(store.pool_bytes)
     memory = backup_server_memory(store.pool_bytes)
     return OffsiteServers(
-        ledger.record_figure(
+        count=ledger.record_figure(
             f"{key}.count", Text("Off-site servers"), "offsite", "servers", {"offsite": (count, "servers")}
         ),
-        ledger.record_figure(f"{key}.stored_bytes", title, COPIED_BYTES_FORMULA, "bytes", inputs),
-        ledger.record_amount(f"{key}.usable_bytes", Text("Backup capacity per off-site server"), usable, "bytes"),
-        store.layout_name,
-        ledger.record_amount(f"{key}.memory_needed_bytes", Text("Off-site server memory"), memory, "bytes"),
+        stored_bytes=ledger.record_figure(f"{key}.stored_bytes", title, COPIED_BYTES_FORMULA, "bytes", inputs),
+        usable_bytes=ledger.record_amount(
+            f"{key}.usable_bytes", Text("Backup capacity per off-site server"), usable, "bytes"
+        ),
+        layout=store.layout_name,
+        memory_needed_bytes=ledger.record_amount(
+            f"{key}.memory_needed_bytes", Text("Off-site server memory"), memory, "bytes"
+        ),
     )
 
 
 def _record_link_speed(server: BackupServer, node_gbps: int | None, ledger: Ledger) -> int:
-    ports = [server.gbps] + ([] if node_gbps is None else [node_gbps])
+    ports = [server.gbps]
+    if node_gbps is not None:
+        ports.append(node_gbps)
     title = Text("Link speed between nodes and backup server")
     return ledger.record_figure("backup.gbps", title, "min(ports)", "gbps", {"ports": (ports, "gbps")})
 
@@ -170,7 +183,8 @@ def _record_servers_per_location(server: BackupServer, plan: BackupPlan, ledger:
     room = server.usable_bytes - plan.media.cache
     formula = "servers"
     inputs = {"servers": (plan.servers_per_location, "servers")}
-    if (plan.servers_per_location - 1) * room < stored <= plan.servers_per_location * room:
+    is_fewest = (plan.servers_per_location - 1) * room < stored <= plan.servers_per_location * room
+    if is_fewest:
         formula = "ceil(stored / (usable - cache))"
         inputs = {
             "stored": (stored, "bytes"),
@@ -237,10 +251,13 @@ def restore_duration(data: int, servers: int, plan: BackupPlan, gbps: int, targe
         "giga": (GB, ""),
         "bits": (BITS_PER_BYTE, ""),
         "minute": (SECONDS_PER_MINUTE, "s"),
-        **({} if target_rate is None else {"target": (target_rate, "bytes/s")}),
     }
+    formula = RESTORE_FORMULA
+    if target_rate is not None:
+        formula = RESTORE_TO_TARGET_FORMULA
+        inputs["target"] = (target_rate, "bytes/s")
     return BoundFormula(
-        compile_formula(RESTORE_FORMULA if target_rate is None else RESTORE_TO_TARGET_FORMULA),
+        compile_formula(formula),
         inputs,
         rate=restore_rate_rule(store.drive),
         link_share="backup.link_share",
@@ -318,8 +335,11 @@ def _plan_offsite_copy(
         return None
     # If all servers are at one location there is no server to pull from, so the other sites push their backups.
     sync = "push" if plan.locations == 1 else context.answers.backup.sync
-    ends = (server, plan.second_location.server or server)
-    slower = min(ends, key=lambda end: end.store.drive_count * context.rules(chunk_rate_rule(end.store.drive)))
+
+    def chunk_rate(end: BackupServer) -> Fraction:
+        return end.store.drive_count * context.rules(chunk_rate_rule(end.store.drive))
+
+    slower = min(server, plan.second_location.server or server, key=chunk_rate)
     return build_offsite_copy(mode, sync, slower, context, ledger, plan.interval_minutes)
 
 
@@ -364,15 +384,15 @@ def _build_tape_copy(server: BackupServer, plan: BackupPlan, ledger: Ledger) -> 
         chunks=chunk_rate_rule(server.store.drive),
     )
     return TapeCopy(
-        choice.device.id,
-        short_part_name(choice.device),
-        choice.device.drives,
-        choice.media.id,
-        short_part_name(choice.media),
-        per_set,
-        choice.sets,
-        hours,
-        choice.needs_manual_change,
+        device=choice.device.id,
+        device_text=short_part_name(choice.device),
+        drives=choice.device.drives,
+        media=choice.media.id,
+        media_text=short_part_name(choice.media),
+        per_set=per_set,
+        sets=choice.sets,
+        job_hours=hours,
+        by_hand=choice.needs_manual_change,
     )
 
 
@@ -394,4 +414,10 @@ def _build_removable_copy(plan: BackupPlan, ledger: Ledger) -> RemovableCopy | N
         {"per_set": per_set, "disk": (choice.drive.bytes, "bytes")},
         fill="backup.fill_limit",
     )
-    return RemovableCopy(choice.drive.id, short_part_name(choice.drive), per_set, choice.sets, usable)
+    return RemovableCopy(
+        part=choice.drive.id,
+        part_text=short_part_name(choice.drive),
+        per_set=per_set,
+        sets=choice.sets,
+        usable_bytes=usable,
+    )

@@ -25,8 +25,10 @@ def missed_backup_limits(
     if (hardware := configuration.backup) is not None:
         yield from _missed_server_limits(hardware, backup, limits)
     # Branches restore over their site links, which the design does not choose.
-    hours = None if len(configuration.clusters) > 1 else flash_restore_hours(backup, context)
-    if hours is not None and limits.restore_hours is not None and hours > limits.restore_hours:
+    if len(configuration.clusters) > 1:
+        return
+    hours = flash_restore_hours(backup, context)
+    if limits.restore_hours is not None and hours > limits.restore_hours:
         text = Text("A full restore takes {time:minutes}; the standard allows {most:number} h.")
         yield "restore", text.filled(time=ceil_exact(hours * MINUTES_PER_HOUR), most=limits.restore_hours)
 
@@ -36,7 +38,8 @@ def _missed_server_limits(
 ) -> Iterator[tuple[StandardRule, Text]]:
     stored = ceil_div(backup.stored.typical_bytes, backup.side_by_side)
     offsite = backup.offsite_servers
-    room = backup.usable_bytes - (backup.object_store.cache_bytes if backup.object_store else 0)
+    cache = backup.object_store.cache_bytes if backup.object_store else 0
+    room = backup.usable_bytes - cache
     removable = hardware.removable[0].part if hardware.removable else None
     reserved = backup.removable.per_set if backup.removable else 0
     yield from _missed_headroom(stored, room, limits)
@@ -50,7 +53,10 @@ def _missed_server_limits(
 
 
 def _missed_headroom(stored: int, room: int, limits: Limits) -> Iterator[tuple[StandardRule, Text]]:
-    if limits.storage_fill < 1 and room < (least := limits.with_storage_headroom(stored)):
+    if limits.storage_fill >= 1:
+        return
+    least = limits.with_storage_headroom(stored)
+    if room < least:
         text = Text("A backup server has {room:size} for {stored:size} of backups; the standard asks for {least:size}.")
         yield "capacity", text.filled(room=room, stored=stored, least=least)
 
@@ -59,7 +65,8 @@ def _missed_bays(
     servers: NodeGroup, limits: Limits, removable: Drive | None = None, reserved: int = 0
 ) -> Iterator[tuple[StandardRule, Text]]:
     """Check drive size and free bays; ``reserved`` bays take a set of ``removable`` disks."""
-    yield from (("bays", Text("Backup: {text}", text=text)) for text in missed_drive_sizes(servers, limits))
+    for text in missed_drive_sizes(servers, limits):
+        yield "bays", Text("Backup: {text}", text=text)
     drive = servers.pools[0].drives[-1].part
     if limits.free_bays and servers.chassis is not None:
         taken = reserved if removable is not None and removable.form == drive.form else 0

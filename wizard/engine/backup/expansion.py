@@ -16,20 +16,23 @@ from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays import with_controller
 from wizard.model.parts.configuration import BackupConfiguration, BackupServers
-from wizard.model.parts.node_group import NodeGroup, total_count, with_added, with_total
+from wizard.model.parts.node_group import NodeGroup, PoolLayout, total_count, with_added, with_total
 from wizard.model.values.units import ceil_div
 
 
 def expanded_backups(owned: BackupConfiguration, context: Context) -> Iterator[BackupConfiguration]:
     """Yield, for each number of servers, the fewest additions that hold the backups; nothing if they do not fit."""
-    stored = stored_backups(context, planned_interval(context))[0].typical_bytes
+    stored_range, _ = stored_backups(context, planned_interval(context))
+    stored = stored_range.typical_bytes
     for per_location in range(owned.servers_per_location, context.rules.whole("backup.servers_of_a_place") + 1):
         per_server = ceil_div(stored, per_location)
         cache = context.rules.whole("s3.cache") if context.answers.backup.s3 else 0
-        if (servers := _expand_servers(owned.servers, per_server + cache, context)) is not None:
-            larger = owned.changed(servers=servers, added_servers=per_location * owned.equal_locations - servers.count)
-            for offsite in _expanded_offsite(owned.offsite, per_location, stored, context):
-                yield _with_media(larger.changed(offsite=offsite), per_server, stored, context)
+        servers = _expand_servers(owned.servers, per_server + cache, context)
+        if servers is None:
+            continue
+        larger = owned.changed(servers=servers, added_servers=per_location * owned.equal_locations - servers.count)
+        for offsite in _expanded_offsite(owned.offsite, per_location, stored, context):
+            yield _with_media(larger.changed(offsite=offsite), per_server, stored, context)
 
 
 def _expanded_offsite(
@@ -40,7 +43,8 @@ def _expanded_offsite(
         yield None
         return
     for count in range(owned.count, max(owned.count, sources) + 1):
-        if (servers := _expand_servers(owned.servers, copied_bytes(stored, sources, count), context)) is not None:
+        servers = _expand_servers(owned.servers, copied_bytes(stored, sources, count), context)
+        if servers is not None:
             yield BackupServers(servers=servers, added_servers=count - servers.count)
             return
 
@@ -55,22 +59,32 @@ def _expand_servers(servers: NodeGroup, stored_bytes: int, context: Context) -> 
     required = required_pool_bytes(stored_bytes).value(rules)
     for added in range(0, bays + 1, pool.width):
         grown = pool.model_copy(update={"drives": with_added(pool.drives, added)})
-        if (after := datastore_of(grown, rules).pool_bytes) >= required:
+        after = datastore_of(grown, rules).pool_bytes
+        if after >= required:
             break
     else:
         return None
     if pool.special:
-        needed = (required_special_bytes(size, context.answers.backup.domains).value(rules) for size in (before, after))
-        old, new = (max(1, ceil_div(size, pool.special[-1].part.bytes)) for size in needed)
-        more_mirrors = total_count(pool.special) * (new - old) // old
-        grown = grown.model_copy(update={"special": with_added(pool.special, more_mirrors)})
+        old_mirrors = _special_mirrors(before, pool, context)
+        new_mirrors = _special_mirrors(after, pool, context)
+        more_drives = total_count(pool.special) * (new_mirrors - old_mirrors) // old_mirrors
+        grown = grown.model_copy(update={"special": with_added(pool.special, more_drives)})
     servers = with_controller(servers.changed(pools=(grown,)), StorageKind.ZFS, context.catalogue)
     sets = larger_memory_sets(servers, rules)
     memory = backup_server_memory(after).value(rules)
     if servers.memory_bytes >= memory:
         return servers
-    modules = next((option.count - sets[0].count for option in sets if option.bytes >= memory), None)
-    return None if modules is None else servers.changed(memory=with_added(servers.memory, modules))
+    for option in sets:
+        if option.bytes >= memory:
+            more_modules = option.count - sets[0].count
+            return servers.changed(memory=with_added(servers.memory, more_modules))
+    return None
+
+
+def _special_mirrors(pool_bytes: int, pool: PoolLayout, context: Context) -> int:
+    """Return how many mirrors of a pool's metadata drives it needs at this size."""
+    needed = required_special_bytes(pool_bytes, context.answers.backup.domains).value(context.rules)
+    return max(1, ceil_div(needed, pool.special[-1].part.bytes))
 
 
 def _with_media(backup: BackupConfiguration, per_server: int, stored: int, context: Context) -> BackupConfiguration:
@@ -78,15 +92,17 @@ def _with_media(backup: BackupConfiguration, per_server: int, stored: int, conte
     answers = context.answers.backup
     rules = context.rules
     if (tape := backup.tape) is not None:
-        count = cartridges_per_set(per_server, tape.cartridges[0].part.native_bytes or 1).value(rules) * (
-            answers.tape_sets or 1
-        )
+        native_bytes = tape.cartridges[0].part.native_bytes or 1
+        per_set = cartridges_per_set(per_server, native_bytes).value(rules)
+        count = per_set * (answers.tape_sets or 1)
         backup = backup.changed(tape=tape.changed(cartridges=with_total(tape.cartridges, count)))
     if disks := backup.removable:
-        count = disks_per_set(per_server, disks[0].part.bytes).value(rules) * (answers.removable_sets or 1)
+        per_set = disks_per_set(per_server, disks[0].part.bytes).value(rules)
+        count = per_set * (answers.removable_sets or 1)
         backup = backup.changed(removable=with_total(disks, count))
     if hosted := backup.hosted:
-        backup = backup.changed(hosted=with_total(hosted, required_hosted_units(stored, hosted[0].part).value(rules)))
+        units = required_hosted_units(stored, hosted[0].part).value(rules)
+        backup = backup.changed(hosted=with_total(hosted, units))
     return backup
 
 

@@ -147,15 +147,21 @@ def _check_offsite_copy(plan: BackupPlan, design: BackupDesign, context: Context
     if copy.mode != "object":
         yield _sync_roles_finding(plan, copy, context)
     if copy.namespaces > 1:
+        yield _namespaces_finding(copy, context)
+
+
+def _namespaces_finding(copy: OffsiteCopy, context: Context) -> Finding:
+    if copy.mode == "two-way":
         text = Text(
             "One namespace for each of {n:site|sites}; each sync job transfers only its own site’s namespace, so "
             "copies are not sent back."
-            if copy.mode == "two-way"
-            else "One namespace for each of {n:site|sites}: VMs with the same VMID are kept separate, and "
-            "deduplication still covers all of them.",
-            n=copy.namespaces,
         )
-        yield context.finding(Level.ADVICE, "offsite.namespace_levels", text)
+    else:
+        text = Text(
+            "One namespace for each of {n:site|sites}: VMs with the same VMID are kept separate, and "
+            "deduplication still covers all of them."
+        )
+    return context.finding(Level.ADVICE, "offsite.namespace_levels", text.filled(n=copy.namespaces))
 
 
 def _check_schedule(design: BackupDesign, context: Context) -> Iterator[Finding]:
@@ -170,17 +176,23 @@ def _check_schedule(design: BackupDesign, context: Context) -> Iterator[Finding]
             "To meet the site RPO, backups run every {interval:minutes}. Their copies use the off-site link for up to "
             "{hours:hour|hours} a day, also in working hours."
         )
-        is_assumed = any(one.key == "backup.offsite_window_hours" for one in context.answers.assumptions)
-        level = Level.ADVICE if is_assumed or copy.window_hours <= sync_window_hours(context) else Level.WARNING
+        assumptions = context.answers.assumptions
+        is_window_assumed = any(assumption.key == "backup.offsite_window_hours" for assumption in assumptions)
+        is_acceptable = is_window_assumed or copy.window_hours <= sync_window_hours(context)
+        level = Level.ADVICE if is_acceptable else Level.WARNING
         yield context.finding(level, rule, text.filled(interval=design.interval_minutes, hours=copy.window_hours))
-    elif (interval := interval_for_site_rpo(context)) is not None:
+        return
+    interval = interval_for_site_rpo(context)
+    if interval is not None:
         text = Text("Backups every {interval:minutes} would meet the site RPO, but need more backup capacity.")
         if planned_interval(context) is None:
             text = Text("Backups every {interval:minutes} would meet the site RPO, but need a link of {mbps} Mbit/s.")
-        yield context.finding(
-            Level.ADVICE, rule, text.filled(interval=interval, mbps=mbps_for_interval(interval, context))
-        )
-    elif len(losses := data_loss_by_interval(context)) > 1 and (least := min(losses.values())) > rpo:
+        mbps = mbps_for_interval(interval, context)
+        yield context.finding(Level.ADVICE, rule, text.filled(interval=interval, mbps=mbps))
+        return
+    losses = data_loss_by_interval(context)
+    least = min(losses.values())
+    if len(losses) > 1 and least > rpo:
         text = Text(
             "Even the most frequent backups lose up to {least:minutes} of data with a site. Allow that, or add a "
             "standby site."

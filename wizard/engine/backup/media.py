@@ -7,7 +7,7 @@ from fractions import Fraction
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.cluster.backup_storage import BackupMedia, RemovableChoice, TapeChoice
 from wizard.engine.requirements.context import Context
-from wizard.model.parts.catalogue import TapeDrive, TapeMedia
+from wizard.model.parts.catalogue import Adapter, TapeDrive, TapeMedia
 from wizard.model.values.units import MB, SECONDS_PER_HOUR, ceil_div
 
 CARTRIDGES_FORMULA = Formula("ceil(stored / (native * fill))")
@@ -28,9 +28,9 @@ def choose_backup_media(stored_bytes: int, context: Context) -> BackupMedia:
     """
     backup = context.answers.backup
     return BackupMedia(
-        choose_tape(stored_bytes, context) if backup.tape else None,
-        choose_removable_disks(stored_bytes, context) if backup.removable else None,
-        context.rules.whole("s3.cache") if backup.s3 else 0,
+        tape=choose_tape(stored_bytes, context) if backup.tape else None,
+        removable=choose_removable_disks(stored_bytes, context) if backup.removable else None,
+        cache=context.rules.whole("s3.cache") if backup.s3 else 0,
     )
 
 
@@ -61,11 +61,13 @@ def choose_tape(stored_bytes: int, context: Context) -> TapeChoice | None:
     A tape job writes with one drive, however many the device has. Internal drives are excluded, because they need a bay
     that no platform specifies.
     """
-    choices = [
-        choice
-        for device in context.catalogue.tape_drives
-        if device.mount != "internal" and (choice := _build_tape_choice(device, stored_bytes, context)) is not None
-    ]
+    choices = []
+    for device in context.catalogue.tape_drives:
+        if device.mount == "internal":
+            continue
+        choice = _build_tape_choice(device, stored_bytes, context)
+        if choice is not None:
+            choices.append(choice)
     window_hours = context.rules("tape.window_hours")
 
     def sort_key(choice: TapeChoice) -> tuple[bool, bool, int, str]:
@@ -89,19 +91,29 @@ def _build_tape_choice(device: TapeDrive, stored_bytes: int, context: Context) -
         return None
 
     def set_price(cartridge: TapeMedia) -> tuple[int, str]:
-        return cartridges_per_set(stored_bytes, cartridge.native_bytes).value(
-            context.rules
-        ) * cartridge.cents, cartridge.id
+        count = cartridges_per_set(stored_bytes, cartridge.native_bytes).value(context.rules)
+        return count * cartridge.cents, cartridge.id
+
+    def cards_needed(card: Adapter) -> int:
+        return ceil_div(device.drives, card.ports.count)
 
     chosen = min(fitting, key=set_price)
-    adapter = min(adapters, key=lambda card: (ceil_div(device.drives, card.ports.count) * card.cents, card.id))
+    adapter = min(adapters, key=lambda card: (cards_needed(card) * card.cents, card.id))
     cleaning = min(
         (cartridge for cartridge in catalogue.tape_media if cartridge.use == "cleaning"),
         key=lambda cartridge: (cartridge.cents, cartridge.id),
         default=None,
     )
     per_set = cartridges_per_set(stored_bytes, chosen.native_bytes).value(context.rules)
-    return TapeChoice(device, chosen, cleaning, adapter, ceil_div(device.drives, adapter.ports.count), per_set, sets)
+    return TapeChoice(
+        device=device,
+        media=chosen,
+        cleaning=cleaning,
+        adapter=adapter,
+        adapter_count=cards_needed(adapter),
+        per_set=per_set,
+        sets=sets,
+    )
 
 
 def choose_removable_disks(stored_bytes: int, context: Context) -> RemovableChoice | None:

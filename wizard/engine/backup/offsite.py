@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from fractions import Fraction
 from typing import Literal
 
@@ -166,20 +167,24 @@ def link_data_shares(mode: str, context: Context) -> tuple[Fraction, Fraction]:
     """
     counts = {site.name: site.count for site in context.answers.sites}
     by_site = groups_by_site(context.answers).items()
-    sizes = {name: sum(group.count * group.disk for group in groups) for name, groups in by_site}
+    sizes = {name: _disk_bytes(groups) for name, groups in by_site}
     total = sum(sizes.values())
     remote = {name: sizes[name] for name in _remote_groups(context)}
     if mode == "many-to-one" and any(remote.values()):
-        return max(Fraction(size, total * counts[name]) for name, size in remote.items()), Fraction(
-            sum(remote.values()), total
-        )
+        busiest = max(Fraction(size, total * counts[name]) for name, size in remote.items())
+        return busiest, Fraction(sum(remote.values()), total)
     if mode == "two-way" and total:
         busiest = max(Fraction(size, total * counts[name]) for name, size in sizes.items())
         return busiest, busiest
     if context.answers.syncs_standby_only and total:
-        share = Fraction(sum(group.count * group.disk for group in context.answers.groups if group.standby), total)
+        replicated = _disk_bytes(group for group in context.answers.groups if group.standby)
+        share = Fraction(replicated, total)
         return share, share
     return Fraction(1), Fraction(1)
+
+
+def _disk_bytes(groups: Iterable[GuestGroup]) -> int:
+    return sum(group.count * group.disk for group in groups)
 
 
 def _remote_groups(context: Context) -> dict[str, tuple[GuestGroup, ...]]:
@@ -191,8 +196,12 @@ def _remote_groups(context: Context) -> dict[str, tuple[GuestGroup, ...]]:
 
 def _largest_remote_guest_bytes(mode: str, context: Context) -> int:
     """Return the size of the largest guest restored over the link [bytes]; headquarters restores locally."""
-    branch_disks = [group.disk for groups in _remote_groups(context).values() for group in groups]
-    return max(branch_disks) if mode == "many-to-one" and branch_disks else context.demand.largest_disk_bytes
+    branch_disks = []
+    for groups in _remote_groups(context).values():
+        branch_disks += [group.disk for group in groups]
+    if mode == "many-to-one" and branch_disks:
+        return max(branch_disks)
+    return context.demand.largest_disk_bytes
 
 
 def offsite_link_mbps(mode: str, context: Context) -> Fraction | None:
@@ -204,13 +213,11 @@ def offsite_link_mbps(mode: str, context: Context) -> Fraction | None:
     stated = context.answers.backup.offsite_mbps
     if stated is not None:
         return stated
+    if mode in ("object", "hosted"):
+        return None
     names = {site.name for site in context.answers.sites if mode == "many-to-one" or site.role != "branch"}
-    links = [
-        link.gbps
-        for link in context.answers.links
-        if mode not in ("object", "hosted") and set(link.between) <= names and link.gbps is not None
-    ]
-    return min(links) * GB / MB if links else None
+    speeds = [link.gbps for link in context.answers.links if set(link.between) <= names and link.gbps is not None]
+    return min(speeds) * GB / MB if speeds else None
 
 
 def _record_daily_bytes(title: Text, key: str, data: int, share: Fraction, context: Context, ledger: Ledger) -> int:

@@ -67,9 +67,17 @@ def plan_outside_backup(context: Context, ledger: Ledger) -> OutsideBackupPlan |
     if line is not None:
         findings.append(_line_finding(line, stored.typical_bytes, context))
     findings += _omitted_copies(media, context)
-    copies = count_copies(BackupCopies(media, keeps_up, is_only_remote=target == "hosted"), context, ledger)
-    findings += check_copy_rule(copies, False, context)
-    figures = OutsideBackup(target, stored, capacity, describe_retention(answers.keep), copies, line)
+    held = BackupCopies(media, has_provider=keeps_up, is_only_remote=target == "hosted")
+    copies = count_copies(held, context, ledger)
+    findings += check_copy_rule(copies, central=False, context=context)
+    figures = OutsideBackup(
+        target=target,
+        stored=stored,
+        capacity_bytes=capacity,
+        retention=describe_retention(answers.keep),
+        copy_rule=copies,
+        line=line,
+    )
     return OutsideBackupPlan(figures, tuple(items), tuple(findings))
 
 
@@ -78,37 +86,43 @@ def _provider_item(stored_bytes: int, context: Context, ledger: Ledger) -> BillI
     if part is None:
         unpriced = Part(id="hosted-backup-on-request", vendor="generic", name="hosted-backup-on-request")
         purpose = Text("Backup at a provider: {size:size} for 12 months", size=stored_bytes)
-        return BillItem("backup", unpriced, 1, purpose, "year", text=Text("Hosted Proxmox Backup Server, 1 year"))
+        return BillItem(
+            group="backup",
+            part=unpriced,
+            quantity=1,
+            purpose=purpose,
+            per="year",
+            text=Text("Hosted Proxmox Backup Server, 1 year"),
+        )
     title = Text("Storage units rented from the provider")
     units = ledger.record_amount("backup.hosted_units", title, required_hosted_units(stored_bytes, part), "count")
     purpose = Text("Backup at a provider: {size:sold} for 12 months", size=units * part.bytes)
-    return BillItem("backup", part, units * MONTHS_PER_YEAR, purpose, "year")
+    return BillItem(group="backup", part=part, quantity=units * MONTHS_PER_YEAR, purpose=purpose, per="year")
 
 
 def _subscription_item(context: Context) -> BillItem:
     purpose = Text("For the backup server that you provide")
     part = cheapest_subscription(context, "pbs")
     if part is not None:
-        return BillItem("subscriptions", part, 1, purpose, "year")
+        return BillItem(group="subscriptions", part=part, quantity=1, purpose=purpose, per="year")
     level = context.answers.subscription
     unpriced = Part(id=f"pbs-{level}", vendor="Proxmox Server Solutions", name=f"pbs-{level}")
     name = Text("Proxmox Backup Server {level}, 1 year", level=level.capitalize())
-    return BillItem("subscriptions", unpriced, 1, purpose, "year", text=name)
+    return BillItem(group="subscriptions", part=unpriced, quantity=1, purpose=purpose, per="year", text=name)
 
 
 def _media_items(media: BackupMedia) -> Iterator[BillItem]:
     if (tape := media.tape) is not None:
-        yield BillItem("backup", tape.device, 1, Text("Tape copies"), "once")
-        yield BillItem("backup", tape.adapter, tape.adapter_count, Text("Connects the tape drives"), "once")
+        yield BillItem("backup", tape.device, 1, Text("Tape copies"))
+        yield BillItem("backup", tape.adapter, tape.adapter_count, Text("Connects the tape drives"))
         purpose = Text("Tape sets: {sets}, with {n:cartridge|cartridges} each, uncompressed")
-        yield BillItem(
-            "backup", tape.media, tape.cartridge_count, purpose.filled(sets=tape.sets, n=tape.per_set), "once"
-        )
+        purpose = purpose.filled(sets=tape.sets, n=tape.per_set)
+        yield BillItem("backup", tape.media, tape.cartridge_count, purpose)
         if tape.cleaning is not None:
-            yield BillItem("backup", tape.cleaning, 1, Text("Cleans the tape drives"), "once")
+            yield BillItem("backup", tape.cleaning, 1, Text("Cleans the tape drives"))
     if (disks := media.removable) is not None:
         purpose = Text("Removable disk sets: {sets}, disks per set: {n}", sets=disks.sets, n=disks.per_set)
-        yield BillItem("backup", disks.drive, disks.sets * disks.per_set, purpose, "once")
+        yield BillItem("backup", disks.drive, disks.sets * disks.per_set, purpose)
 
 
 def _machine_prerequisites(pool_bytes: int, media: BackupMedia, context: Context) -> Iterator[Finding]:

@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
-from itertools import product
+from itertools import chain, product
 from typing import NamedTuple
 
 from wizard.engine.availability.recovery import RestoreSource
@@ -95,17 +95,35 @@ def plan_backup(search_cache: SearchCache, min_restore_rate: int = 0) -> BackupP
     stored_range, calculations = stored_backups(context, interval)
     hosted = cheapest_hosted_backup(stored_range.typical_bytes, context)
     locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
-    empty = BackupPlan(None, locations, 1, stored_range, calculations, hosted=hosted, interval_minutes=interval)
-    # Removable disks are left out only if no number of servers has bays for them.
-    for omits_removable in (False, True) if context.answers.backup.removable else (False,):
-        for goal in _goals(min_restore_rate, omits_removable, context):
-            if (plan := _servers_within_bays(empty, goal, search_cache)) is not None:
-                return _with_offsite_servers(
-                    _no_smaller_than_without_media(plan, goal, search_cache), goal, search_cache
-                )
+    empty = BackupPlan(
+        server=None,
+        locations=locations,
+        servers_per_location=1,
+        stored=stored_range,
+        calculations=calculations,
+        hosted=hosted,
+        interval_minutes=interval,
+    )
+    goals = _goals(min_restore_rate, omits_removable=False, context=context)
+    if context.answers.backup.removable:
+        # Removable disks are left out only if no number of servers has bays for them.
+        goals = chain(goals, _goals(min_restore_rate, omits_removable=True, context=context))
+    for goal in goals:
+        plan = _servers_within_bays(empty, goal, search_cache)
+        if plan is not None:
+            plan = _no_smaller_than_without_media(plan, goal, search_cache)
+            return _with_offsite_servers(plan, goal, search_cache)
     backup_media = choose_backup_media(stored_range.typical_bytes, context)
     server = closest_pinned_server(stored_range.typical_bytes, search_cache)
-    return BackupPlan(server, locations, 1, stored_range, calculations, backup_media, hosted=hosted if server else None)
+    return BackupPlan(
+        server=server,
+        locations=locations,
+        servers_per_location=1,
+        stored=stored_range,
+        calculations=calculations,
+        media=backup_media,
+        hosted=hosted if server else None,
+    )
 
 
 class _Goal(NamedTuple):
@@ -149,13 +167,20 @@ def _restore_rate(store: Datastore, rules: Rulebook) -> int:
 def _goals(min_restore_rate: int, omits_removable: bool, context: Context) -> Iterator[_Goal]:
     """Yield the goals, the best first. Speed gives way before storage headroom, and ``min_restore_rate`` last."""
     limits = enforced_limits(context.answers, context.rules)
-    best = _Goal(max(min_restore_rate, required_restore_rate(limits.restore_hours, context)), limits, omits_removable)
+    standard_rate = required_restore_rate(limits.restore_hours, context)
+    best = _Goal(max(min_restore_rate, standard_rate), limits, omits_removable)
     yield best
     economy = standard_limits(context.answers, context.rules, "economy")
-    rates = [required_restore_rate(hours, context) for hours in (limits.restore_hours, economy.restore_hours, None)]
-    options = product((min_restore_rate, 0), (limits, limits.with_rule("capacity", NO_LIMITS)), rates)
-    goals = dict.fromkeys(_Goal(max(least, rate), kept, omits_removable) for least, kept, rate in options)
-    yield from (goal for goal in goals if goal != best)
+    economy_rate = required_restore_rate(economy.restore_hours, context)
+    without_headroom = limits.with_rule("capacity", NO_LIMITS)
+    # The last factor of the product changes first.
+    options = product((min_restore_rate, 0), (limits, without_headroom), (standard_rate, economy_rate, 0))
+    tried = {best}
+    for least_rate, kept_limits, rate in options:
+        goal = _Goal(max(least_rate, rate), kept_limits, omits_removable)
+        if goal not in tried:
+            tried.add(goal)
+            yield goal
 
 
 def _servers_within_bays(empty: BackupPlan, goal: _Goal, cache: SearchCache) -> BackupPlan | None:
@@ -166,7 +191,8 @@ def _servers_within_bays(empty: BackupPlan, goal: _Goal, cache: SearchCache) -> 
     most = cache.context.rules.whole("backup.servers_of_a_place")
     limits = goal.limits
     plan = _cheapest_servers(empty, most, goal, cache)
-    if not (fewer := most if plan is None else plan.servers_per_location - 1):
+    fewer = most if plan is None else plan.servers_per_location - 1
+    if not fewer:
         return plan
     loose = goal._replace(limits=limits.with_rule("bays", NO_LIMITS))
     full = None if loose == goal else _cheapest_servers(empty, fewer, loose, cache)
@@ -187,7 +213,8 @@ def _cheapest_servers(empty: BackupPlan, most: int, goal: _Goal, cache: SearchCa
     link_rate = gbps * GB / BITS_PER_BYTE * rules("backup.link_share")
     fastest = min(link_rate, max(rules("backup.rate_restore_flash"), rules("backup.rate_restore_hdd")))
     best: BackupPlan | None = None
-    for count in range(max(1, ceil_exact(goal.restore_rate / fastest)), most + 1):
+    fewest = max(1, ceil_exact(goal.restore_rate / fastest))
+    for count in range(fewest, most + 1):
         max_cents = sys.maxsize if best is None else ceil_div(best.cents, count * empty.locations)
         if not cache.backup_variants or cache.backup_variants[0].min_cents >= max_cents:
             break
@@ -203,16 +230,23 @@ def _with_server(plan: BackupPlan, goal: _Goal, max_cents: int, cache: SearchCac
     """Return the plan with the cheapest server among those that take the most of the requested media."""
     rate = ceil_div(goal.restore_rate, plan.servers_per_location)
     plans = []
-    for own in cache.by_server(cache.backup_variants):
-        media = choose_backup_media(plan.bytes_per_server, own.context)
+    for server_cache in cache.by_server(cache.backup_variants):
+        media = choose_backup_media(plan.bytes_per_server, server_cache.context)
         if goal.omits_media:
             media = BackupMedia()
         elif goal.omits_removable:
             media = replace(media, removable=None)
         usable = ceil_div(goal.min_usable_bytes, plan.servers_per_location)
-        if server := cheapest_backup_server(plan.bytes_per_server, own, media, rate, goal.limits, max_cents, usable):
+        server = cheapest_backup_server(
+            plan.bytes_per_server, server_cache, media, rate, goal.limits, max_cents, usable
+        )
+        if server is not None:
             plans.append(replace(plan, server=server, media=media))
-    return min(plans, key=lambda one: (one.media.tape is None, one.media.removable is None, one.cents), default=None)
+    return min(plans, key=_most_media_then_cheapest, default=None)
+
+
+def _most_media_then_cheapest(plan: BackupPlan) -> tuple[bool, bool, int]:
+    return plan.media.tape is None, plan.media.removable is None, plan.cents
 
 
 def _with_offsite_servers(plan: BackupPlan, goal: _Goal, cache: SearchCache) -> BackupPlan:
@@ -231,16 +265,22 @@ def _with_offsite_servers(plan: BackupPlan, goal: _Goal, cache: SearchCache) -> 
     rate = min(goal.restore_rate, ceil_exact(line_rate))
     best = plan.server
     count = sources
-    for fewer in (number for number in range(1, sources + 1) if sources % number == 0):
+    for fewer in range(1, sources + 1):
+        if sources % fewer != 0:
+            continue
         max_cents = ceil_div(count * best.cents, fewer)
-        if server := cheapest_backup_server(
-            plan.copied_bytes(fewer), cache, None, ceil_div(rate, fewer), goal.limits, max_cents
-        ):
+        server = cheapest_backup_server(
+            plan.copied_bytes(fewer), cache, restore_rate=ceil_div(rate, fewer), limits=goal.limits, max_cents=max_cents
+        )
+        if server is not None:
             best = server
             count = fewer
             break
     best = _with_offsite_subscription(with_lan_ports(best, cache), context)
-    return replace(plan, offsite=BackupPlan(best, 1, count, plan.stored, ()))
+    return replace(
+        plan,
+        offsite=BackupPlan(server=best, locations=1, servers_per_location=count, stored=plan.stored, calculations=()),
+    )
 
 
 def _with_offsite_subscription(server: BackupServer, context: Context) -> BackupServer:
@@ -262,13 +302,11 @@ def with_ports_of(cluster: ClusterConfiguration, plan: BackupPlan | None, cache:
     ports = group.connections_to("production")[0]
     is_fast = ports.gbps >= cache.context.rules("backup.gbps")
     server = with_server_ports(plan.server, ports, cache) if is_fast else plan.server
-    own = server.machine.connections[0]
+    server_ports = server.machine.connections[0]
     plan = replace(plan, server=server)
-    return (
-        plan
-        if (own.gbps, own.connector) == (ports.gbps, ports.connector)
-        else on_existing_switches(plan, cache.context)
-    )
+    if (server_ports.gbps, server_ports.connector) == (ports.gbps, ports.connector):
+        return plan
+    return on_existing_switches(plan, cache.context)
 
 
 def on_existing_switches(plan: BackupPlan, context: Context) -> BackupPlan:
@@ -291,8 +329,12 @@ def separate_networks(shape: Shape, plan: BackupPlan | None, context: Context) -
 
 def with_separate_networks(shapes: Sequence[Shape], plan: BackupPlan | None, context: Context) -> Sequence[Shape]:
     """Return the shapes of one topology with their :func:`separate_networks` added."""
-    separate = separate_networks(shapes[0], plan, context) if shapes else ()
-    return [replace(shape, networks=(*shape.networks, *separate)) for shape in shapes] if separate else shapes
+    if not shapes:
+        return shapes
+    separate = separate_networks(shapes[0], plan, context)
+    if not separate:
+        return shapes
+    return [replace(shape, networks=(*shape.networks, *separate)) for shape in shapes]
 
 
 def required_hosted_units(stored_bytes: int, part: HostedBackup) -> BoundFormula:
@@ -320,31 +362,38 @@ def backup_configuration(plan: BackupPlan | None, context: Context) -> BackupCon
     """Return the hardware of a proposed plan, if it has a server."""
     if plan is None or plan.server is None:
         return None
-    tape = plan.media.tape
+    removable = []
     disks = plan.media.removable
-    hosted = plan.hosted
-    units = required_hosted_units(plan.stored.typical_bytes, hosted).value(context.rules) if hosted else None
+    if disks is not None:
+        removable.append(Drives(part=disks.drive, count=max(1, disks.per_set * disks.sets)))
+    hosted = []
+    if plan.hosted is not None:
+        units = required_hosted_units(plan.stored.typical_bytes, plan.hosted).value(context.rules)
+        hosted.append(HostedUnits(part=plan.hosted, count=units or 1))
     offsite = _offsite_configuration(plan)
     return BackupConfiguration(
         servers=plan.server.machine.changed(count=plan.servers_per_location if offsite else plan.server_count),
         offsite=offsite,
         locations=plan.locations,
-        tape=TapeSetup(
-            device=TapeDrives(part=tape.device),
-            adapters=Adapters(part=tape.adapter, count=tape.adapter_count),
-            cartridges=(Cartridges(part=tape.media, count=tape.cartridge_count or 1),),
-            cleaning=Cartridges(part=tape.cleaning) if tape.cleaning else None,
-        )
-        if tape
-        else None,
-        removable=(Drives(part=disks.drive, count=disks.per_set * disks.sets or 1),) if disks else (),
-        hosted=(HostedUnits(part=hosted, count=units or 1),) if hosted else (),
+        tape=_tape_setup(plan.media.tape) if plan.media.tape else None,
+        removable=tuple(removable),
+        hosted=tuple(hosted),
+    )
+
+
+def _tape_setup(tape: TapeChoice) -> TapeSetup:
+    return TapeSetup(
+        device=TapeDrives(part=tape.device),
+        adapters=Adapters(part=tape.adapter, count=tape.adapter_count),
+        cartridges=(Cartridges(part=tape.media, count=tape.cartridge_count or 1),),
+        cleaning=Cartridges(part=tape.cleaning) if tape.cleaning else None,
     )
 
 
 def _offsite_configuration(plan: BackupPlan) -> BackupServers | None:
     """Return the servers at the second location, unless they are the same as at the first."""
-    if (offsite := plan.offsite) is None or offsite.server is None or plan.server is None:
+    offsite = plan.offsite
+    if offsite is None or offsite.server is None or plan.server is None:
         return None
     if (offsite.servers_per_location, offsite.server.machine) == (plan.servers_per_location, plan.server.machine):
         return None
@@ -361,7 +410,8 @@ def resolve_backup(hardware: BackupConfiguration | None, context: Context) -> Ba
     if hardware is None:
         return None
     has_copy = hardware.locations > 1 or hardware.hosted or context.answers.backup.s3
-    if has_copy and (interval := planned_interval(context)) is not None:
+    interval = planned_interval(context) if has_copy else None
+    if interval is not None:
         frequent = _resolve_at_interval(hardware, interval, context)
         if _holds_backups(frequent):
             return frequent
@@ -378,15 +428,24 @@ def _holds_backups(plan: BackupPlan) -> bool:
 
 
 def _resolve_at_interval(hardware: BackupConfiguration, interval: int | None, context: Context) -> BackupPlan:
-    (stored, calculations) = stored_backups(context, interval)
-    offsite = hardware.offsite
+    stored, calculations = stored_backups(context, interval)
+    offsite = None
+    if hardware.offsite is not None:
+        offsite_server = _resolve_server(hardware.offsite, context.rules)
+        offsite = BackupPlan(
+            server=offsite_server,
+            locations=1,
+            servers_per_location=hardware.offsite.count,
+            stored=stored,
+            calculations=(),
+        )
     return BackupPlan(
-        _resolve_server(hardware, context.rules),
-        hardware.locations,
-        hardware.servers_per_location,
-        stored,
-        calculations,
-        offsite=BackupPlan(_resolve_server(offsite, context.rules), 1, offsite.count, stored, ()) if offsite else None,
+        server=_resolve_server(hardware, context.rules),
+        locations=hardware.locations,
+        servers_per_location=hardware.servers_per_location,
+        stored=stored,
+        calculations=calculations,
+        offsite=offsite,
         media=_resolve_media(hardware, context),
         interval_minutes=interval,
         hosted=hardware.hosted[0].part if hardware.hosted else None,
@@ -396,24 +455,27 @@ def _resolve_at_interval(hardware: BackupConfiguration, interval: int | None, co
 def _resolve_media(hardware: BackupConfiguration, context: Context) -> BackupMedia:
     """Return the media, divided into the project's number of sets."""
     answers = context.answers.backup
-    tape = hardware.tape
-    disks = hardware.removable
-    tape_sets = answers.tape_sets or 1
-    disk_sets = answers.removable_sets or 1
-    return BackupMedia(
-        TapeChoice(
-            tape.device.part,
-            tape.cartridges[0].part,
-            tape.cleaning.part if tape.cleaning else None,
-            tape.adapters.part,
-            tape.adapters.count,
-            total_count(tape.cartridges) // tape_sets,
-            tape_sets,
-        )
-        if tape
-        else None,
-        RemovableChoice(disks[0].part, total_count(disks) // disk_sets, disk_sets) if disks else None,
-        context.rules.whole("s3.cache") if answers.s3 else 0,
+    tape = None
+    if hardware.tape is not None:
+        tape = _resolve_tape(hardware.tape, answers.tape_sets or 1)
+    removable = None
+    if hardware.removable:
+        sets = answers.removable_sets or 1
+        per_set = total_count(hardware.removable) // sets
+        removable = RemovableChoice(hardware.removable[0].part, per_set, sets)
+    cache = context.rules.whole("s3.cache") if answers.s3 else 0
+    return BackupMedia(tape, removable, cache)
+
+
+def _resolve_tape(tape: TapeSetup, sets: int) -> TapeChoice:
+    return TapeChoice(
+        device=tape.device.part,
+        media=tape.cartridges[0].part,
+        cleaning=tape.cleaning.part if tape.cleaning else None,
+        adapter=tape.adapters.part,
+        adapter_count=tape.adapters.count,
+        per_set=total_count(tape.cartridges) // sets,
+        sets=sets,
     )
 
 
@@ -424,11 +486,11 @@ def restore_source(plan: BackupPlan | None, node_gbps: int, target_rate: int | N
     store = plan.server.store
     gbps = min(plan.server.gbps, node_gbps)
     return RestoreSource(
-        store.drive.kind != "hdd",
-        store.drive_count,
-        gbps,
-        plan.remote,
-        plan.link_mbps,
-        target_rate,
-        plan.interval_minutes,
+        flash=store.drive.kind != "hdd",
+        drives=store.drive_count,
+        gbps=gbps,
+        remote=plan.remote,
+        mbps=plan.link_mbps,
+        target_rate=target_rate,
+        interval_minutes=plan.interval_minutes,
     )

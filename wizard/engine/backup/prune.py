@@ -84,8 +84,8 @@ def simulate_history(end: datetime, step: timedelta, runs: int, keep: Keep) -> l
         Number of backups to keep per period.
     """
     kept: list[datetime] = []
-    for number in range(runs - 1, -1, -1):
-        kept = prune_backups([end - number * step, *kept], keep)
+    for runs_left in reversed(range(runs)):
+        kept = prune_backups([end - runs_left * step, *kept], keep)
     return kept
 
 

@@ -17,7 +17,10 @@ def flash_restore_hours(backup: BackupDesign, context: Context) -> Fraction:
 
 def required_restore_rate(hours: Fraction | None, context: Context) -> int:
     """Return the rate of all backup servers together that keeps :func:`flash_restore_hours` in time [bytes/s]."""
-    if hours is None or not (share := _flash_share(context)):
+    if hours is None:
+        return 0
+    share = _flash_share(context)
+    if not share:
         return 0
     minutes = max(1, floor_exact(hours * MINUTES_PER_HOUR / share))
     return ceil_exact(Fraction(context.demand.backup_bytes, minutes * SECONDS_PER_MINUTE))
@@ -30,4 +33,6 @@ def restore_rate_rule(drive: Drive) -> str:
 
 def _flash_share(context: Context) -> Fraction:
     demand = context.demand
-    return Fraction(demand.flash.disk_bytes, demand.disk_bytes) if demand.flash and demand.disk_bytes else Fraction(0)
+    if not demand.flash or not demand.disk_bytes:
+        return Fraction(0)
+    return Fraction(demand.flash.disk_bytes, demand.disk_bytes)

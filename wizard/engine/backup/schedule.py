@@ -16,11 +16,13 @@ from wizard.model.values.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, cei
 def site_rpo_for_backups(context: Context) -> Fraction | None:
     """Return the site RPO [minutes], if a synced copy of the backups has to meet it because no site takes over."""
     answers = context.answers
-    if answers.site_rpo_minutes is None or answers.standby or sum(site.role == "data" for site in answers.sites) > 1:
+    if answers.site_rpo_minutes is None or answers.standby:
         return None
-    return (
-        answers.site_rpo_minutes if answers.offsite in ("one-way", "two-way", "hosted") or answers.backup.s3 else None
-    )
+    data_sites = [site for site in answers.sites if site.role == "data"]
+    if len(data_sites) > 1:
+        return None
+    has_copy = answers.offsite in ("one-way", "two-way", "hosted") or answers.backup.s3
+    return answers.site_rpo_minutes if has_copy else None
 
 
 def data_loss_by_interval(context: Context) -> dict[int, int]:
@@ -33,20 +35,24 @@ def data_loss_by_interval(context: Context) -> dict[int, int]:
     rules = context.rules
     limits = enforced_limits(answers, rules)
     gbps = answers.switch_gbps_stated or answers.pins.vm_gbps or limits.vm_gbps
-    drives = max(2 * rules("backup.rate_chunk_hdd"), Fraction(required_restore_rate(limits.restore_hours, context)))
-    rate = min(gbps * rules("backup.link_share") * GB / BITS_PER_BYTE, rules("backup.rate_ingest"), drives)
-    run = ceil_exact(context.demand.backup_bytes * answers.daily_change / rate / SECONDS_PER_MINUTE)
+    link_rate = gbps * rules("backup.link_share") * GB / BITS_PER_BYTE
+    disk_pair_rate = 2 * rules("backup.rate_chunk_hdd")
+    datastore_rate = max(disk_pair_rate, Fraction(required_restore_rate(limits.restore_hours, context)))
+    rate = min(link_rate, rules("backup.rate_ingest"), datastore_rate)
+    run_minutes = ceil_exact(context.demand.backup_bytes * answers.daily_change / rate / SECONDS_PER_MINUTE)
     intervals = backup_intervals(rules.whole("offsite.interval_minimum"), rules)
-    return {interval: backup_sync_loss(interval, run, context).value(rules) for interval in intervals}
+    return {interval: backup_sync_loss(interval, run_minutes, context).value(rules) for interval in intervals}
 
 
 def interval_for_site_rpo(context: Context) -> int | None:
     """Return the longest interval that meets the site RPO [minutes]; None if the usual one does, or none."""
-    if (rpo := site_rpo_for_backups(context)) is None:
+    rpo = site_rpo_for_backups(context)
+    if rpo is None:
         return None
     losses = data_loss_by_interval(context)
     interval = next((interval for interval, loss in losses.items() if loss <= rpo), None)
-    return None if interval == max(losses) else interval
+    usual_interval = max(losses)
+    return None if interval == usual_interval else interval
 
 
 def mbps_for_interval(interval: int, context: Context) -> int:
@@ -57,7 +63,10 @@ def mbps_for_interval(interval: int, context: Context) -> int:
 
 def planned_interval(context: Context) -> int | None:
     """Return :func:`interval_for_site_rpo`, unless the line is known to be too slow for it."""
-    if (interval := interval_for_site_rpo(context)) is None:
+    interval = interval_for_site_rpo(context)
+    if interval is None:
         return None
     stated = offsite_link_mbps("hosted", context)
-    return interval if stated is None or stated >= mbps_for_interval(interval, context) else None
+    if stated is not None and stated < mbps_for_interval(interval, context):
+        return None
+    return interval

@@ -58,7 +58,8 @@ def lan_card_gbps(context: Context) -> int | None:
     shape = _shape_on_existing_switches(context)
     cache = SearchCache(context)
     need = shape.networks[0]
-    return None if cache.wiring_for(shape).cheapest_cabling(need.links, need.links) else need.gbps
+    cabling = cache.wiring_for(shape).cheapest_cabling(need.links, need.links)
+    return None if cabling else need.gbps
 
 
 def _shape_on_existing_switches(context: Context) -> Shape:
@@ -72,24 +73,34 @@ def _shape_on_existing_switches(context: Context) -> Shape:
         redundancy="lan-bond",
         rationale=Text("Backups and restores of all VMs."),
     )
-    return Shape(Topology.SINGLE_ZFS, 1, 1, 0, StorageKind.ZFS, 1, (need,))
+    return Shape(
+        topology=Topology.SINGLE_ZFS, nodes=1, sites=1, failures=0, storage=StorageKind.ZFS, copies=1, networks=(need,)
+    )
 
 
 def _match_new_switch_ports(need: NetworkNeed, context: Context) -> NetworkNeed:
     """Return ``need`` with the slowest sufficient type of card that has a cable, if possible also a switch."""
     catalogue = context.catalogue
-    cards = (
-        PortClass(card.ports.gbps, card.ports.connector)
-        for card in catalogue.adapters
-        if card.ports.medium == "ethernet"
-    )
-    kinds = [kind for kind in cards if kind.gbps >= need.gbps and cheapest_cable(kind, catalogue) is not None]
-    switches = sorted(
-        (switch for switch in catalogue.switches if switch.role == "ethernet"), key=lambda switch: switch.cents
-    )
-    main_ports = (PortClass(ports.gbps, ports.connector) for switch in switches if (ports := switch.main_ports))
-    best = min([kind for kind in main_ports if kind in kinds] or kinds, key=lambda kind: kind.gbps, default=None)
-    return need if best is None else replace(need, gbps=best.gbps, connector=best.connector)
+    kinds = []
+    for card in catalogue.adapters:
+        if card.ports.medium != "ethernet" or card.ports.gbps < need.gbps:
+            continue
+        kind = PortClass(card.ports.gbps, card.ports.connector)
+        if cheapest_cable(kind, catalogue) is not None:
+            kinds.append(kind)
+    if not kinds:
+        return need
+    switches = [switch for switch in catalogue.switches if switch.role == "ethernet"]
+    with_switch = []
+    for switch in sorted(switches, key=lambda switch: switch.cents):
+        ports = switch.main_ports
+        if ports is None:
+            continue
+        kind = PortClass(ports.gbps, ports.connector)
+        if kind in kinds:
+            with_switch.append(kind)
+    best = min(with_switch or kinds, key=lambda kind: kind.gbps)
+    return replace(need, gbps=best.gbps, connector=best.connector)
 
 
 def cheapest_backup_server(
@@ -123,12 +134,13 @@ def cheapest_backup_server(
     media = media or BackupMedia()
     usable_bytes = max(limits.with_storage_headroom(typical_bytes) + media.cache, min_usable_bytes)
 
-    def search(most: int, fewer_bays_than: int = sys.maxsize) -> BackupServer | None:
+    def search(below_cents: int, fewer_bays_than: int = sys.maxsize) -> BackupServer | None:
         best = None
         for cache in search_cache.by_server(search_cache.backup_variants):
-            if server := _cheapest_server(usable_bytes, cache, media, restore_rate, limits, most, fewer_bays_than):
+            server = _cheapest_server(usable_bytes, cache, media, restore_rate, limits, below_cents, fewer_bays_than)
+            if server is not None:
                 best = server
-                most = server.cents
+                below_cents = server.cents
         return best
 
     cheapest = search(max_cents)
@@ -164,14 +176,15 @@ def _cheapest_server(
     wiring = search_cache.wiring_for(backup_server_shape(context))
     pool_bytes = required_pool_bytes(usable_bytes).value(rules)
     need = _DatastoreNeed(pool_bytes, max(restore_rate, media.tape_feed_rate), media, limits)
-    drives = (drive for drive in search_cache.backup_drives if rules.number(restore_rate_rule(drive)) >= restore_rate)
-    candidates = [pools for drive in drives if (pools := _PoolsOfDrive(drive, need, search_cache)).may_fit]
+    candidates = _candidate_pools(need, restore_rate, search_cache)
+    if not candidates:
+        return None
     boot_cents = cheapest_boot_mirror(context.catalogue).cents
     cores = backup_server_cores(context.answers.backup.streams or 0).value(rules)
     min_memory = backup_server_memory(need.pool_bytes).value(rules)
     best: BackupServer | None = None
-    min_pool_cents = min((pools.min_cents for pools in candidates), default=0)
-    for variant in search_cache.backup_variants if candidates else ():
+    min_pool_cents = min(pools.min_cents for pools in candidates)
+    for variant in search_cache.backup_variants:
         if variant.min_cents + boot_cents + min_pool_cents >= max_cents:
             break
         left = max_cents - variant.min_cents - boot_cents
@@ -187,10 +200,24 @@ def _cheapest_server(
         min_cents = variant.cents + processor.cents * variant.sockets + memory.cents + network.cents + boot_cents
         for pools in fitting:
             for store in pools.datastores(variant, max_cents - min_cents):
-                if server := build_backup_server(store, variant, processor, media, wiring, context, max_cents):
+                server = build_backup_server(store, variant, processor, media, wiring, context, max_cents)
+                if server is not None:
                     best = server
                     max_cents = server.cents
     return best
+
+
+def _candidate_pools(need: _DatastoreNeed, restore_rate: int, search_cache: SearchCache) -> list[_PoolsOfDrive]:
+    """Return the pools of each drive model that restores fast enough and may fit the bays of some platform."""
+    rules = search_cache.context.rules
+    candidates = []
+    for drive in search_cache.backup_drives:
+        if rules.number(restore_rate_rule(drive)) < restore_rate:
+            continue
+        pools = _PoolsOfDrive(drive, need, search_cache)
+        if pools.may_fit:
+            candidates.append(pools)
+    return candidates
 
 
 class _DatastoreNeed(NamedTuple):
@@ -225,10 +252,13 @@ class _PoolsOfDrive:
         rules = self._context.rules
         layouts = []
         for layout, width in datastore_layouts(rules):
-            if width * ceil_div(self._min_data_drives, zfs_data_drives(layout, width)) <= self._max_bays:
-                most = self._max_bays // width
-                if groups := min_drive_groups(need.pool_bytes, self._drive, layout, width, most, need.read_rate, rules):
-                    layouts.append((layout, width, groups))
+            min_groups = ceil_div(self._min_data_drives, zfs_data_drives(layout, width))
+            if width * min_groups > self._max_bays:
+                continue
+            max_groups = self._max_bays // width
+            groups = min_drive_groups(need.pool_bytes, self._drive, layout, width, max_groups, need.read_rate, rules)
+            if groups:
+                layouts.append((layout, width, groups))
         return layouts
 
     def datastores(self, variant: PlatformVariant, max_cents: int) -> Iterator[Datastore]:
@@ -242,8 +272,9 @@ class _PoolsOfDrive:
         for layout, width, groups in self._layouts:
             if width * groups > bays or width * groups * drive.cents >= max_cents:
                 continue
-            is_too_slow = groups == 1 and layout == "mirror" and _needs_second_pair(drive, bays // width, context)
-            store = build_datastore(drive, layout, width, 2 if is_too_slow else groups, variant, context, reserved)
+            if groups == 1 and layout == "mirror" and _needs_second_pair(drive, bays // width, context):
+                groups = 2
+            store = build_datastore(drive, layout, width, groups, variant, context, reserved)
             if store is not None and store.cents < max_cents:
                 yield store
 
@@ -266,11 +297,17 @@ def closest_pinned_server(typical_bytes: int, search_cache: SearchCache) -> Back
 
     def largest(pinned: Answers) -> BackupServer | None:
         cache = SearchCache(replace(context, answers=pinned))
-        steps = range(typical_bytes, -TIB, -TIB)
-        index = bisect_left(steps, True, key=lambda size: cheapest_backup_server(max(0, size), cache) is not None)
-        return cheapest_backup_server(max(0, steps[index]), cache) if index < len(steps) else None
 
-    if (server := largest(answers)) is not None:
+        def server_for(size: int) -> BackupServer | None:
+            return cheapest_backup_server(max(0, size), cache)
+
+        # The sizes fall to zero, so the first one that a server holds is the largest.
+        sizes = range(typical_bytes, -TIB, -TIB)
+        index = bisect_left(sizes, True, key=lambda size: server_for(size) is not None)
+        return server_for(sizes[index]) if index < len(sizes) else None
+
+    server = largest(answers)
+    if server is not None:
         return server
     chassis = largest(replace(answers, backup_drive=None))
     drives = largest(replace(answers, backup_platform=None).with_pins(vendor=None))
@@ -291,19 +328,26 @@ def build_backup_server(
     """Build the server for a datastore; None if it lacks memory or slots, or costs ``max_cents`` or more."""
     needed = backup_server_memory(store.pool_bytes).value(context.rules)
     memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= needed), None)
-    controller_needed = not fits_onboard_ports(StorageKind.ZFS, store.drive_quantities, variant.platform.sata_ports)
-    controller = (
-        cheapest_controller(StorageKind.ZFS, store.drive_quantities, context.catalogue) if controller_needed else None
-    )
-    if memory is None or (controller_needed and controller is None):
+    if memory is None:
         return None
-    slots = variant.pcie_slots - max(1, controller_needed + media.adapter_slots)
-    network = wiring.cheapest_cabling(slots, variant.ocp_slots) if slots >= 0 else None
+    controller = None
+    used_slots = media.adapter_slots
+    if not fits_onboard_ports(StorageKind.ZFS, store.drive_quantities, variant.platform.sata_ports):
+        controller = cheapest_controller(StorageKind.ZFS, store.drive_quantities, context.catalogue)
+        if controller is None:
+            return None
+        used_slots += 1
+    slots = variant.pcie_slots - max(1, used_slots)
+    if slots < 0:
+        return None
+    network = wiring.cheapest_cabling(slots, variant.ocp_slots)
     if network is None:
         return None
     boot, boot_count = cheapest_boot_mirror(context.catalogue)
     machine_cents = variant.cents + processor.cents * variant.sockets + memory.cents + boot_count * boot.cents
-    card_cents = network.cents + (0 if controller is None else controller.cents)
+    card_cents = network.cents
+    if controller is not None:
+        card_cents += controller.cents
     usable = datastore_usable_bytes(store.pool_bytes).value(context.rules)
     cents = machine_cents + card_cents + store.cents
     if max_cents is not None and cents >= max_cents:
@@ -317,7 +361,9 @@ def build_backup_server(
         boot=BootDevices(part=boot, count=boot_count),
         cables=network.cable_components(context.catalogue),
     )
-    return BackupServer(machine, store, usable, cents, (slots, variant.ocp_slots))
+    return BackupServer(
+        machine=machine, store=store, usable_bytes=usable, cents=cents, free_slots=(slots, variant.ocp_slots)
+    )
 
 
 def with_server_ports(server: BackupServer, ports: Connection, search_cache: SearchCache) -> BackupServer:
@@ -339,14 +385,19 @@ def with_lan_ports(server: BackupServer, search_cache: SearchCache) -> BackupSer
 
 
 def _with_cabling(server: BackupServer, shape: Shape, search_cache: SearchCache) -> BackupServer:
+    if server.free_slots is None:
+        return server
     if server.machine.chassis is not None:
         search_cache = search_cache.for_server(server.machine.chassis.part)
-    network = server.free_slots and search_cache.wiring_for(shape).cheapest_cabling(*server.free_slots)
-    if not network:
+    pcie_slots, ocp_slots = server.free_slots
+    network = search_cache.wiring_for(shape).cheapest_cabling(pcie_slots, ocp_slots)
+    if network is None:
         return server
     cables = network.cable_components(search_cache.context.catalogue)
-    parts = {"cards": network.cards.as_components(), "cables": cables}
-    return replace(server, machine=server.machine.changed(connections=network.connections(), **parts))
+    machine = server.machine.changed(
+        connections=network.connections(), cards=network.cards.as_components(), cables=cables
+    )
+    return replace(server, machine=machine)
 
 
 def backup_server_cores(streams: int | None) -> BoundFormula:
