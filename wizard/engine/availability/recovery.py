@@ -58,7 +58,9 @@ def _restarts_manually(shape: Shape, context: Context) -> bool:
 def meets_rto(shape: Shape, context: Context) -> bool:
     """Return whether a shape's restart meets the RTO; shapes without one are checked on their design."""
     required = context.answers.rto_minutes
-    if required is None or not (ha_restarts_guests(shape, context) or _restarts_manually(shape, context)):
+    if required is None:
+        return True
+    if not ha_restarts_guests(shape, context) and not _restarts_manually(shape, context):
         return True
     return bool(restart_minutes(shape, context).value(context.rules) <= required)
 
@@ -109,7 +111,7 @@ def compute_recovery(shape: Shape, source: RestoreSource | None, context: Contex
     else:
         loss = ledger.record_fraction("recovery.rpo_minutes", Text("Data loss"), "0", "minutes")
         text = Text("HA restarts the VMs; no written data is lost.")
-    recovery = Recovery(loss, minutes, False, text, parts)
+    recovery = Recovery(loss, minutes, site_loss_survived=False, text=text, parts=parts)
     return recovery if shape.sites == 1 else with_automatic_failover(recovery, ledger)
 
 
@@ -177,7 +179,7 @@ def _manual_recovery(shape: Shape, context: Context, ledger: Ledger) -> Recovery
             "An administrator, who must be on call, starts the VMs on another node; changes since the last "
             "replication are lost."
         )
-    return Recovery(loss, minutes, False, text, (*parts, restart), manual_restart=True)
+    return Recovery(loss, minutes, site_loss_survived=False, text=text, parts=(*parts, restart), manual_restart=True)
 
 
 def _recovery_without_ha(shape: Shape, context: Context, ledger: Ledger) -> Recovery:
@@ -195,7 +197,7 @@ def _recovery_without_ha(shape: Shape, context: Context, ledger: Ledger) -> Reco
             "No node has spare capacity for another node’s VMs: they stay down until it is repaired, or are started "
             "manually."
         )
-    return Recovery(loss, minutes, False, text, (*parts, _repair_part(minutes)))
+    return Recovery(loss, minutes, site_loss_survived=False, text=text, parts=(*parts, _repair_part(minutes)))
 
 
 def _repair_part(minutes: int) -> RecoveryPart:
@@ -242,29 +244,37 @@ def _single_node_recovery(shape: Shape, source: RestoreSource | None, context: C
             "manually on another server."
         )
         minutes = _record_repair_time(ledger)
-        return Recovery(loss, minutes, False, text, (_repair_part(minutes),))
-    if source is None and (product := context.answers.backup.product):
+        return Recovery(loss, minutes, site_loss_survived=False, text=text, parts=(_repair_part(minutes),))
+    if source is None:
+        return _recovery_without_backup_server(context, ledger)
+    age = _record_backup_age(source, ledger)
+    if source.remote and source.mbps is None:
+        text = Text("The server is repaired, then restored over the inter-site link, whose speed is unknown.")
+        return Recovery(rpo_minutes=age, rto_minutes=None, site_loss_survived=False, text=text)
+    minutes = _restore_minutes(source, context, ledger)
+    text = Text("The server is repaired, then the VMs are restored from backup.")
+    return Recovery(age, minutes, site_loss_survived=False, text=text, parts=_restore_parts(age, minutes, context))
+
+
+def _recovery_without_backup_server(context: Context, ledger: Ledger) -> Recovery:
+    """Return the recovery of a single node whose restore time is unknown, or that has no backup at all."""
+    product = context.answers.backup.product
+    loss = None
+    if product:
         text = Text("The server is repaired, then restored with {product}, whose schedule and speed are unknown.")
-        return Recovery(None, None, False, text.filled(product=product))
-    if source is None and context.answers.outside_backup is not None:
+        text = text.filled(product=product)
+    elif context.answers.outside_backup is not None:
         text = Text("The server is repaired, then the VMs are restored from a backup whose speed is unknown.")
-        interval = ledger.record_fraction(
+        loss = ledger.record_fraction(
             "recovery.rpo_minutes",
             Text("Data loss: since the last backup"),
             "interval",
             "minutes",
             interval="recovery.backup_interval_minutes",
         )
-        return Recovery(interval, None, False, text)
-    if source is None:
-        return Recovery(None, None, False, Text("Without a backup, nothing can be restored if the node is lost."))
-    age = _record_backup_age(source, ledger)
-    if source.remote and source.mbps is None:
-        text = Text("The server is repaired, then restored over the inter-site link, whose speed is unknown.")
-        return Recovery(age, None, False, text)
-    minutes = _restore_minutes(source, context, ledger)
-    text = Text("The server is repaired, then the VMs are restored from backup.")
-    return Recovery(age, minutes, False, text, _restore_parts(age, minutes, context))
+    else:
+        text = Text("Without a backup, nothing can be restored if the node is lost.")
+    return Recovery(rpo_minutes=loss, rto_minutes=None, site_loss_survived=False, text=text)
 
 
 def _record_backup_age(source: RestoreSource, ledger: Ledger) -> Fraction:

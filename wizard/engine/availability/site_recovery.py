@@ -45,7 +45,8 @@ def backup_intervals(shortest: int, rules: Rulebook) -> list[int]:
     """Return the usual backup interval, then the shorter multiples of ``shortest`` that divide a day [minutes]."""
     longest = floor_exact(rules("recovery.backup_interval_minutes"))
     steps = range(MINUTES_PER_DAY, 0, -max(1, shortest))
-    return [longest, *(minutes for minutes in steps if minutes < longest and MINUTES_PER_DAY % minutes == 0)]
+    shorter = [minutes for minutes in steps if minutes < longest and MINUTES_PER_DAY % minutes == 0]
+    return [longest, *shorter]
 
 
 def sync_window_hours(context: Context) -> Fraction:
@@ -102,9 +103,10 @@ def with_offsite_backup(
     if backup is None or backup.copy_rule is None or not backup.copy_rule.offsite:
         return replace(recovery, site_text=Text("New servers are needed, and no off-site copy is planned."))
     interval = context.rules("recovery.backup_interval_minutes")
-    loss = backup_sync_loss(interval, 0, context)
     if isinstance(backup, BackupDesign):
         loss = backup_sync_loss(backup.interval_minutes or interval, backup.backup_window_minutes, context)
+    else:
+        loss = backup_sync_loss(interval, daily_backup_minutes=0, context=context)
     return replace(
         recovery,
         site_rpo_minutes=ledger.record_amount(SITE_RPO_KEY, SITE_RPO_TITLE, loss, "minutes"),
@@ -140,5 +142,6 @@ def missed_site_requirements(recovery: Recovery, context: Context) -> tuple[Text
     """Return the requirements for the loss of a site that a design does not meet."""
     missed = tuple(finding.text for finding in check_site_targets(recovery, context))
     if context.answers.survive_site_loss and not recovery.site_loss_survived:
-        return Text("VMs must restart automatically if a site is lost; this design does not do that."), *missed
+        text = Text("VMs must restart automatically if a site is lost; this design does not do that.")
+        return (text, *missed)
     return missed

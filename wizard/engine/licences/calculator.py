@@ -33,20 +33,32 @@ class Edition(NamedTuple):
 
 
 WINDOWS_STANDARD = Edition(
-    "windows_standard", "windows-server", "Windows Server Standard", "windows.standard_price", "windows.pack_cores"
+    key="windows_standard",
+    software="windows-server",
+    name="Windows Server Standard",
+    price_rule="windows.standard_price",
+    pack_rule="windows.pack_cores",
 )
 WINDOWS_DATACENTER = Edition(
-    "windows_datacenter",
-    "windows-server",
-    "Windows Server Datacenter",
-    "windows.datacenter_price",
-    "windows.pack_cores",
+    key="windows_datacenter",
+    software="windows-server",
+    name="Windows Server Datacenter",
+    price_rule="windows.datacenter_price",
+    pack_rule="windows.pack_cores",
 )
 SQL_STANDARD = Edition(
-    "sql_standard", "sql-server-standard", "SQL Server Standard", "sql.standard_price", "sql.pack_cores"
+    key="sql_standard",
+    software="sql-server-standard",
+    name="SQL Server Standard",
+    price_rule="sql.standard_price",
+    pack_rule="sql.pack_cores",
 )
 SQL_ENTERPRISE = Edition(
-    "sql_enterprise", "sql-server-enterprise", "SQL Server Enterprise", "sql.enterprise_price", "sql.pack_cores"
+    key="sql_enterprise",
+    software="sql-server-enterprise",
+    name="SQL Server Enterprise",
+    price_rule="sql.enterprise_price",
+    pack_rule="sql.pack_cores",
 )
 EDITIONS = (WINDOWS_STANDARD, WINDOWS_DATACENTER, SQL_STANDARD, SQL_ENTERPRISE)
 WINDOWS_PER_VM = WINDOWS_STANDARD._replace(key="windows_per_vm")
@@ -100,6 +112,13 @@ class Purchase(NamedTuple):
     assured_packs: BoundFormula | None
 
 
+class _PackCents(NamedTuple):
+    """The price of one pack, and that of its Software Assurance over the offer's years [cents]."""
+
+    licence: int
+    assurance: int
+
+
 class LicenceCalculator:
     """Counts and prices the licences of a project's VMs, without their growth."""
 
@@ -116,13 +135,14 @@ class LicenceCalculator:
             edition for edition in sql if edition is SQL_ENTERPRISE and terms.sql_enterprise == "per-host"
         )
         self.sql_vm_editions = tuple(edition for edition in sql if edition not in self.sql_host_editions)
-        may_be_per_host = self.has_windows and terms.windows != "per-vm"
-        self.host_editions = (*(WINDOWS_METHODS["per-host"] if may_be_per_host else ()), *self.sql_host_editions)
+        windows_host_editions: tuple[Edition, ...] = ()
+        if self.has_windows and terms.windows != "per-vm":
+            windows_host_editions = WINDOWS_METHODS["per-host"]
+        self.host_editions = windows_host_editions + self.sql_host_editions
         """The editions that make the cost depend on the nodes' cores."""
-        self._vm_cores = {
-            edition: [amount.value(self._rules) for amount in self.vm_formulas(edition)]
-            for edition in (*self.sql_vm_editions, WINDOWS_PER_VM)
-        }
+        self._vm_cores: RequiredCores = {}
+        for edition in (*self.sql_vm_editions, WINDOWS_PER_VM):
+            self._vm_cores[edition] = [amount.value(self._rules) for amount in self.vm_formulas(edition)]
         self._pack_cents = {edition: self._term_cents(edition) for edition in used}
         self._cluster_cents: dict[tuple[tuple[Hosts, ...], int], int] = {}
 
@@ -163,25 +183,28 @@ class LicenceCalculator:
     def purchases(self, required: RequiredCores) -> Iterator[Purchase]:
         """Yield what to buy of each edition. Owned licences go first to the hosts, where they need no assurance."""
         for edition in EDITIONS:
-            plain = []
-            assured = required.get(edition, [])
-            if edition.software == "windows-server":
-                plain = assured
-                assured = required.get(WINDOWS_PER_VM, []) if edition is WINDOWS_STANDARD else []
-            if plain or assured:
-                owned = self.owned_cores(edition)
-                packs = _packs_formula(edition, [*plain, *assured], owned)
-                some = _packs_formula(edition, assured, max(0, owned - sum(plain))) if plain and assured else packs
-                yield Purchase(edition, packs, some if assured else None)
+            unassured, assured = _cores_by_assurance(edition, required)
+            if not unassured and not assured:
+                continue
+            owned = self.owned_cores(edition)
+            packs = _packs_formula(edition, [*unassured, *assured], owned)
+            if not assured:
+                assured_packs = None
+            elif not unassured:
+                assured_packs = packs
+            else:
+                owned_left = max(0, owned - sum(unassured))
+                assured_packs = _packs_formula(edition, assured, owned_left)
+            yield Purchase(edition, packs, assured_packs)
 
     def pack_prices(self, edition: Edition) -> tuple[Decimal, Decimal]:
         """Return the price of one pack, and that of its Software Assurance per year."""
         price = Fraction(rule_price(self._rules[edition.price_rule], self._catalogue).net)
         return to_cents(price), to_cents(price * self._rules("licence.assurance_share"))
 
-    def _term_cents(self, edition: Edition) -> tuple[int, int]:
+    def _term_cents(self, edition: Edition) -> _PackCents:
         once, yearly = self.pack_prices(edition)
-        return integer_cents(once), integer_cents(self._answers.subscription_years * yearly)
+        return _PackCents(integer_cents(once), integer_cents(self._answers.subscription_years * yearly))
 
     def required_cores(self, clusters: Sequence[ClusterCores]) -> RequiredCores:
         """Return the cheapest way to license some clusters by the project's methods."""
@@ -212,10 +235,14 @@ class LicenceCalculator:
         return min(choices, key=self.cents)
 
     def _cheapest_of_each(self, clusters: Sequence[ClusterCores], editions: Sequence[Edition]) -> RequiredCores:
-        per_pack = {edition: self._pack_cents[edition][0] for edition in WINDOWS_METHODS["per-host"]}
-        per_pack[WINDOWS_PER_VM] = sum(self._pack_cents[WINDOWS_STANDARD])
-        cheapest = (min(editions, key=lambda edition: cores[edition] * per_pack[edition]) for cores in clusters)
-        return _by_edition(cheapest, clusters)
+        per_pack = {edition: self._pack_cents[edition].licence for edition in WINDOWS_METHODS["per-host"]}
+        standard = self._pack_cents[WINDOWS_STANDARD]
+        per_pack[WINDOWS_PER_VM] = standard.licence + standard.assurance
+
+        def cheapest_edition(cores: ClusterCores) -> Edition:
+            return min(editions, key=lambda edition: cores[edition] * per_pack[edition])
+
+        return _by_edition([cheapest_edition(cores) for cores in clusters], clusters)
 
     def cents(self, required: RequiredCores) -> int:
         """Return the cost of the licences to buy, with Software Assurance over the offer's years [cents]."""
@@ -223,20 +250,30 @@ class LicenceCalculator:
         for edition, packs, assured_packs in self.purchases(required):
             licence, assurance = self._pack_cents[edition]
             total += packs.value(self._rules) * licence
-            total += 0 if assured_packs is None else assured_packs.value(self._rules) * assurance
+            if assured_packs is not None:
+                total += assured_packs.value(self._rules) * assurance
         return total
 
     def cluster_cents(self, hosts: tuple[Hosts, ...], survivors: int) -> int:
         """Return the licence cost of one cluster [cents]. More cores or VMs never cost less."""
         key = (hosts, survivors)
         if key not in self._cluster_cents:
-            cores = {
-                edition: sum(self.host_formula(edition, nodes, survivors).value(self._rules) for nodes in hosts)
-                for edition in self.host_editions
-            }
+            cores = {}
+            for edition in self.host_editions:
+                cores[edition] = sum(self.host_formula(edition, nodes, survivors).value(self._rules) for nodes in hosts)
             cores[WINDOWS_PER_VM] = sum(self._vm_cores[WINDOWS_PER_VM])
             self._cluster_cents[key] = self.cents(self.required_cores([cores]))
         return self._cluster_cents[key]
+
+
+def _cores_by_assurance(edition: Edition, required: RequiredCores) -> tuple[list[int], list[int]]:
+    """Return the cores of an edition that need no Software Assurance, and those that need it."""
+    cores = required.get(edition, [])
+    if edition is WINDOWS_STANDARD:
+        return cores, required.get(WINDOWS_PER_VM, [])
+    if edition is WINDOWS_DATACENTER:
+        return cores, []
+    return [], cores  # SQL Server
 
 
 def _packs_formula(edition: Edition, cores: Sequence[int], owned: int) -> BoundFormula:

@@ -29,7 +29,9 @@ def check_licences(required: RequiredCores, calculator: LicenceCalculator, conte
     """Yield the count of each edition and its conditions."""
     for edition, _, assured_packs in calculator.purchases(required):
         name = Text("{edition} with Software Assurance", edition=edition.name)
-        is_assured = assured_packs is not None and not (edition is WINDOWS_STANDARD and edition in required)
+        # Standard that is licensed per host needs no assurance, even if other clusters license it per VM.
+        has_standard_hosts = edition is WINDOWS_STANDARD and edition in required
+        is_assured = assured_packs is not None and not has_standard_hosts
         text = Text(
             "{edition} for the current VMs: {cores}. {caveat}",
             caveat=LICENCE_CAVEAT,
@@ -43,14 +45,20 @@ def check_licences(required: RequiredCores, calculator: LicenceCalculator, conte
 
 def describe_cores(edition: Edition, required: RequiredCores, calculator: LicenceCalculator) -> Text:
     """Return how many cores of an edition are licensed by each method, and how many of them are owned."""
-    per_host = sum(required.get(edition, ()))
+    cores = sum(required.get(edition, ()))
+    per_host = 0
     per_vm = 0
     if edition in calculator.sql_vm_editions:
-        per_host, per_vm = 0, per_host
-    elif edition is WINDOWS_STANDARD:
+        per_vm = cores
+    else:
+        per_host = cores
+    if edition is WINDOWS_STANDARD:
         per_vm = sum(required.get(WINDOWS_PER_VM, ()))
-    counts = [Text("{n:core|cores}, licensed per host", n=per_host)] if per_host else []
-    counts += [Text("{n:core|cores}, licensed per VM", n=per_vm)] if per_vm else []
+    counts = []
+    if per_host:
+        counts.append(Text("{n:core|cores}, licensed per host", n=per_host))
+    if per_vm:
+        counts.append(Text("{n:core|cores}, licensed per VM", n=per_vm))
     text = join_texts(counts, "; ")
     owned = min(per_host + per_vm, calculator.owned_cores(edition))
     return Text("{cores}, {n} already owned", cores=text, n=owned) if owned else text
@@ -61,7 +69,8 @@ def _check_windows(required: RequiredCores, calculator: LicenceCalculator, conte
         yield from _check_assurance(required, calculator, context)
     bought = {purchase.edition for purchase in calculator.purchases(required)}
     for edition in WINDOWS_METHODS["per-host"]:
-        if edition not in bought and (owned := calculator.owned_cores(edition)):
+        owned = calculator.owned_cores(edition)
+        if owned and edition not in bought:
             text = Text("This licensing does not use the {n:owned core|owned cores} of {edition}.")
             yield context.finding(Level.ADVICE, WINDOWS_RULE, text.filled(n=owned, edition=edition.name))
 

@@ -75,12 +75,24 @@ def record_cluster_licences(cluster: ResolvedCluster, context: Context, ledger: 
 
 
 def _cluster_editions(calculator: LicenceCalculator) -> tuple[Edition, ...]:
-    return *(WINDOWS_METHODS["cheapest"] if calculator.has_windows else ()), *calculator.sql_host_editions
+    if calculator.has_windows:
+        return WINDOWS_METHODS["cheapest"] + calculator.sql_host_editions
+    return calculator.sql_host_editions
 
 
 def _recorded_cores(calculations: Iterable[Calculation], editions: Iterable[Edition]) -> ClusterCores:
     by_key = {_cores_key(edition): edition for edition in editions}
     return {by_key[calculation.key]: calculation.figure for calculation in calculations if calculation.key in by_key}
+
+
+def _cores_of_sites(sites: Sequence[SiteDesign], editions: Sequence[Edition]) -> list[ClusterCores]:
+    """Return the recorded cores of each cluster of a fleet, repeated for each identical branch."""
+    clusters: list[ClusterCores] = []
+    for number, site in enumerate(sites, start=1):
+        recorded = _recorded_cores(site.design.calculations, editions)
+        prefixed = {edition: with_site_prefix(cores, number) for edition, cores in recorded.items()}
+        clusters += [prefixed] * site.count
+    return clusters
 
 
 class PlannedLicences(NamedTuple):
@@ -111,14 +123,9 @@ def plan_licences(sites: Sequence[SiteDesign], context: Context, ledger: Ledger)
         return PlannedLicences()
     calculator = LicenceCalculator(context)
     editions = _cluster_editions(calculator)
-    clusters: list[ClusterCores] = [
-        {
-            edition: with_site_prefix(cores, number)
-            for edition, cores in _recorded_cores(site.design.calculations, editions).items()
-        }
-        for number, site in enumerate(sites, start=1)
-        for _ in range(site.count)
-    ] or [_recorded_cores(ledger.calculations, editions)]
+    clusters = _cores_of_sites(sites, editions)
+    if not clusters:
+        clusters = [_recorded_cores(ledger.calculations, editions)]
     required = {edition: cores for edition, cores in calculator.required_cores(clusters).items() if cores}
     method = _windows_method(required)
     for edition in calculator.sql_vm_editions:
@@ -132,11 +139,16 @@ def plan_licences(sites: Sequence[SiteDesign], context: Context, ledger: Ledger)
     additional = _additional_items(required, calculator, context) if context.answers.licensed_today else None
     if method is None or context.answers.spreads_windows_vms:
         return PlannedLicences(items, findings, additional_items=additional)
-    per_host, per_vm = (
-        _all_items(calculator.windows_cores(clusters, one), calculator, context, Ledger(context.rules))
-        for one in ("per-host", "per-vm")
+    per_host = _all_items(calculator.windows_cores(clusters, "per-host"), calculator, context, Ledger(context.rules))
+    per_vm = _all_items(calculator.windows_cores(clusters, "per-vm"), calculator, context, Ledger(context.rules))
+    return PlannedLicences(
+        items=items,
+        findings=findings,
+        windows_method=method,
+        per_host_items=per_host,
+        per_vm_items=per_vm,
+        additional_items=additional,
     )
-    return PlannedLicences(items, findings, method, per_host, per_vm, additional)
 
 
 def _additional_items(required: RequiredCores, calculator: LicenceCalculator, context: Context) -> list[BillItem]:
@@ -147,11 +159,16 @@ def _additional_items(required: RequiredCores, calculator: LicenceCalculator, co
     for edition, cores in required.items():
         if edition.software not in today:
             continue
-        moved = sum(cores)
-        if edition in calculator.host_editions and (hosts := today[edition.software]):
-            described = (Hosts(one.number, one.sockets, ceil_div(one.cores, one.sockets)) for one in hosts)
-            moved = sum(calculator.host_formula(edition, one, 1).value(context.rules) for one in described)
-        owned[WINDOWS_STANDARD.key if edition is WINDOWS_PER_VM else edition.key] += int(moved)
+        hosts_today = today[edition.software]
+        if hosts_today and edition in calculator.host_editions:
+            moved = 0
+            for servers in hosts_today:
+                hosts = Hosts(servers.number, servers.sockets, ceil_div(servers.cores, servers.sockets))
+                moved += calculator.host_formula(edition, hosts, survivors=1).value(context.rules)
+        else:
+            moved = sum(cores)
+        key = WINDOWS_STANDARD.key if edition is WINDOWS_PER_VM else edition.key
+        owned[key] += int(moved)
     with_today = licences.model_copy(update={"owned": licences.owned.model_copy(update=owned)})
     context = replace(context, answers=replace(context.answers, licences=with_today))
     items = _all_items(required, LicenceCalculator(context), context, Ledger(context.rules))
@@ -169,8 +186,10 @@ def _windows_method(required: RequiredCores) -> WindowsMethod | None:
 def _all_items(
     required: RequiredCores, calculator: LicenceCalculator, context: Context, ledger: Ledger
 ) -> list[BillItem]:
-    purchases = calculator.purchases(required)
-    return [item for one in purchases for item in _items(one, required, calculator, context, ledger)]
+    items: list[BillItem] = []
+    for purchase in calculator.purchases(required):
+        items += _items(purchase, required, calculator, context, ledger)
+    return items
 
 
 def _items(
@@ -178,10 +197,9 @@ def _items(
 ) -> Iterator[BillItem]:
     """Yield the packs of an edition and, if they need that, their Software Assurance."""
     edition = purchase.edition
-    key = f"{_PACKS_KEY}.{purchase.edition.key}"
-    packs = ledger.record_amount(
-        key, Text("Licence packs to buy for {edition}", edition=edition.name), purchase.packs, ""
-    )
+    key = f"{_PACKS_KEY}.{edition.key}"
+    title = Text("Licence packs to buy for {edition}", edition=edition.name)
+    packs = ledger.record_amount(key, title, purchase.packs, "")
     rule = context.rules[edition.price_rule]
     pack_cores = context.rules.whole(edition.pack_rule)
     listed = rule_price(rule, context.catalogue)
@@ -200,7 +218,14 @@ def _items(
         packs = ledger.record_amount(f"{key}.assurance", title, purchase.assured_packs, "")
     text = Text("{edition}, Software Assurance for {n:core|cores}", edition=edition.name, n=pack_cores)
     purpose = Text("Lets the licences move with the VMs")
-    yield BillItem(LICENCE_HEADING, part(ASSURANCE_SUFFIX, yearly), packs, purpose, "year", text=text)
+    yield BillItem(
+        group=LICENCE_HEADING,
+        part=part(ASSURANCE_SUFFIX, yearly),
+        quantity=packs,
+        purpose=purpose,
+        per="year",
+        text=text,
+    )
 
 
 def part_id(edition: Edition) -> str:
