@@ -55,7 +55,9 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
     digest = cache.catalogue_digest.copy()
     digest.update(f'"project":{before}{marker[:-1]}'.encode())
     for index, chunk in enumerate(batches_with_checkpoints(workload.groups)):
-        digest.update(b"," * (index > 0) + _serialise_groups(chunk))
+        if index > 0:
+            digest.update(b",")
+        digest.update(_serialise_groups(chunk))
     digest.update(f']{after},"rules":{cache.rules_text}}}'.encode())
     return digest.hexdigest()
 

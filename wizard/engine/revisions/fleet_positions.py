@@ -86,26 +86,28 @@ class _Sites(NamedTuple):
 def fleet_from_positions(revision: Revision, context: Context) -> Configuration | None:
     """Return the configuration of a sent fleet; None if a part is unknown or no division uses exactly its parts."""
     with suppress(UnknownHardwareError, ValidationError):
-        nodes, network, quorum, backup, keys = (
-            SoldParts.of(name, revision, context.catalogue)
-            for name in ("nodes", "network", "quorum", "backup", "subscriptions")
-        )
+        nodes = SoldParts.of("nodes", revision, context.catalogue)
+        network = SoldParts.of("network", revision, context.catalogue)
+        quorum = SoldParts.of("quorum", revision, context.catalogue)
+        backup = SoldParts.of("backup", revision, context.catalogue)
+        keys = SoldParts.of("subscriptions", revision, context.catalogue)
         backup_hardware = backup_from_parts(backup, keys, context, is_fleet=True)
         sites = list(_equal_sites(earlier_context(context, revision), resolve_backup(backup_hardware, context)))
         lines = tuple(
             _Line(part, quantity) for part, quantity in (*nodes.parts, *network.parts) if type(part) in _KINDS
         )
         cables = [(part, quantity) for part, quantity in network.parts if isinstance(part, Cable)]
-        if (
-            clusters := _Division(sites, keys, cables, context.rules.whole("revision.trials")).solve(lines)
-        ) is not None:
-            by_name = {name: one for equal, one in zip(sites, clusters, strict=True) for name in equal.names}
-            ordered = [
-                by_name[site.name].changed(site=site.name) for site in context.answers.sites if site.name in by_name
-            ]
-            host = quorum.one(QuorumHost)
-            fields = {"backup": backup_hardware, "quorum_host": host, "quorum_cable": host and quorum.one(Cable)}
-            return Configuration.model_validate({"clusters": ordered, **fields})
+        clusters = _Division(sites, keys, cables, context.rules.whole("revision.trials")).solve(lines)
+        if clusters is None:
+            return None
+        by_name = {}
+        for equal_sites, cluster in zip(sites, clusters, strict=True):
+            by_name.update(dict.fromkeys(equal_sites.names, cluster))
+        ordered = [by_name[site.name].changed(site=site.name) for site in context.answers.sites if site.name in by_name]
+        host = quorum.one(QuorumHost)
+        cable = quorum.one(Cable) if host else None
+        fields = {"clusters": ordered, "backup": backup_hardware, "quorum_host": host, "quorum_cable": cable}
+        return Configuration.model_validate(fields)
     return None
 
 
@@ -159,14 +161,18 @@ class _Division:
         for share in _node_shares(lines, sites, is_last):
             nodes = share[0][1]
             rest = _after(lines, share, len(sites.names))
-            parts = SoldParts([(lines[index].part, _per_site(lines[index].part, each, nodes)) for index, each in share])
+            parts = SoldParts(
+                [(lines[index].part, _per_site(lines[index].part, count, nodes)) for index, count in share]
+            )
             if (self._trials >= self._max_trials) or not _can_be_used_up(rest):
                 continue
             for bare in self._clusters(parts, nodes, sites.context, is_strict):
                 for switches in _slot_shares(rest, Switch, len(sites.names), is_last, sites.context.rules):
-                    network = SoldParts([*((rest[index].part, each) for index, each in switches), *self._cables])
-                    if (cluster := self._connected(bare, network, sites, is_strict)) is not None:
-                        yield cluster, _after(rest, (*switches,), len(sites.names), nodes)
+                    switch_parts = [(rest[index].part, count) for index, count in switches]
+                    network = SoldParts([*switch_parts, *self._cables])
+                    cluster = self._connected(bare, network, sites, is_strict)
+                    if cluster is not None:
+                        yield cluster, _after(rest, switches, len(sites.names), nodes)
 
     def _clusters(
         self, parts: SoldParts, nodes: int, context: Context, is_strict: bool
@@ -211,9 +217,10 @@ def _per_site(part: Part, each: int, nodes: int) -> int:
 def _after(lines: tuple[_Line, ...], share: _Share, sites: int, nodes: int = 0) -> tuple[_Line, ...]:
     """Return the lines after some sites have taken a share; by default its first line gives the number of nodes."""
     left = list(lines)
-    for index, each in share:
-        part = lines[index].part
-        left[index] = _Line(part, lines[index].left - sites * _per_site(part, each, nodes or share[0][1]), each)
+    for index, count in share:
+        line = lines[index]
+        taken = sites * _per_site(line.part, count, nodes or share[0][1])
+        left[index] = _Line(line.part, line.left - taken, count)
     return tuple(left)
 
 
@@ -236,40 +243,58 @@ def _node_shares(lines: tuple[_Line, ...], sites: _Sites, is_last: bool) -> list
         platform = lines[chassis[0][0]].part
         nodes = chassis[0][1]
         assert isinstance(platform, Platform)
-
-        def fits(part: Part, each: int, platform: Platform = platform, nodes: int = nodes) -> bool:
-            if isinstance(part, MemoryModule):
-                is_enough = nodes * each * part.size > demand.memory_bytes
-                return (
-                    part.type == platform.memory_type
-                    and each <= chassis_limits(platform, platform.sockets).memory_slots
-                    and is_enough
-                )
-            if isinstance(part, Cpu):
-                return part.family in platform.cpu_families and each <= platform.sockets
-            if isinstance(part, Adapter):
-                return each <= platform.pcie_slots + platform.ocp_slots
-            return each == 1 if isinstance(part, Controller | Array) else each <= 2 or not isinstance(part, BootDevice)
-
         partial_shares = [chassis]
-        for kind in (kind for kind in _KINDS if kind not in (Platform, Switch)):
+        for kind in _KINDS:
+            if kind in (Platform, Switch):
+                continue
+            takers = count if kind in _PER_SITE else count * nodes
             options = [
                 option
-                for option in _slot_shares(lines, kind, count * (1 if kind in _PER_SITE else nodes), is_last, rules)
-                if all(fits(lines[index].part, each) for index, each in option)
+                for option in _slot_shares(lines, kind, takers, is_last, rules)
+                if _share_fits(lines, option, platform, nodes, demand.memory_bytes)
             ]
             extended = ((*share, *option) for share, option in product(partial_shares, options))
-            partial_shares = [share for share in extended if _follows_bill_order(lines, share)][
-                : rules.whole("revision.trials")
-            ]
+            in_bill_order = [share for share in extended if _follows_bill_order(lines, share)]
+            partial_shares = in_bill_order[: rules.whole("revision.trials")]
         shares += partial_shares
     return sorted(shares, key=lambda share: _rank(lines, share))
 
 
+def _share_fits(lines: Sequence[_Line], share: _Share, platform: Platform, nodes: int, memory_bytes: int) -> bool:
+    return all(_part_fits(lines[index].part, count, platform, nodes, memory_bytes) for index, count in share)
+
+
+def _part_fits(part: Part, count: int, platform: Platform, nodes: int, memory_bytes: int) -> bool:
+    """Return whether a platform takes this many of a part. The modules of all nodes must exceed ``memory_bytes``."""
+    if isinstance(part, MemoryModule):
+        is_enough = nodes * count * part.size > memory_bytes
+        return (
+            part.type == platform.memory_type
+            and count <= chassis_limits(platform, platform.sockets).memory_slots
+            and is_enough
+        )
+    if isinstance(part, Cpu):
+        return part.family in platform.cpu_families and count <= platform.sockets
+    if isinstance(part, Adapter):
+        return count <= platform.pcie_slots + platform.ocp_slots
+    if isinstance(part, Controller | Array):
+        return count == 1
+    if isinstance(part, BootDevice):
+        return count <= 2
+    return True
+
+
 def _rank(lines: Sequence[_Line], share: _Share) -> tuple[int, int]:
     """Return the sort key of a share: taking more of the next unused lines comes first, then a lower price."""
-    cents = sum(_per_site(lines[index].part, each, share[0][1]) * lines[index].part.cents for index, each in share)
-    return -sum(not lines[index].each for index, _ in share), cents
+    nodes = share[0][1]
+    cents = 0
+    unused_lines = 0
+    for index, count in share:
+        line = lines[index]
+        cents += _per_site(line.part, count, nodes) * line.part.cents
+        if not line.each:
+            unused_lines += 1
+    return -unused_lines, cents
 
 
 def _follows_bill_order(lines: Sequence[_Line], share: _Share) -> bool:
@@ -289,11 +314,16 @@ def _slot_shares(
 
     def counts(line: _Line) -> list[int]:
         possible = [line.each] if line.each else range(1, line.left // takers + 1)
-        is_whole = (lambda each: each * takers == line.left) if is_last else (lambda each: not line.left % each)
-        return [each for each in possible if each * takers <= line.left and is_whole(each)]
+        if is_last:
+            return [count for count in possible if count * takers == line.left]
+        return [count for count in possible if count * takers <= line.left and line.left % count == 0]
 
-    for size in range(kind in _REQUIRED, 1 + (rules.whole("revision.lines_per_kind") if kind in _SEVERAL else 1)):
-        for new in range(min(size, len(unused)) + 1) if not is_last or size == len(open_lines) else ():
+    fewest_lines = 1 if kind in _REQUIRED else 0
+    most_lines = rules.whole("revision.lines_per_kind") if kind in _SEVERAL else 1
+    for size in range(fewest_lines, most_lines + 1):
+        if is_last and size != len(open_lines):
+            continue
+        for new in range(min(size, len(unused)) + 1):
             for indexes in combinations(shared, size - new):
                 taken = (*indexes, *unused[:new])
                 for chosen in product(*(counts(lines[index]) for index in taken)):
@@ -304,14 +334,16 @@ def _possible_topologies(parts: SoldParts, nodes: int, context: Context) -> Iter
     """Yield the topologies that these parts can form, a mesh before switches, since it is cheaper."""
     controller = parts.one(Controller)
     drives = sum(entry["count"] for entry in parts.all(Drive, nodes))
-    families = (
-        ("external",)
-        if not drives
-        else ("raid",)
-        if controller and controller["part"].mode == "raid"
-        else ("ceph", "zfs")
-    )
-    for family in families if not (drives and parts.all(Array)) else ():
+    families: tuple[str, ...]
+    if not drives:
+        families = ("external",)
+    elif controller and controller["part"].mode == "raid":
+        families = ("raid",)
+    else:
+        families = ("ceph", "zfs")
+    if drives and parts.all(Array):
+        return
+    for family in families:
         for topology in sorted(SPEC_BY_TOPOLOGY, key=lambda topology: topology is not Topology.HCI_CEPH_MESH):
             is_single_disk = drives == 1 and nodes == 1 and not parts.all(BootDevice)
             if topology is Topology.STRETCH_CEPH or (topology is Topology.SINGLE_DISK) != is_single_disk:

@@ -120,10 +120,11 @@ def configuration_from_positions(revision: Revision, context: Context) -> Config
     if revision.topology not in SPEC_BY_TOPOLOGY:
         return None
     try:
-        nodes, network, quorum, backup, keys = (
-            SoldParts.of(name, revision, context.catalogue)
-            for name in ("nodes", "network", "quorum", "backup", "subscriptions")
-        )
+        nodes = SoldParts.of("nodes", revision, context.catalogue)
+        network = SoldParts.of("network", revision, context.catalogue)
+        quorum = SoldParts.of("quorum", revision, context.catalogue)
+        backup = SoldParts.of("backup", revision, context.catalogue)
+        keys = SoldParts.of("subscriptions", revision, context.catalogue)
         backup_hardware = backup_from_parts(backup, keys, context)
         cluster = cluster_from_parts(Topology(revision.topology), nodes, keys, context)
         cluster = with_network_from_parts(cluster, network, resolve_backup(backup_hardware, context), context)
@@ -145,7 +146,8 @@ def configuration_from_positions(revision: Revision, context: Context) -> Config
 def with_backup_from_positions(configuration: Configuration, revision: Revision, context: Context) -> Configuration:
     """Return a configuration with the backup hardware of a revision; unchanged if the positions do not describe it."""
     try:
-        backup, keys = (SoldParts.of(name, revision, context.catalogue) for name in ("backup", "subscriptions"))
+        backup = SoldParts.of("backup", revision, context.catalogue)
+        keys = SoldParts.of("subscriptions", revision, context.catalogue)
         return configuration.changed(backup=backup_from_parts(backup, keys, context))
     except (UnknownHardwareError, ValidationError):
         return configuration

@@ -351,7 +351,8 @@ def _sent_bill(bill: Sequence[BillLine], revision: Revision) -> Iterator[BillLin
         edit = edits.get(key, NO_EDIT)
         sent = positions.get(key)
         if sent is None:
-            yield from [replace(lines[key], key=key)] * edit.removed
+            if edit.removed:
+                yield replace(lines[key], key=key)
             continue
         line = lines.get(key) or _line_of_position(sent, revision)
         is_counted_as_sized = not edit.changes_quantity and sent.kind != "lump-sum"

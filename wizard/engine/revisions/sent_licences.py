@@ -35,7 +35,9 @@ def with_sent_licensing(context: Context, project: Project, *, is_unchanged: boo
     sold = _windows_items(revision)
     if not any(guests.software == "windows-server" for guests in context.demand.licensed) or not (sold or is_unchanged):
         return context
-    same_items = [one for one in project.revisions if _windows_items(one) == sold] if sold else [revision]
+    same_items = [revision]
+    if sold:
+        same_items = [sent for sent in project.revisions if _windows_items(sent) == sold]
     is_earlier = any(map(predates_locations, same_items))
     method = answers.licences.windows
     if method == "cheapest" and (is_earlier or (sold and _ASSURANCE not in sold)):
