@@ -247,13 +247,7 @@ def _single_node_recovery(shape: Shape, source: RestoreSource | None, context: C
         return Recovery(loss, minutes, site_loss_survived=False, text=text, parts=(_repair_part(minutes),))
     if source is None:
         return _recovery_without_backup_server(context, ledger)
-    age = _record_backup_age(source, ledger)
-    if source.remote and source.mbps is None:
-        text = Text("The server is repaired, then restored over the inter-site link, whose speed is unknown.")
-        return Recovery(rpo_minutes=age, rto_minutes=None, site_loss_survived=False, text=text)
-    minutes = _restore_minutes(source, context, ledger)
-    text = Text("The server is repaired, then the VMs are restored from backup.")
-    return Recovery(age, minutes, site_loss_survived=False, text=text, parts=_restore_parts(age, minutes, context))
+    return _recovery_by_restore(source, context, ledger)
 
 
 def _recovery_without_backup_server(context: Context, ledger: Ledger) -> Recovery:
@@ -275,6 +269,16 @@ def _recovery_without_backup_server(context: Context, ledger: Ledger) -> Recover
     else:
         text = Text("Without a backup, nothing can be restored if the node is lost.")
     return Recovery(rpo_minutes=loss, rto_minutes=None, site_loss_survived=False, text=text)
+
+
+def _recovery_by_restore(source: RestoreSource, context: Context, ledger: Ledger) -> Recovery:
+    age = _record_backup_age(source, ledger)
+    if source.remote and source.mbps is None:
+        text = Text("The server is repaired, then restored over the inter-site link, whose speed is unknown.")
+        return Recovery(rpo_minutes=age, rto_minutes=None, site_loss_survived=False, text=text)
+    minutes = _restore_minutes(source, context, ledger)
+    text = Text("The server is repaired, then the VMs are restored from backup.")
+    return Recovery(age, minutes, site_loss_survived=False, text=text, parts=_restore_parts(age, minutes, context))
 
 
 def _record_backup_age(source: RestoreSource, ledger: Ledger) -> Fraction:

@@ -98,6 +98,17 @@ _OFFSITE_SERVERS: ConfigurationPath = ("backup", "offsite", "servers")
 _DRIVE_FIELDS = ("drives", "special", "spares")
 
 
+def _node_items(
+    cluster: ResolvedCluster, kind: NodeKind, nodes: _Owner, usable: Mapping[StorageMedium, int], context: Context
+) -> Iterator[BillItem]:
+    if kind.group.owned:
+        yield from _added_items(nodes)
+    else:
+        yield from _new_node_items(cluster, kind, nodes, usable, context)
+    yield from nodes.items("nodes", ["cards"], partial(_card_purpose, kind.group))
+    yield from nodes.items("nodes", ["gpus"], Text("GPUs for the VMs, the same in every node"))
+
+
 def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
     """Return the items of a cluster: nodes, storage system, switches, cables and tie-breaker."""
     hardware = cluster.hardware
@@ -129,17 +140,6 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
         witness = _machine_owner(hardware.tie_breaker, places, witness_location(context), "tie-breaker")
         items += _machine_items("quorum", witness, purpose, context)
     return items
-
-
-def _node_items(
-    cluster: ResolvedCluster, kind: NodeKind, nodes: _Owner, usable: Mapping[StorageMedium, int], context: Context
-) -> Iterator[BillItem]:
-    if kind.group.owned:
-        yield from _added_items(nodes)
-    else:
-        yield from _new_node_items(cluster, kind, nodes, usable, context)
-    yield from nodes.items("nodes", ["cards"], partial(_card_purpose, kind.group))
-    yield from nodes.items("nodes", ["gpus"], Text("GPUs for the VMs, the same in every node"))
 
 
 def _mark_included(items: Iterable[BillItem], nodes: _Owner) -> Iterator[BillItem]:
@@ -218,12 +218,10 @@ def _new_node_items(
 ) -> Iterator[BillItem]:
     group, capacity = kind
     sites = context.answers.sites
+    has_one_named_site = len(sites) == 1 and sites[0].name
+    site = Text(" at {site}", site=sites[0].name) if has_one_named_site else Text("")
     if cluster.shape.sites > 1:
         site = Text(" in all rooms together")
-    elif len(sites) == 1 and sites[0].name:
-        site = Text(" at {site}", site=sites[0].name)
-    else:
-        site = Text("")
     host_threads = host_reservation(cluster.shape, group, context.rules).threads.value(context.rules)
     cores = Text("{cores:core|cores} per node for VMs, {threads:thread|threads} for the host")
     memory = Text("{total:size} per node, including {host:size} for the host")
@@ -263,12 +261,12 @@ def _controller_purpose(group: NodeGroup) -> Text:
 def _added_items(nodes: _Owner) -> Iterator[BillItem]:
     """Yield the parts that are added to machines which the customer has."""
     for_free_slots = Text("For free slots, {n} per server")
-    for_free_bays = Text("For free bays, {n} per server")
     memory = for_free_slots
     if nodes.model.replaces_memory:
         memory = Text("In place of all fitted modules, {n} per server")
     yield from nodes.items("nodes", ["cpus"], lambda added: for_free_slots.filled(n=added.count))
     yield from nodes.items("nodes", ["memory"], lambda added: memory.filled(n=added.count))
+    for_free_bays = Text("For free bays, {n} per server")
     for pool in nodes.pools():
         yield from pool.items("nodes", _DRIVE_FIELDS, lambda added: for_free_bays.filled(n=added.count))
     yield from nodes.items("nodes", ["controller"], _controller_purpose(nodes.model))
@@ -278,9 +276,9 @@ def _added_items(nodes: _Owner) -> Iterator[BillItem]:
 def _card_purpose(group: NodeGroup, card: Cards) -> Text:
     kind = (card.part.ports.gbps, card.part.ports.connector)
     names = dict.fromkeys(ports.network for ports in group.connections if group.port_type_of(ports) == kind)
-    if not names:
-        return Text("Spare ports")
-    return Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *names))
+    if names:
+        return Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *names))
+    return Text("Spare ports")
 
 
 def _dedicated_gpu_items(
@@ -367,6 +365,16 @@ def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillI
     yield from owner.items(heading, ["controller"], _controller_purpose(owner.model))
 
 
+def _qdevice_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
+    purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
+    host = configuration.quorum_host
+    server = None
+    if host is not None:
+        server = _server_type("qdevice", host.count, short_part_name(host.part), host.owned)
+    root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context), server)
+    return root.items("quorum", ["quorum_host", "quorum_cable"], purpose)
+
+
 def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, context: Context) -> Iterator[BillItem]:
     """Yield the items of the QDevice host, the backup servers, hosted backup and backup media."""
     if configuration.quorum_host is not None or configuration.quorum_cable is not None:
@@ -382,16 +390,6 @@ def auxiliary_items(configuration: Configuration, plan: BackupPlan | None, conte
     if any(build.added_servers for build in backup.builds):
         yield from _backup_server_items(backup, plan.media, purpose, context, is_added=True)
     yield from _hosted_items(backup)
-
-
-def _qdevice_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
-    purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
-    host = configuration.quorum_host
-    server = None
-    if host is not None:
-        server = _server_type("qdevice", host.count, short_part_name(host.part), host.owned)
-    root = _Owner(configuration, {(): 1}, qdevice_location(configuration, context), server)
-    return root.items("quorum", ["quorum_host", "quorum_cable"], purpose)
 
 
 def _backup_server_items(
