@@ -21,13 +21,13 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.input_labels import CONVERSION_FACTORS
-from wizard.documents.offer.choices import assign_letters, list_choices, remedy_label
+from wizard.documents.offer.choices import OfferChoice, assign_letters, list_choices, remedy_label
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.labels.names import VERDICT_LABELS, abbreviate_names
-from wizard.model.results.assessment import JudgedTopology
+from wizard.model.results.assessment import Assumption, JudgedTopology
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.findings import Finding, Reason
 from wizard.model.results.licence_notes import separate_licence_note
@@ -37,6 +37,7 @@ from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
 MAX_FINDINGS = 80
+_MAX_REASONS = 4
 
 
 def findings_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -49,61 +50,75 @@ def findings_chapter(source: DocumentSource) -> Iterable[Block]:
     if not rows:
         yield Paragraph(render(Text("All checks passed: no warnings, no advice.")))
         return
+    # The second column links to the rule, and the chapter on the rules comes only with the calculations.
     column_count = 2 if source.has_chapter("calculations") else 1
     columns = (Column("", weight=3), Column("", muted=True))
-    yield Table(
-        columns[:column_count],
-        tuple(replace(row, cells=row.cells[:column_count], links=row.links[:column_count]) for row in rows),
-    )
+    shown_rows = (replace(row, cells=row.cells[:column_count], links=row.links[:column_count]) for row in rows)
+    yield Table(columns[:column_count], tuple(shown_rows))
 
 
 def _finding_rows(source: DocumentSource) -> Iterator[Row]:
+    """Yield the findings under a heading for each level, the most serious first."""
     offer = source.offer
     render = source.formatter.render
-    remedies = [
-        (letter, choice, choice.remedy.mends)
-        for letter, choice in assign_letters(list_choices(source))
-        if choice.remedy
-    ]
+    lettered_choices = list(assign_letters(list_choices(source)))
+    already_reported = _findings_on_second_page(source)
 
-    covered_keys: set[str | None] = set()
-    if source.has_decision_pages and not source.has_chapter("advice"):
-        covered_keys = {scenario.remedy for scenario in failure_scenarios(offer)} | {"offline"}
-    # Editions without the technical advice already report these findings on the second page, in plain language.
-    already_reported = [finding for remedy in offer.remedies if remedy.key in covered_keys for finding in remedy.mends]
-
-    def findings_at(level: Level) -> Iterator[tuple[Finding, str]]:
-        for finding in offer.findings:
-            if finding.level is level and finding not in already_reported:
-                remedy_texts = (
-                    remedy_label(source, letter if source.has_decision_pages else f"({choice.title})", choice)
-                    for letter, choice, resolved in remedies
-                    if finding in resolved
-                )
-                yield finding, " · ".join(remedy_texts)
+    def findings_at(level: Level) -> list[tuple[Finding, str]]:
+        findings = [finding for finding in offer.findings if finding.level is level and finding not in already_reported]
+        return [(finding, _describe_remedies(source, finding, lettered_choices)) for finding in findings]
 
     accepted = [
         (acceptance.finding, render(Text("Reason: {reason}", reason=acceptance.reason)))
         for acceptance in offer.accepted
         if offer.shows(acceptance.finding)
     ]
-    for title, entries in (
-        (Text("To be resolved before installation"), list(findings_at(Level.BLOCKER))),
-        (Text("Please note"), list(findings_at(Level.WARNING))),
-        (Text("Accepted risks"), accepted),
-        (Text("Installation advice"), list(findings_at(Level.ADVICE)) if source.has_chapter("advice") else []),
-    ):
-        if entries:
-            yield Row((render(title), ""), "group")
-        for finding, detail in entries[:MAX_FINDINGS]:
-            text = f"{source.format_sentence(finding.text)} {detail}".rstrip()
-            yield Row((text, finding.rule), links=(None, rule_anchor(finding.rule)))
-        if len(entries) > MAX_FINDINGS:
-            yield Row((render(Text("and {n:more|more}", n=len(entries) - MAX_FINDINGS)), ""))
+    yield from _finding_group_rows(source, Text("To be resolved before installation"), findings_at(Level.BLOCKER))
+    yield from _finding_group_rows(source, Text("Please note"), findings_at(Level.WARNING))
+    yield from _finding_group_rows(source, Text("Accepted risks"), accepted)
+    if source.has_chapter("advice"):
+        yield from _finding_group_rows(source, Text("Installation advice"), findings_at(Level.ADVICE))
+
+
+def _findings_on_second_page(source: DocumentSource) -> list[Finding]:
+    """Return the findings that an edition without the technical advice reports only there, in plain language."""
+    if not source.has_decision_pages or source.has_chapter("advice"):
+        return []
+    covered_keys = {scenario.remedy for scenario in failure_scenarios(source.offer)} | {"offline"}
+    findings: list[Finding] = []
+    for remedy in source.offer.remedies:
+        if remedy.key in covered_keys:
+            findings += remedy.mends
+    return findings
+
+
+def _describe_remedies(source: DocumentSource, finding: Finding, choices: Iterable[tuple[str, OfferChoice]]) -> str:
+    """Return the choices that resolve a finding, with their prices."""
+    labels = []
+    for letter, choice in choices:
+        if choice.remedy and finding in choice.remedy.mends:
+            # Only the decision pages say what a letter stands for.
+            name = letter if source.has_decision_pages else f"({choice.title})"
+            labels.append(remedy_label(source, name, choice))
+    return " · ".join(labels)
+
+
+def _finding_group_rows(source: DocumentSource, title: Text, findings: list[tuple[Finding, str]]) -> Iterator[Row]:
+    """Yield a heading and its findings, each followed by its detail: a remedy, or the reason for accepting it."""
+    if not findings:
+        return
+    render = source.formatter.render
+    yield Row((render(title), ""), "group")
+    for finding, detail in findings[:MAX_FINDINGS]:
+        text = f"{source.format_sentence(finding.text)} {detail}".rstrip()
+        yield Row((text, finding.rule), links=(None, rule_anchor(finding.rule)))
+    if len(findings) > MAX_FINDINGS:
+        yield Row((render(Text("and {n:more|more}", n=len(findings) - MAX_FINDINGS)), ""))
 
 
 def _deviation_rows(source: DocumentSource) -> Iterator[Row]:
-    if deviations := source.offer.sized.deviations:
+    deviations = source.offer.sized.deviations
+    if deviations:
         yield Row((source.formatter.render(Text("Deviations from the design standard")), ""), "group")
     for deviation in deviations[:MAX_FINDINGS]:
         yield Row((source.format_sentence(deviation.text), ""))
@@ -116,23 +131,15 @@ def topologies_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Heading(1, render(Text("Reasons for choosing this topology")), "topologies")
     yield from _sizing_price_note(source)
     if source.offer.topology != assessment.recommended:
-        yield NoteBlock(
-            "warning",
-            render(Text("Chosen on request")),
-            render(
-                Text(
-                    "A different topology was recommended. {recommendation}",
-                    recommendation=source.format_sentence(assessment.recommendation),
-                )
-            ),
-        )
+        recommendation = source.format_sentence(assessment.recommendation)
+        text = Text("A different topology was recommended. {recommendation}", recommendation=recommendation)
+        yield NoteBlock("warning", render(Text("Chosen on request")), render(text))
     rows = tuple(_topology_row(judged, source) for judged in assessment.topologies)
     currency = source.formatter.currency
-    price_heading = (
-        Text("Total, net ({currency})", currency=currency)
-        if source.offer.as_sized
-        else Text("Machines and subscriptions, net ({currency})", currency=currency)
-    )
+    if source.offer.as_sized:
+        price_heading = Text("Total, net ({currency})", currency=currency)
+    else:
+        price_heading = Text("Machines and subscriptions, net ({currency})", currency=currency)
     columns = (
         Column(render(Text("Topology")), weight=1.3),
         Column(render(Text("Verdict"))),
@@ -143,36 +150,36 @@ def topologies_chapter(source: DocumentSource) -> Iterable[Block]:
 
 
 def _topology_row(judged: JudgedTopology, source: DocumentSource) -> Row:
-    formatter = source.formatter
     render = source.formatter.render
-    verdict = formatter.label_for(VERDICT_LABELS, judged.verdict)
-    chosen = judged.id == source.offer.topology
-    sentences = list(_format_reasons(judged.reasons[:4], source))
-    if judged.ranking is not None:
-        sentences.insert(0, source.format_sentence(judged.ranking))
-    if (licences := separate_licence_note(judged.design, formatter.estimate)) is not None:
-        sentences.append(render(licences))
-    if judged.missing_net is not None:
-        amount = formatter.estimate(judged.missing_net)
-        shortfall = Text("The budget is exceeded by {amount}.", amount=amount)
-        if not source.offer.as_sized:
-            shortfall = Text(
-                "Including the other items in the offer, the budget is exceeded by {amount}.", amount=amount
-            )
-        sentences.append(render(shortfall))
-    chosen_label = render(Text("recommended") if source.is_self_assessment else Text("offered"))
+    is_chosen = judged.id == source.offer.topology
+    if not is_chosen:
+        verdict = source.formatter.label_for(VERDICT_LABELS, judged.verdict)
+    elif source.is_self_assessment:
+        verdict = render(Text("recommended"))
+    else:
+        verdict = render(Text("offered"))
+    title = render(solution_title(source.offer.assessment, judged.id))
     price = source.topology_total(judged)
-    title = formatter.render(solution_title(source.offer.assessment, judged.id))
-    return Row(
-        (
-            title,
-            chosen_label if chosen else verdict,
-            source.money_cell(price),
-            truncate_line(" ".join(sentences), 690) or "–",
-        ),
-        "total" if chosen else "body",
-        links=(None, None, source.link_to(price)),
-    )
+    explanation = truncate_line(" ".join(_explain_verdict(judged, source)), 690)
+    cells = (title, verdict, source.money_cell(price), explanation or "–")
+    return Row(cells, "total" if is_chosen else "body", links=(None, None, source.link_to(price)))
+
+
+def _explain_verdict(judged: JudgedTopology, source: DocumentSource) -> Iterator[str]:
+    """Yield a topology's rank, the reasons for its verdict, its separate licences and its excess over the budget."""
+    formatter = source.formatter
+    if judged.ranking is not None:
+        yield source.format_sentence(judged.ranking)
+    yield from _format_reasons(judged.reasons[:_MAX_REASONS], source)
+    licences = separate_licence_note(judged.design, formatter.estimate)
+    if licences is not None:
+        yield formatter.render(licences)
+    if judged.missing_net is not None:
+        if source.offer.as_sized:
+            shortfall = Text("The budget is exceeded by {amount}.")
+        else:
+            shortfall = Text("Including the other items in the offer, the budget is exceeded by {amount}.")
+        yield formatter.render(shortfall.filled(amount=formatter.estimate(judged.missing_net)))
 
 
 def _format_reasons(reasons: Iterable[Reason], source: DocumentSource) -> Iterable[str]:
@@ -182,10 +189,10 @@ def _format_reasons(reasons: Iterable[Reason], source: DocumentSource) -> Iterab
         return
     by_origin: dict[str, list[str]] = {}
     for reason in reasons:
-        by_origin.setdefault(truncate_line(source.formatter.rule_source(reason.source), 160), []).append(
-            source.format_sentence(reason.text)
-        )
-    yield from (f"{' '.join(sentences)} ({origin})" for origin, sentences in by_origin.items())
+        origin = truncate_line(source.formatter.rule_source(reason.source), 160)
+        by_origin.setdefault(origin, []).append(source.format_sentence(reason.text))
+    for origin, sentences in by_origin.items():
+        yield f"{' '.join(sentences)} ({origin})"
 
 
 def _sizing_price_note(source: DocumentSource) -> Iterable[Paragraph]:
@@ -210,15 +217,7 @@ def assumptions_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Heading(1, render(Text("Assumptions and changed rules")), "assumptions")
     if source.assumptions:
         yield Paragraph(render(Text("The request left these points open, so the following was assumed:")))
-        rows = tuple(
-            Row(
-                (
-                    source.format_sentence(assumption.text),
-                    truncate_line(source.format_assumed_value(assumption.value), 120),
-                )
-            )
-            for assumption in source.assumptions
-        )
+        rows = tuple(Row(_assumption_cells(source, assumption)) for assumption in source.assumptions)
         yield Table((Column(render(Text("Assumption")), weight=4), Column(render(Text("Value")))), rows)
     else:
         yield Paragraph(render(Text("No assumptions: every question was answered.")))
@@ -226,24 +225,18 @@ def assumptions_chapter(source: DocumentSource) -> Iterable[Block]:
     if not assessment.rules_changed:
         yield Paragraph(render(Text("No rules were changed for this project.")))
         return
-    rows = tuple(
-        Row(
-            (
-                source.format_sentence(override.text),
-                truncate_line(source.format_assumed_value(override.value), 120),
-                override.key,
-            )
-        )
-        for override in assessment.rules_changed
+    columns = (
+        Column(render(Text("Rule")), weight=3),
+        Column(render(Text("Value"))),
+        Column(render(Text("ID")), muted=True, weight=1.5),
     )
-    yield Table(
-        (
-            Column(render(Text("Rule")), weight=3),
-            Column(render(Text("Value"))),
-            Column(render(Text("ID")), muted=True, weight=1.5),
-        ),
-        rows,
-    )
+    rows = tuple(Row((*_assumption_cells(source, override), override.key)) for override in assessment.rules_changed)
+    yield Table(columns, rows)
+
+
+def _assumption_cells(source: DocumentSource, assumption: Assumption) -> tuple[str, str]:
+    """Return the text and the value of an assumption or a changed rule."""
+    return source.format_sentence(assumption.text), truncate_line(source.format_assumed_value(assumption.value), 120)
 
 
 def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -265,7 +258,8 @@ def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Paragraph(render(note), "small")
     by_site: dict[int | None, list[Calculation]] = {}
     for calculation in source.calculations:
-        by_site.setdefault(split_site_key(calculation.key)[0], []).append(calculation)
+        number, _ = split_site_key(calculation.key)
+        by_site.setdefault(number, []).append(calculation)
     titles = {calculation.key: calculation.title for calculation in source.calculations}
     yield from _derivation_blocks(by_site.pop(None, []), titles, source)
     for number, calculations in by_site.items():
@@ -285,9 +279,8 @@ def _derivation_blocks(
     formatter = source.formatter
     seen: set[str] = set()
     for calculation in calculations:
-        inputs = tuple(
-            (f"{entry.label} [{entry.name}]", entry.value) for entry in formatter.labelled_inputs(calculation, titles)
-        )
+        operands = formatter.labelled_inputs(calculation, titles)
+        inputs = tuple((f"{operand.label} [{operand.name}]", operand.value) for operand in operands)
         factors = (
             f"{name} = {value}"
             for name, value in formatter.calculation_inputs(calculation)
@@ -297,12 +290,12 @@ def _derivation_blocks(
         anchor = calculation_anchor(calculation.key) if calculation.key not in seen else None
         seen.add(calculation.key)
         yield Derivation(
-            truncate_line(formatter.render(calculation.title), 200),
-            "; ".join((calculation.formula, *factors)),
-            inputs,
-            result,
-            calculation.rules,
-            anchor,
+            title=truncate_line(formatter.render(calculation.title), 200),
+            formula="; ".join((calculation.formula, *factors)),
+            inputs=inputs,
+            result=result,
+            rules=calculation.rules,
+            anchor=anchor,
         )
 
 
@@ -316,21 +309,27 @@ class RuleReference(NamedTuple):
 
 def used_rules(source: DocumentSource) -> list[RuleReference]:
     """Return each distinct rule that the calculations use."""
-    ids = dict.fromkeys(rule for calculation in source.calculations for rule in calculation.rules)
-    sources = source.offer.assessment.rule_sources
-    origins = ((rule, sources.get(rule, "–")) for rule in sorted(ids))
-    return [RuleReference(rule, source.formatter.rule_source(origin), source_url(origin)) for rule, origin in origins]
+    rules: set[str] = set()
+    for calculation in source.calculations:
+        rules.update(calculation.rules)
+    origins = source.offer.assessment.rule_sources
+    return [_rule_reference(source, rule, origins.get(rule, "–")) for rule in sorted(rules)]
+
+
+def _rule_reference(source: DocumentSource, rule: str, origin: str) -> RuleReference:
+    return RuleReference(rule, source.formatter.rule_source(origin), source_url(origin))
 
 
 def rules_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on the rules and their sources."""
     render = source.formatter.render
-    origins = {finding.rule: finding.source for finding in filter(source.offer.shows, source.offer.sized.findings)}
-    finding_rules = [
-        RuleReference(rule, source.formatter.rule_source(origin), source_url(origin))
-        for rule, origin in origins.items()
-    ]
-    used = sorted({row.rule: row for row in (*finding_rules, *used_rules(source))}.values())
+    references: dict[str, RuleReference] = {}
+    for finding in source.offer.sized.findings:
+        if source.offer.shows(finding):
+            references[finding.rule] = _rule_reference(source, finding.rule, finding.source)
+    for reference in used_rules(source):
+        references[reference.rule] = reference
+    used = sorted(references.values())
     if not used:
         return
     yield Heading(1, render(Text("Rules and their sources")), "rules")
@@ -343,37 +342,42 @@ def _describe_price_validity(source: DocumentSource, line: OfferLine) -> str:
     render = source.formatter.render
     if source.offer.has_example_price(line) and not line.is_estimate:
         return render(Text("example price"))
-    day = source.format_date(line.price_valid_until or source.offer.valid_until)
-    remarks = [render(Text("estimated"))] * line.price_estimated + [render(Text("expired"))] * line.price_stale
-    return ", ".join((day, *remarks))
+    parts = [source.format_date(line.price_valid_until or source.offer.valid_until)]
+    if line.price_estimated:
+        parts.append(render(Text("estimated")))
+    if line.price_stale:
+        parts.append(render(Text("expired")))
+    return ", ".join(parts)
 
 
 def price_validity_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on each price's date and validity. Price sources appear only in the internal view."""
     render = source.formatter.render
     yield Heading(1, render(Text("Price dates and validity")), "prices")
-    label = source.offer.assessment.catalogue_label
-    intro = [source.formatter.language.translate(label)] if source.is_internal else []
-    if intro:
-        yield Paragraph(truncate_line(" ".join(intro), 700), "small")
-    rows = []
-    for line in (line for line in source.offer.lines if line.quoted and not line.in_server_price):
-        cells: tuple[str | None, ...] = (
-            line.position,
-            truncate_line(source.format_sentence(line.text), 160),
-            source.format_date(line.price_date or source.offer.date),
-            _describe_price_validity(source, line),
-        )
-        cells = (*cells, truncate_line(line.price_source, 200), line.price_confidence) if source.is_internal else cells
-        rows.append(Row(cells, anchor=price_anchor(line.position)))
-    columns = (
+    columns = [
         Column(render(Text("Item"))),
         Column(render(Text("Part")), weight=2.4),
         Column(render(Text("Price date"))),
         Column(render(Text("Valid until"))),
-        *((Column(render(Text("Source")), weight=2), Column(render(Text("Confidence")))) if source.is_internal else ()),
-    )
-    yield Table(columns, tuple(rows))
+    ]
+    if source.is_internal:
+        catalogue_label = source.formatter.language.translate(source.offer.assessment.catalogue_label)
+        yield Paragraph(truncate_line(catalogue_label, 700), "small")
+        columns += (Column(render(Text("Source")), weight=2), Column(render(Text("Confidence"))))
+    lines = [line for line in source.offer.lines if line.quoted and not line.in_server_price]
+    yield Table(tuple(columns), tuple(_price_validity_row(source, line) for line in lines))
+
+
+def _price_validity_row(source: DocumentSource, line: OfferLine) -> Row:
+    cells: list[str | None] = [
+        line.position,
+        truncate_line(source.format_sentence(line.text), 160),
+        source.format_date(line.price_date or source.offer.date),
+        _describe_price_validity(source, line),
+    ]
+    if source.is_internal:
+        cells += (truncate_line(line.price_source, 200), line.price_confidence)
+    return Row(tuple(cells), anchor=price_anchor(line.position))
 
 
 def search_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -383,21 +387,14 @@ def search_chapter(source: DocumentSource) -> Iterable[Block]:
     formatter = source.formatter
     render = source.formatter.render
     yield Heading(1, render(Text("Internal: design search")), "search")
-    rows = tuple(
-        Row(
-            (
-                formatter.render(solution_title(source.offer.assessment, judged.id)),
-                judged.rank,
-                judged.candidates,
-                judged.missing_net,
-            )
-        )
-        for judged in source.offer.assessment.topologies
-    )
+    rows = []
+    for judged in source.offer.assessment.topologies:
+        title = render(solution_title(source.offer.assessment, judged.id))
+        rows.append(Row((title, judged.rank, judged.candidates, judged.missing_net)))
     columns = (
         Column(render(Text("Topology")), weight=2),
         Column(render(Text("Rank")), "number"),
         Column(render(Text("Candidates evaluated")), "number"),
         Column(render(Text("Budget shortfall ({currency})", currency=formatter.currency)), "money"),
     )
-    yield Table(columns, rows)
+    yield Table(columns, tuple(rows))

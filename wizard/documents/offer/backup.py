@@ -23,16 +23,17 @@ def backup_chapter(source: DocumentSource) -> Iterable[Block]:
     backup = source.offer.sized.backup
     render = source.formatter.render
     yield Heading(1, render(Text("Backup")), "backup")
-    if (outside := source.offer.sized.outside_backup) is not None:
+    outside = source.offer.sized.outside_backup
+    if outside is not None:
         yield Paragraph(render(Text("{target}.", target=BACKUP_TARGET_LABELS[outside.target])))
-        needs = (finding.text for finding in source.offer.sized.findings if finding.rule == "backup.target")
-        yield from (Paragraph(render(text)) for text in needs)
+        for finding in source.offer.sized.findings:
+            if finding.rule == "backup.target":
+                yield Paragraph(render(finding.text))
         return
     if backup is None:
         product = source.offer.sized.backup_product
-        yield Paragraph(
-            render(customer_backup_label(product) if product else Text("This offer does not include backup."))
-        )
+        text = customer_backup_label(product) if product else Text("This offer does not include backup.")
+        yield Paragraph(render(text))
         return
     yield FactList(tuple(backup_server_facts(backup, source)))
     if backup.stored.high_bytes > backup.usable_bytes * backup.side_by_side:
@@ -43,17 +44,7 @@ def backup_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Heading(2, render(Text("Durations")), "backup-times")
     yield FactList(tuple(backup_duration_facts(backup, source)))
     if backup.copy_rule is not None:
-        yield Heading(2, render(Text("Three copies, two media types, one off site")), "copies")
-        yield _copy_rule_table(backup.copy_rule, source)
-        if backup.central:
-            note = Text(
-                "Figures are for the backup server’s site. For the other sites, it serves as the off-site location."
-            )
-            yield Paragraph(render(note))
-        if backup.copy_rule.missing:
-            note = Text("The warnings and advice explain what is missing and how to fix it.")
-            annex_note = Text("The warnings and advice in the offer explain what is missing and how to fix it.")
-            yield Paragraph(render(annex_note if source.edition == "annex" else note), "small")
+        yield from _copy_rule_section(backup, backup.copy_rule, source)
     if backup.offsite_copy is not None:
         yield Heading(2, render(Text("The off-site copy")), "offsite")
         yield FactList(tuple(offsite_facts(backup.offsite_copy, source)))
@@ -63,15 +54,29 @@ def backup_chapter(source: DocumentSource) -> Iterable[Block]:
         yield FactList(media)
 
 
+def _copy_rule_section(backup: BackupDesign, rule: CopyRule, source: DocumentSource) -> Iterable[Block]:
+    render = source.formatter.render
+    yield Heading(2, render(Text("Three copies, two media types, one off site")), "copies")
+    yield _copy_rule_table(rule, source)
+    if backup.central:
+        note = Text(
+            "Figures are for the backup server’s site. For the other sites, it serves as the off-site location."
+        )
+        yield Paragraph(render(note))
+    if rule.missing:
+        note = Text("The warnings and advice explain what is missing and how to fix it.")
+        if source.edition == "annex":
+            note = Text("The warnings and advice in the offer explain what is missing and how to fix it.")
+        yield Paragraph(render(note), "small")
+
+
 def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     """Yield facts about the backup servers, their retention and their capacity."""
     stored = backup.stored
     formatter = source.formatter
     render = source.formatter.render
-    servers_link = source.link_to(backup.side_by_side)
-    yield replace(
-        source.linked_fact(Text("Backup servers"), formatter.number(backup.servers), backup.servers), link=servers_link
-    )
+    servers = source.linked_fact(Text("Backup servers"), formatter.number(backup.servers), backup.servers)
+    yield replace(servers, link=source.link_to(backup.side_by_side))
     yield source.linked_fact(
         Text("Backups kept per VM"), formatter.number(backup.snapshots_kept), backup.snapshots_kept
     )
@@ -88,8 +93,8 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
     yield Fact(render(Text("Layout")), truncate_line(formatter.drive_layout(backup.layout), _MAX_TEXT_LENGTH))
     yield from _server_requirement_facts(backup, source)
     yield Fact(render(Text("Off-site copy")), formatter.label_for(OFFSITE_LABELS, backup.offsite))
-    if (offsite := backup.offsite_servers) is not None:
-        yield from _offsite_server_facts(offsite, source)
+    if backup.offsite_servers is not None:
+        yield from _offsite_server_facts(backup.offsite_servers, source)
     if backup.encrypted:
         yield Fact(render(Text("Encrypted by the nodes")), formatter.yes_no(backup.encrypted))
     if backup.domains > 1:
@@ -112,12 +117,10 @@ def _offsite_server_facts(servers: OffsiteServers, source: DocumentSource) -> It
 
 def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     """Yield the durations of backup, restore and verification."""
+    window_title = Text("Daily backup duration") if backup.interval_minutes else Text("Nightly backup duration")
     for title, minutes in (
         (Text("Time between backups"), backup.interval_minutes),
-        (
-            Text("Daily backup duration") if backup.interval_minutes else Text("Nightly backup duration"),
-            backup.backup_window_minutes,
-        ),
+        (window_title, backup.backup_window_minutes),
         (Text("Restore of the largest VM"), backup.restore_largest_minutes),
         (Text("Restore of all VMs"), backup.restore_all_minutes),
         (Text("Verification of all backups"), backup.verify_minutes),
@@ -134,10 +137,7 @@ def _server_requirement_facts(backup: BackupDesign, source: DocumentSource) -> I
         )
     for title, size in (
         (Text("Memory required per server"), backup.memory_needed_bytes),
-        (
-            Text("Minimum metadata mirror for the hard disks"),
-            backup.special_needed_bytes,
-        ),
+        (Text("Minimum metadata mirror for the hard disks"), backup.special_needed_bytes),
     ):
         if size is not None:
             yield source.linked_fact(title, formatter.size(size), size)
@@ -163,19 +163,20 @@ def copy_rule_headings() -> tuple[Text, ...]:
 
 
 def _copy_rule_table(rule: CopyRule, source: DocumentSource) -> Table:
-    criterion, required, actual, met, detail = (source.formatter.render(title) for title in copy_rule_headings())
+    criterion, required, actual, met, detail = copy_rule_headings()
+    render = source.formatter.render
     columns = (
-        Column(criterion, weight=2.4),
-        Column(required, "number"),
-        Column(actual, "number"),
-        Column(met),
-        Column(detail, weight=1.6),
+        Column(render(criterion), weight=2.4),
+        Column(render(required), "number"),
+        Column(render(actual), "number"),
+        Column(render(met)),
+        Column(render(detail), weight=1.6),
     )
     kinds_link = source.calculation_link("backup.copy_rule.media_kinds")  # Media kinds are counted from their names.
-    rows = (
-        Row(cells, links=(None, RULES_ANCHOR, source.link_to(cells[2]) or kinds_link))
-        for cells in copy_rule_rows(rule, source)
-    )
+    rows = []
+    for cells in copy_rule_rows(rule, source):
+        actual_count = cells[2]
+        rows.append(Row(cells, links=(None, RULES_ANCHOR, source.link_to(actual_count) or kinds_link)))
     return Table(columns, tuple(rows))
 
 
@@ -185,9 +186,8 @@ def offsite_facts(copy: OffsiteCopy, source: DocumentSource) -> Iterable[Fact]:
     render = source.formatter.render
 
     if copy.mode != "object":
-        pull = copy.sync == "pull"
-        initiator = render(Text("the target server (pull)") if pull else Text("the source server (push)"))
-        yield Fact(render(Text("Initiated by")), initiator)
+        initiator = Text("the target server (pull)") if copy.sync == "pull" else Text("the source server (push)")
+        yield Fact(render(Text("Initiated by")), render(initiator))
     if copy.namespaces > 1:
         yield Fact(render(Text("Namespaces, one per site")), formatter.number(copy.namespaces))
     daily = formatter.size(copy.daily_bytes)
@@ -217,7 +217,7 @@ def _bandwidth_facts(copy: OffsiteCopy, source: DocumentSource) -> Iterable[Fact
         total_text = f"{formatter.number(total_mbps)}\u00a0Mbit/s"
         yield source.linked_fact(Text("Bandwidth where all links converge"), total_text, total_mbps)
     stated = "–" if copy.mbps_stated is None else f"{formatter.number(copy.mbps_stated)}\u00a0Mbit/s"
-    yield Fact(render(Text("Specified bandwidth")), stated, "request")
+    yield Fact(render(Text("Specified bandwidth")), stated, link="request")
 
 
 def media_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:

@@ -64,7 +64,9 @@ def items_table(source: DocumentSource) -> Table:
     render = source.formatter.render
     sections = [section for section in bill_sections(offer) if section.heading != PACKAGE_HEADING]
     anchors = {group.lines[0].position: group_anchor(group.key) for group in offer.groups}
-    rows = [row for section in sections for row in _section_rows(source, section, anchors)]
+    rows: list[Row] = []
+    for section in sections:
+        rows += _section_rows(source, section, anchors)
     columns = (
         Column(render(Text("Item"))),
         Column(render(Text("Description")), weight=2),
@@ -74,15 +76,16 @@ def items_table(source: DocumentSource) -> Table:
         Column(render(Text("Net")), "money"),
     )
     has_amounts = source.shows_prices and not offer.packaged
-    shown = len(columns) if has_amounts else _COLUMNS_WITHOUT_PRICES
-    cut = (replace(row, cells=tuple(row.cells[:shown]), links=row.links[:shown]) for row in rows)
-    return Table(columns[:shown], tuple(cut), heading_column=1, dense=True)
+    column_count = len(columns) if has_amounts else _COLUMNS_WITHOUT_PRICES
+    shown_rows = (replace(row, cells=tuple(row.cells[:column_count]), links=row.links[:column_count]) for row in rows)
+    return Table(columns[:column_count], tuple(shown_rows), heading_column=1, dense=True)
 
 
 def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping[str, str]) -> Iterator[Row]:
     """Yield a section's title with its sums, and its blocks; ``anchors`` are link targets by position."""
-    title = _join_with_dots((section_title(source, section), source.shared_support.get(section.heading or "", "")))
-    yield Row(_Cells(title), "group", section_anchor(section), note=_describe_sums(source, section))
+    support = source.shared_support.get(section.heading or "", "")
+    title = _join_with_dots((section_title(source, section), support))
+    yield Row(_Cells(title), "group", anchor=section_anchor(section), note=_describe_sums(source, section))
     for block in section.blocks:
         if not section.names(block):
             support = source.shared_support.get(block.heading, "") if section.heading is None else ""
@@ -97,9 +100,14 @@ def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping
 
 
 def _describe_sums(source: DocumentSource, section: BillSection) -> str:
-    texts = (("once", Text("{amount:money}")), ("year", Text("{amount:money} per year")))
-    amounts = ((text, section_net(section, source.offer, per)) for per, text in texts)
-    return " + ".join(source.formatter.render(text.filled(amount=amount)) for text, amount in amounts if amount)
+    """Return the one-off and the yearly sum of a section; a sum of zero is left out."""
+    render = source.formatter.render
+    sums = []
+    if once := section_net(section, source.offer, "once"):
+        sums.append(render(Text("{amount:money}", amount=once)))
+    if yearly := section_net(section, source.offer, "year"):
+        sums.append(render(Text("{amount:money} per year", amount=yearly)))
+    return " + ".join(sums)
 
 
 def section_anchor(section: BillSection) -> str:
@@ -122,7 +130,9 @@ def grouped_branches_notice(source: DocumentSource) -> Iterator[str]:
 
 
 def _quantity_per_site(source: DocumentSource, line: OfferLine) -> str:
-    if line.location_count == 1 or not line.article.machine or line.quantity % line.location_count:
+    if line.location_count == 1 or not line.article.machine:
+        return ""
+    if line.quantity % line.location_count != 0:
         return ""
     return source.formatter.render(Text("{n:number} at each site", n=line.quantity / line.location_count))
 
@@ -135,11 +145,13 @@ def _line_rows(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[R
             yield replace(row, note=_excluded_line_note(source, line))
             continue
         is_yearly = line.priced and line.per == "year"
+        # The contents get rows of their own, so the note does not list them.
+        without_contents = replace(line, article=replace(line.article, contents=()))
         notes = (
             source.formatter.render(Text("per year")) if is_yearly else "",
             part_words(source, line).purpose,
             _quantity_per_site(source, line),
-            *_line_details(source, replace(line, article=replace(line.article, contents=()))),
+            *_line_details(source, without_contents),
         )
         yield replace(row, note=_join_with_dots(notes))
         yield from _content_rows(source, line)
@@ -154,15 +166,25 @@ def _excluded_line_note(source: DocumentSource, line: OfferLine) -> str:
 
 def has_options_table(source: DocumentSource) -> bool:
     """Return whether the lines outside the total have a table. A brief offer lists them as its extras instead."""
-    excluded = sum(line.priced and not line.counted for line in source.offer.lines)
-    are_extras = source.is_brief and source.has_decision_pages and excluded + len(source.offer.remedies) <= MAX_CHOICES
-    return excluded > 0 and source.shows_prices and not are_extras
+    excluded = _excluded_lines(source)
+    if not excluded or not source.shows_prices:
+        return False
+    choice_count = len(excluded) + len(source.offer.remedies)
+    are_extras = source.is_brief and source.has_decision_pages and choice_count <= MAX_CHOICES
+    return not are_extras
+
+
+def _excluded_lines(source: DocumentSource) -> list[OfferLine]:
+    """Return the lines that have a price but are outside the total."""
+    return [line for line in source.offer.lines if line.priced and not line.counted]
 
 
 def _content_rows(source: DocumentSource, line: OfferLine) -> Iterator[Row]:
     """Yield a row for each content of a configured server, so that a long list can continue on the next page."""
-    heading = source.formatter.render(Text("Each server contains:"))
-    for text in (heading, *line.article.contents) if line.article.contents else ():
+    if not line.article.contents:
+        return
+    yield Row(_Cells(kind=source.formatter.render(Text("Each server contains:"))))
+    for text in line.article.contents:
         yield Row(_Cells(kind=text))
 
 
@@ -176,9 +198,11 @@ def _line_row(source: DocumentSource, line: OfferLine) -> Row:
     each, net = _price_cells(source, line)
     if not line.counted:
         net = source.formatter.label_for(SHORT_POSITION_KIND_LABELS, line.kind)
-    cells = _Cells(line.position, kind, words.model, _quantity_cell(source, line), each, net)
-    has_price = line.quoted and not line.is_included
-    return Row(cells, links=(None, None, None, None, price_anchor(line.position)) if has_price else ())
+    quantity = _quantity_cell(source, line)
+    cells = _Cells(position=line.position, kind=kind, model=words.model, quantity=quantity, each=each, net=net)
+    if not line.quoted or line.is_included:
+        return Row(cells)
+    return Row(cells, links=(None, None, None, None, price_anchor(line.position)))
 
 
 def example_mark(source: DocumentSource, lines: Iterable[OfferLine]) -> str:
@@ -198,7 +222,9 @@ def _quantity_cell(source: DocumentSource, line: OfferLine) -> str:
 def quantity_with_unit(source: DocumentSource, quantity: Decimal, unit: str) -> str:
     """Return a quantity with its unit, unless that is a piece or a lump sum."""
     text = _QUANTITY_TEXTS.get(unit)
-    return source.formatter.number(quantity) if text is None else source.formatter.render(text.filled(n=quantity))
+    if text is None:
+        return source.formatter.number(quantity)
+    return source.formatter.render(text.filled(n=quantity))
 
 
 def _price_cells(source: DocumentSource, line: OfferLine) -> tuple[Cell, Cell]:
@@ -244,9 +270,9 @@ def discount_label(source: DocumentSource, discount: Discount, per: str) -> str:
 def options_section(source: DocumentSource) -> Iterable[Block]:
     """Yield the lines excluded from the totals, each with its effect on the total."""
     render = source.formatter.render
-    excluded = [line for line in source.offer.lines if line.priced and not line.counted]
     if not has_options_table(source):
         return
+    excluded = _excluded_lines(source)
     yield Heading(2, render(Text("Optional items and alternatives")), "options")
     columns = (
         Column(render(Text("Item"))),
@@ -292,7 +318,9 @@ def _join_with_dots(parts: Iterable[str]) -> str:
 
 def _line_title(source: DocumentSource, line: OfferLine) -> str:
     name = truncate_line(source.format_sentence(line.text), _MAX_TITLE_LENGTH)
-    return _join_with_dots((name, source.formatter.render(Text("(removed in this revision)")) if line.dropped else ""))
+    if not line.dropped:
+        return name
+    return _join_with_dots((name, source.formatter.render(Text("(removed in this revision)"))))
 
 
 def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = False) -> Iterator[str]:
@@ -306,7 +334,8 @@ def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = Fa
     if line.discount_percent is not None and line.list_net is not None and not columns:
         text = Text("List price {price:money}, discount {percent:number} %")
         yield render(text.filled(price=line.list_net, percent=line.discount_percent))
-    if line.priced and line.vat_percent != source.default_vat_rate and not (columns and line.counted):
+    has_vat_column = columns and line.counted
+    if line.priced and line.vat_percent != source.default_vat_rate and not has_vat_column:
         yield render(tax_rate_label(line.vat_percent))
     yield from article_texts(source, line)
     if not source.shared_support.get(line.group):
@@ -325,17 +354,19 @@ def open_items_notice(source: DocumentSource) -> Iterator[str]:
     if estimated:
         yield render(Text("The binding offer replaces the estimates for the servers’ accessories and warranty."))
     others = [line for line in machines if (line.location, line.group, line.server) not in estimated]
-    if any(line.article.lacks for line in others):
-        text = Text("Accessories that no item names, such as power cords and rails, may cost extra.")
-        yield render(Text("Accessories of the other devices may cost extra.") if estimated else text)
+    if not any(line.article.lacks for line in others):
+        return
+    if estimated:
+        yield render(Text("Accessories of the other devices may cost extra."))
+    else:
+        yield render(Text("Accessories that no item names, such as power cords and rails, may cost extra."))
 
 
 def part_number_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     """Yield the manufacturer part number and EAN of a bill line."""
     if line.article.number:
-        yield source.formatter.render(
-            Text("Mfr. no. {number}", number=truncate_line(line.article.number, MAX_NAME_LENGTH))
-        )
+        number = truncate_line(line.article.number, MAX_NAME_LENGTH)
+        yield source.formatter.render(Text("Mfr. no. {number}", number=number))
     if line.article.ean:
         yield f"EAN\u00a0{line.article.ean}"
 
@@ -347,11 +378,8 @@ def article_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     if article.contents:
         yield render(Text("Each server contains: {contents}", contents="; ".join(article.contents)))
     if article.includes:
-        yield render(
-            Text(
-                "Included: {things}", things=", ".join(render(ACCESSORIES[accessory]) for accessory in article.includes)
-            )
-        )
+        accessories = ", ".join(render(ACCESSORIES[accessory]) for accessory in article.includes)
+        yield render(Text("Included: {things}", things=accessories))
     if article.promise is not None:
         yield source.format_sentence(article.promise)
 
@@ -385,7 +413,9 @@ def block_title(source: DocumentSource, block: BillBlock) -> str:
 def group_title(source: DocumentSource, group: BillGroup) -> str:
     """Return a bill group's title, with its number if it is a section."""
     title = source.bill_titles.heading(group.key)
-    return title if any(line.in_location_section for line in source.offer.lines) else f"{group.number}  {title}"
+    if any(line.in_location_section for line in source.offer.lines):
+        return title
+    return f"{group.number}  {title}"
 
 
 def default_group_title(source: DocumentSource, group: BillGroup) -> str:

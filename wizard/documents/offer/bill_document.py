@@ -24,7 +24,10 @@ def bill_blocks(source: DocumentSource) -> Iterator[Block]:
     render = source.formatter.render
     yield Heading(1, render(DOCUMENTS["bill"]), "bill", is_numbered=False)
     yield Paragraph(" · ".join(filter(None, _subject(source))))
-    yield from _priced_blocks(source) if source.shows_prices else _requested_blocks(source)
+    if source.shows_prices:
+        yield from _priced_blocks(source)
+    else:
+        yield from _requested_blocks(source)
     yield Heading(1, render(BASIS_TITLE), "glance", kept_blocks=3, is_numbered=False)
     yield basis_facts(source)
     yield from capacity_and_port_blocks(source)

@@ -24,6 +24,7 @@ from wizard.model.values.text import Text
 _MAX_LOCATIONS = 3
 """Further locations share one row, so that the totals follow soon."""
 _MAX_NAMED_ITEMS = 4
+_COLUMNS_WITHOUT_PRICES = 2
 
 
 def overview_table(source: DocumentSource) -> Table:
@@ -31,7 +32,9 @@ def overview_table(source: DocumentSource) -> Table:
     render = source.formatter.render
     sections = [section for section in bill_sections(source.offer) if section.heading != PACKAGE_HEADING]
     located = [section for section in sections if section.heading is None]
-    further = located[_MAX_LOCATIONS:] if len(located) > _MAX_LOCATIONS + 1 else []
+    further = located[_MAX_LOCATIONS:]
+    if len(further) == 1:  # A single location has nothing to share its row with.
+        further = []
     rows: list[Row] = []
     for section in sections:
         if section not in further:
@@ -47,15 +50,21 @@ def overview_table(source: DocumentSource) -> Table:
         Column(render(Text("Per year")), "money"),
         Column(render(Text("{n:year|years}", n=years)).replace(" ", NBSP), "money"),
     )
-    shown = 2 if source.offer.packaged else len(columns)
-    cut = (replace(row, cells=(*row.cells, _term_amount(row, years))[:shown]) for row in rows)
-    return Table(columns[:shown], tuple(cut), heading_column=1, dense=True)
+    column_count = _COLUMNS_WITHOUT_PRICES if source.offer.packaged else len(columns)
+    shown_rows = []
+    for row in rows:
+        cells = (*row.cells, _term_amount(row, years))
+        shown_rows.append(replace(row, cells=cells[:column_count]))
+    return Table(columns[:column_count], tuple(shown_rows), heading_column=1, dense=True)
 
 
 def _term_amount(row: Row, years: int) -> Cell:
     """Return a row's amount over the term, so that the overview has the columns of the totals below it."""
-    once, yearly = (cell if isinstance(cell, Decimal) else ZERO for cell in row.cells[-2:])
-    return once + years * yearly or ""
+    once_cell, yearly_cell = row.cells[-2:]
+    once = once_cell if isinstance(once_cell, Decimal) else ZERO
+    yearly = yearly_cell if isinstance(yearly_cell, Decimal) else ZERO
+    total = once + years * yearly
+    return total or ""
 
 
 def _section_rows(source: DocumentSource, section: BillSection, *, has_title: bool) -> Iterator[Row]:
@@ -70,7 +79,8 @@ def _section_rows(source: DocumentSource, section: BillSection, *, has_title: bo
 
 def _is_first_without_location(source: DocumentSource, section: BillSection) -> bool:
     others = (other for other in bill_sections(source.offer) if other.heading not in (None, PACKAGE_HEADING))
-    return next(other.number for other in others if _sold_lines(other.lines)) == section.number
+    first = next(other for other in others if _sold_lines(other.lines))
+    return first.number == section.number
 
 
 def _title_row(title: str) -> Row:
@@ -105,7 +115,10 @@ def _block_row(source: DocumentSource, block: BillBlock) -> Row:
     title = " · ".join(filter(None, (titles.machine(block.server), place))) + mark
     contents = titles.contents(block, with_ports=True)
     if not contents:  # a device that is sold as a whole
-        contents = _describe_items(source, lines) if block.server.is_existing else source.format_sentence(lines[0].text)
+        if block.server.is_existing:
+            contents = _describe_items(source, lines)
+        else:
+            contents = source.format_sentence(lines[0].text)
     return Row((block.server.count, title, each if is_multiple else "", once, yearly), note=contents)
 
 
@@ -121,7 +134,7 @@ def _describe_items(source: DocumentSource, lines: Sequence[OfferLine]) -> str:
             quantities[words.purpose, "lump"] += line.quantity
         else:
             quantities[truncate_line(words.kind, MAX_NAME_LENGTH), line.unit] += line.quantity
-    texts = [_describe_quantity(source, name, n, unit) for (name, unit), n in quantities.items()]
+    texts = [_describe_quantity(source, name, quantity, unit) for (name, unit), quantity in quantities.items()]
     if cables:
         texts.append(source.formatter.render(Text("{n:cable|cables}", n=cables)))
     omitted = len(texts) - _MAX_NAMED_ITEMS
@@ -140,9 +153,13 @@ def _describe_quantity(source: DocumentSource, name: str, quantity: Decimal, uni
 
 def _further_location_rows(source: DocumentSource, sections: Sequence[BillSection]) -> Iterator[Row]:
     render = source.formatter.render
-    lines = _sold_lines([line for section in sections for line in section.lines])
-    sites = sum(max(line.location_count for line in section.lines) for section in sections)
-    servers = sum(block.server.count for section in sections for block in section.blocks if block.server)
+    lines: list[OfferLine] = []
+    sites = 0
+    servers = 0
+    for section in sections:
+        lines += _sold_lines(section.lines)
+        sites += max(line.location_count for line in section.lines)
+        servers += sum(block.server.count for block in section.blocks if block.server)
     yield _title_row(render(Text("{n:further location|further locations}", n=sites)))
     title = render(Text("Servers with their network and subscriptions")) + example_mark(source, lines)
     names = abbreviate_names([location_name(section.location, source.formatter) for section in sections])

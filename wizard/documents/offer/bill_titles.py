@@ -31,13 +31,14 @@ class BillTitles:
 
     def section(self, section: BillSection) -> str:
         """Return a section's number and its location or heading."""
-        if section.heading is not None:
-            title = self.heading(section.heading)
-        elif located := [line for line in section.lines if section.location and line.location == section.location]:
-            title = self.location(max(located, key=lambda line: line.location_count))
-        else:  # It was sent as one of several locations, and is now the only one.
-            title = self.formatter.render(Text("Equipment"))
+        title = self._section_location(section) if section.heading is None else self.heading(section.heading)
         return f"{section.label}  {title}"
+
+    def _section_location(self, section: BillSection) -> str:
+        located = [line for line in section.lines if section.location and line.location == section.location]
+        if not located:  # It was sent as one of several locations, and is now the only one.
+            return self.formatter.render(Text("Equipment"))
+        return self.location(max(located, key=lambda line: line.location_count))
 
     def block(self, block: BillBlock) -> str:
         """Return the machines of a block, or else its heading; with its location, unless its section names that."""
@@ -47,7 +48,9 @@ class BillTitles:
             title = self.formatter.render(Text("Other items"))
         else:
             title = self.heading(block.heading)
-        return title if block.location is None else f"{self.location(block.lines[0])} · {title}"
+        if block.location is None:
+            return title
+        return f"{self.location(block.lines[0])} · {title}"
 
     def machine(self, server: ServerType) -> str:
         """Return what some machines are for, without their number."""
@@ -61,12 +64,14 @@ class BillTitles:
         return self.formatter.render(summarise_machine(sold, with_ports=with_ports))
 
     def _shares_heading_section_with_servers(self, line: OfferLine) -> bool:
-        others = () if line.in_location_section else self.offer.lines
-        return any(other.server is not None and other.section == line.section for other in others)
+        if line.in_location_section:
+            return False
+        return any(other.server is not None and other.section == line.section for other in self.offer.lines)
 
     def price_per_server(self, block: BillBlock) -> str:
         """Return the labelled price of one of a block's machines; empty if it has none."""
-        if not (price := block.net_per_server):
+        price = block.net_per_server
+        if not price:
             return ""
         return self.formatter.render(Text("Price per server: {amount}", amount=self.formatter.language.money(price)))
 

@@ -95,15 +95,15 @@ def _build_style(brand: Brand) -> BrandStyle:
     palette = dict(PALETTE)
     for role in BRAND_COLOURS:
         palette |= _palette_entries(role, getattr(brand, role))
-    return BrandStyle(
-        PageTheme(palette, faces), None if brand.logo is None else _load_logo(brand.logo), brand.letterhead
-    )
+    logo = None if brand.logo is None else _load_logo(brand.logo)
+    return BrandStyle(PageTheme(palette, faces), logo, brand.letterhead)
 
 
 def _palette_entries(role: BrandColour, colour: str | None) -> dict[ColourRole, str]:
     if colour is None:
         return {}
-    if (ratio := contrast_on_white(colour)) < MIN_CONTRAST:
+    ratio = contrast_on_white(colour)
+    if ratio < MIN_CONTRAST:
         raise BrandError(
             Text(
                 "{role}: {colour} is too light to read on white: its contrast is {contrast}, but at least {least} is "
@@ -122,7 +122,8 @@ def _palette_entries(role: BrandColour, colour: str | None) -> dict[ColourRole, 
         "accent-soft": _mix_with_white(colour, 0.89),
     }
     red, green, blue = _rgb_channels(colour)
-    if blue > 1.2 * green and green >= red:  # Drawings tell two networks apart by the accent and by blue.
+    is_blue = blue > 1.2 * green and green >= red
+    if is_blue:  # Drawings tell two networks apart by the accent and by blue.
         entries["blue"] = PALETTE["accent"]
     return entries
 
@@ -132,7 +133,8 @@ def _rgb_channels(colour: str) -> list[int]:
 
 
 def _mix_with_white(colour: str, white: float) -> str:
-    return "#" + "".join(f"{round(channel + (255 - channel) * white):02X}" for channel in _rgb_channels(colour))
+    channels = [round(channel + (255 - channel) * white) for channel in _rgb_channels(colour)]
+    return "#" + "".join(f"{channel:02X}" for channel in channels)
 
 
 def contrast_on_white(colour: str) -> float:
@@ -141,7 +143,9 @@ def contrast_on_white(colour: str) -> float:
     for channel in _rgb_channels(colour):
         share = channel / 255
         linear.append(share / 12.92 if share <= 0.04045 else ((share + 0.055) / 1.055) ** 2.4)
-    return 1.05 / (0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2] + 0.05)
+    red, green, blue = linear
+    luminance = 0.2126 * red + 0.7152 * green + 0.0722 * blue
+    return 1.05 / (luminance + 0.05)
 
 
 def _load_logo(file: BrandFile) -> ImageReader:
@@ -170,14 +174,14 @@ def render_brand_text(brand: Brand | None, slot: BrandTextKind, source: Document
     BrandError
         If the template is invalid, uses an unknown placeholder or performs a forbidden operation.
     """
-    code = source.formatter.language.code
-    file = None if brand is None else brand.texts.get((code, slot))
-    if brand is None or file is None:
+    if brand is None:
+        return ""
+    file = brand.texts.get((source.formatter.language.code, slot))
+    if file is None:
         return ""
     with with_fault_source(brand.path):
-        from wizard.documents.offer.templating import (
-            render_template,
-        )  # Imported lazily to speed up offers without templates.
+        # Imported lazily to speed up offers without templates.
+        from wizard.documents.offer.templating import render_template
 
         return render_template(file, _placeholder_values(brand, source))
 
@@ -193,11 +197,12 @@ class BrandProblem:
 
 def check_brand(brand: Brand, sources: Iterable[DocumentSource]) -> Iterator[BrandProblem]:
     """Yield every problem with a branding, rendering its texts with the given offers."""
-    parts: dict[str, Brand] = {
-        **{str(role): replace(Brand(), **{role: getattr(brand, role)}) for role in BRAND_COLOURS},
-        "logo": Brand(logo=brand.logo),
-        "fonts": Brand(regular=brand.regular, semibold=brand.semibold),
-    }
+    # Loading stops at the first problem, so each part is loaded as a branding of its own.
+    parts: dict[str, Brand] = {}
+    for role in BRAND_COLOURS:
+        parts[role] = replace(Brand(), **{role: getattr(brand, role)})
+    parts["logo"] = Brand(logo=brand.logo)
+    parts["fonts"] = Brand(regular=brand.regular, semibold=brand.semibold)
     for place, part in parts.items():
         try:
             load_brand_style(part)
@@ -265,14 +270,16 @@ PLACEHOLDERS = (
 def text_blocks(text: str, anchor: str) -> list[Block]:
     """Parse text into blocks: blank lines separate paragraphs, ``## `` starts a heading, ``- `` a bullet."""
     blocks: list[Block] = []
-    for number, part in enumerate(text.replace("\r\n", "\n").split("\n\n")[:_MAX_PARAGRAPHS]):
-        body = part.strip()
+    paragraphs = text.replace("\r\n", "\n").split("\n\n")
+    for number, paragraph in enumerate(paragraphs[:_MAX_PARAGRAPHS]):
+        body = paragraph.strip()
         if body.startswith("## "):
             title, _, body = body.partition("\n")
-            blocks.append(Heading(2, truncate_line(title[3:], 160), f"{anchor}-{number}"))
+            blocks.append(Heading(2, truncate_line(title.removeprefix("## "), 160), f"{anchor}-{number}"))
         lines = [line.strip() for line in body.splitlines()]
         if lines and all(line.startswith("- ") for line in lines):
-            blocks += [Paragraph(f"•\u2002{truncate_line(line[2:], _MAX_PARAGRAPH_LENGTH)}") for line in lines]
+            bullets = [truncate_line(line.removeprefix("- "), _MAX_PARAGRAPH_LENGTH) for line in lines]
+            blocks += [Paragraph(f"•\u2002{bullet}") for bullet in bullets]
         elif body.strip():
             blocks.append(Paragraph(truncate_line(" ".join(lines), _MAX_PARAGRAPH_LENGTH)))
     return blocks

@@ -52,26 +52,42 @@ def case_headline(case: BusinessCase, formatter: Formatter) -> str:
         )
     amount = formatter.with_currency(formatter.number(abs(saving)))
     text = text.filled(amount=amount, years=len(case.moving) // MONTHS_PER_YEAR)
-    return formatter.render(join_texts((text, case.advice), " ") if saving < 0 and case.advice else text)
+    if saving < 0 and case.advice:
+        text = join_texts((text, case.advice), " ")
+    return formatter.render(text)
 
 
 def case_conditions(costs: YearlyCosts, formatter: Formatter) -> str:
     """Return what belongs beside the headline: the assumed purchase, the break-even price and missing amounts."""
-    texts = [costs.case.assumed_purchase] if costs.case and costs.case.assumed_purchase else []
-    texts += costs.case.exclusions if costs.case else ()
-    price = costs.case.break_even_price if costs.case else None
-    if price:
-        amount = formatter.with_currency(formatter.number(price))
-        texts.append(Text("Moving pays if VMware costs at least {amount} per core and year.", amount=amount))
-    elif price == 0:
-        texts.append(Text("Moving pays at any VMware price."))
-    if costs.case is not None and any(costs.remaining_values):
-        staying, moving = (formatter.number(round_to_whole(value)) for value in costs.remaining_values)
-        text = Text("The result credits the hardware’s remaining value: {staying} if you stay, {moving} if you move.")
-        texts.append(text.filled(staying=formatter.with_currency(staying), moving=formatter.with_currency(moving)))
-    if missing := dict.fromkeys(row.text for row in (*costs.today, *costs.rows) if row.basis == "missing"):
+    texts: list[Text] = []
+    if costs.case is not None:
+        texts += _describe_case_basis(costs.case, formatter)
+        if any(costs.remaining_values):
+            texts.append(_describe_remaining_values(costs, formatter))
+    missing = dict.fromkeys(row.text for row in (*costs.today, *costs.rows) if row.basis == "missing")
+    if missing:
         texts.append(Text("Not counted, because the amount is not known: {names}.", names=join_texts(missing)))
     return " ".join(map(formatter.render, texts))
+
+
+def _describe_case_basis(case: BusinessCase, formatter: Formatter) -> Iterator[Text]:
+    if case.assumed_purchase:
+        yield case.assumed_purchase
+    yield from case.exclusions
+    if case.break_even_price == 0:
+        yield Text("Moving pays at any VMware price.")
+    elif case.break_even_price is not None:
+        amount = formatter.with_currency(formatter.number(case.break_even_price))
+        yield Text("Moving pays if VMware costs at least {amount} per core and year.", amount=amount)
+
+
+def _describe_remaining_values(costs: YearlyCosts, formatter: Formatter) -> Text:
+    def whole_amount(value: Decimal) -> str:
+        return formatter.with_currency(formatter.number(round_to_whole(value)))
+
+    staying, moving = costs.remaining_values
+    text = Text("The result credits the hardware’s remaining value: {staying} if you stay, {moving} if you move.")
+    return text.filled(staying=whole_amount(staying), moving=whole_amount(moving))
 
 
 def case_table(
@@ -134,7 +150,10 @@ def case_summary_blocks(source: DocumentSource) -> Iterator[Block]:
     figures = _case_key_figures(costs.case, formatter)
     chart = _case_chart(source, costs, _SUMMARY_CHART_SIZE)
     yield Heading(2, formatter.render(title), "case-summary", front_matter=True)
-    yield chart if figures is None else SideBySide((Panel("", (figures,)), Panel("", (chart,), weight=2)))
+    if figures is None:
+        yield chart
+    else:
+        yield SideBySide((Panel("", (figures,)), Panel("", (chart,), weight=2)))
     reference = formatter.render(Text("The chapter “{title}” lists every amount.", title=CASE_TITLE))
     yield Paragraph(f"{case_conditions(costs, formatter)} {reference}".strip(), "small")
 
@@ -148,21 +167,22 @@ def _case_key_figures(case: BusinessCase, formatter: Formatter) -> KeyFigures | 
     label = Text("Estimated saving over {years:year|years}", years=len(case.moving) // MONTHS_PER_YEAR)
     payback = Text("from the start") if case.payback_month == 1 else Text("in month {n}", n=case.payback_month)
     amount = formatter.with_currency(formatter.number(saving))
-    return KeyFigures(
-        (KeyFigure(render(label), amount, link="case"), KeyFigure(render(Text("Pays back")), render(payback)))
-    )
+    saving_figure = KeyFigure(render(label), amount, link="case")
+    payback_figure = KeyFigure(render(Text("Pays back")), render(payback))
+    return KeyFigures((saving_figure, payback_figure))
 
 
 def _case_chart(source: DocumentSource, costs: YearlyCosts, size: tuple[float, float]) -> Figure:
     formatter = source.formatter
     assert costs.case is not None
     alternative = f"{payback_title(formatter)}. {case_headline(costs.case, formatter)}"
-    return Figure(payback_scene(costs, formatter, source.measure, *size), "", alternative)
+    return Figure(payback_scene(costs, formatter, source.measure, *size), caption="", alternative=alternative)
 
 
 def case_figures(source: DocumentSource) -> Iterator[Figure]:
     """Yield the chart, if the offer has a business case."""
-    if (costs := source.offer.costs) is not None and costs.case is not None:
+    costs = source.offer.costs
+    if costs is not None and costs.case is not None:
         yield _case_chart(source, costs, _CHART_SIZE)
 
 

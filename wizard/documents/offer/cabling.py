@@ -29,17 +29,19 @@ def traffic_section(source: DocumentSource) -> Iterable[Block]:
     figures = source.offer.design.traffic
     formatter = source.formatter
     render = source.formatter.render
-    ports = render(Text("Ethernet ports in use per node"))
-    ports_fact = Fact(
-        ports, formatter.number(source.offer.design.ports_per_node), source.link_to(source.offer.design.ports_per_node)
-    )
+    ports = source.offer.design.ports_per_node
+    ports_fact = Fact(render(Text("Ethernet ports in use per node")), formatter.number(ports), source.link_to(ports))
     yield FactList((ports_fact,))
-    if figures is not None:
-        title = render(Text("Node evacuation and failure"))
-        yield Heading(2, title, "traffic") if source.site is None else Paragraph(title, "strong")
-        if not source.has_blockers:
-            yield Paragraph(source.format_sentence(figures.text))
-        yield FactList((*_maintenance_facts(figures, source), *_port_load_facts(figures, source)))
+    if figures is None:
+        return
+    title = render(Text("Node evacuation and failure"))
+    if source.site is None:
+        yield Heading(2, title, "traffic")
+    else:  # The site's name is the heading, and there is no third level.
+        yield Paragraph(title, "strong")
+    if not source.has_blockers:
+        yield Paragraph(source.format_sentence(figures.text))
+    yield FactList((*_maintenance_facts(figures, source), *_port_load_facts(figures, source)))
 
 
 def _maintenance_facts(figures: Traffic, source: DocumentSource) -> Iterable[Fact]:
@@ -100,8 +102,12 @@ def _port_load_facts(figures: Traffic, source: DocumentSource) -> Iterable[Fact]
 def cable_runs_by_site(source: DocumentSource) -> list[tuple[SiteDesign | None, tuple[CableRun, ...]]]:
     """Return the cable runs by site; a fleet has one entry per site and one for shared equipment."""
     design = source.offer.design
-    designs = [*((site, site.design) for site in design.per_site), (None, design)]
-    return [(site, _runs_with_switch_names(own, source)) for site, own in designs if own.cabling]
+    runs_by_site: list[tuple[SiteDesign | None, tuple[CableRun, ...]]] = [
+        (site, _runs_with_switch_names(site.design, source)) for site in design.per_site if site.design.cabling
+    ]
+    if design.cabling:
+        runs_by_site.append((None, _runs_with_switch_names(design, source)))
+    return runs_by_site
 
 
 def _runs_with_switch_names(design: Design, source: DocumentSource) -> tuple[CableRun, ...]:
@@ -129,12 +135,12 @@ def cable_cells(run: CableRun, source: DocumentSource) -> CableCells:
     """Return the table cells of a cable run."""
     formatter = source.formatter
     return CableCells(
-        run.number,
-        formatter.label_for(NETWORK_LABELS, run.network),
-        run.gbps,
-        describe_port_end(run.start, source),
-        describe_port_end(run.end, source),
-        truncate_line(formatter.render(run.text), _MAX_NAME_LENGTH),
+        number=run.number,
+        network=formatter.label_for(NETWORK_LABELS, run.network),
+        gbps=run.gbps,
+        start=describe_port_end(run.start, source),
+        end=describe_port_end(run.end, source),
+        description=truncate_line(formatter.render(run.text), _MAX_NAME_LENGTH),
     )
 
 
@@ -162,9 +168,9 @@ def _device_label(key: str, source: DocumentSource) -> str:
         return source.formatter.label_for(ENDPOINT_LABELS, key)
     for prefix, role in _ROLE_PREFIXES:
         if key == prefix or key.startswith(f"{prefix}-"):
-            return (
-                f"{source.formatter.label_for(ROLE_LABELS, role)} {key.removeprefix(prefix).removeprefix('-')}".rstrip()
-            )
+            role_name = source.formatter.label_for(ROLE_LABELS, role)
+            suffix = key.removeprefix(prefix).removeprefix("-")
+            return f"{role_name} {suffix}".rstrip()
     return key
 
 
@@ -175,11 +181,8 @@ def cabling_chapter(source: DocumentSource) -> Iterable[Block]:
     if not by_site:
         return
     yield Heading(1, render(Text("Cabling")), "cabling")
-    yield Paragraph(
-        render(
-            Text("One row per cable in the bill of materials. Nodes and switches are named as in the design diagram.")
-        )
-    )
+    intro = Text("One row per cable in the bill of materials. Nodes and switches are named as in the design diagram.")
+    yield Paragraph(render(intro))
     if source.offer.design.has_assumed_cabling:
         yield Paragraph(render(Text("Existing cables are not known and are not listed.")))
     rows_left = MAX_CABLE_ROWS
@@ -208,7 +211,9 @@ def _group_identical_sites(
     for site, runs in by_site:
         if site is None:
             yield [], runs
-        elif source.representative_sites[number := numbers[site.key]] == number:
+            continue
+        number = numbers[site.key]
+        if source.representative_sites[number] == number:
             yield source.identical_sites(number), runs
 
 
@@ -222,29 +227,36 @@ def _cabling_figures(site_name: str, runs: Sequence[CableRun], source: DocumentS
         if scene is None:
             continue
         name = truncate_line(location_name(site, formatter) or site_name, _MAX_NAME_LENGTH)
-        caption = (
-            Text("Cabling at {site}: one line per cable", site=name) if name else Text("Cabling: one line per cable")
-        )
-        description = cable_alt_text(site_runs, lambda key: _device_label(key, source), formatter)
-        alt_text = render(Text("{place}: {words}", place=name, words=description)) if name else description
+        caption = Text("Cabling: one line per cable")
+        alt_text = cable_alt_text(site_runs, lambda key: _device_label(key, source), formatter)
+        if name:
+            caption = Text("Cabling at {site}: one line per cable", site=name)
+            alt_text = render(Text("{place}: {words}", place=name, words=alt_text))
         yield Figure(scene, render(caption), alt_text)
 
 
 def _cabling_table(runs: Sequence[CableRun], source: DocumentSource) -> Table:
     render = source.formatter.render
     sites = {run.site for run in runs if run.site}
-    columns = (
+    has_site_column = len(sites) > 1
+    columns = [
         Column(render(Text("No.")), "number"),
         Column(render(Text("Network")), weight=1.2),
         Column("Gbit/s", "number"),
-        *((Column(render(Text("Site"))),) if len(sites) > 1 else ()),
+    ]
+    if has_site_column:
+        columns.append(Column(render(Text("Site"))))
+    columns += (
         Column(render(Text("From")), weight=2),
         Column(render(Text("To")), weight=2),
         Column(render(Text("Cable")), weight=1.6, muted=True),
     )
     rows = []
     for run in runs:
-        number, network, gbps, *rest = cable_cells(run, source)
-        site = (location_name(run.site, source.formatter) or "–",) if len(sites) > 1 else ()
-        rows.append(Row((number, network, gbps, *site, *rest)))
-    return Table(columns, tuple(rows), heading_column=0)
+        cable = cable_cells(run, source)
+        cells: list[int | str] = [cable.number, cable.network, cable.gbps]
+        if has_site_column:
+            cells.append(location_name(run.site, source.formatter) or "–")
+        cells += (cable.start, cable.end, cable.description)
+        rows.append(Row(tuple(cells)))
+    return Table(tuple(columns), tuple(rows), heading_column=0)

@@ -20,7 +20,10 @@ def changes_chapter(source: DocumentSource) -> Iterable[Block]:
     if offer.changed_answers:
         answers = "; ".join(map(source.format_sentence, offer.changed_answers))
         yield Paragraph(render(Text("Requirements and terms: {changes}.", changes=answers)))
-    yield _changes_table(source) if offer.changes else Paragraph(render(Text("Quantities and prices are unchanged.")))
+    if offer.changes:
+        yield _changes_table(source)
+    else:
+        yield Paragraph(render(Text("Quantities and prices are unchanged.")))
 
 
 def _changes_table(source: DocumentSource) -> Table:

@@ -35,12 +35,16 @@ class OfferChoice:
 def list_choices(source: DocumentSource) -> list[OfferChoice]:
     """Return all possible additions, remedies first."""
     offer = source.offer
-    remedy_positions = {position for remedy in offer.remedies for position in remedy.positions}
-    lines = [line for line in offer.lines if line.priced and line.kind in ("optional", "alternative")]
-    return [
-        *(_remedy_choice(source, remedy) for remedy in offer.remedies),
-        *(_option_choice(source, line) for line in lines if line.position not in remedy_positions),
-    ]
+    choices = []
+    remedy_positions: set[str] = set()
+    for remedy in offer.remedies:
+        choices.append(_remedy_choice(source, remedy))
+        remedy_positions.update(remedy.positions)
+    for line in offer.lines:
+        is_option = line.priced and line.kind in ("optional", "alternative")
+        if is_option and line.position not in remedy_positions:
+            choices.append(_option_choice(source, line))
+    return choices
 
 
 def assign_letters(choices: Sequence[OfferChoice]) -> Iterator[tuple[str, OfferChoice]]:
@@ -52,15 +56,20 @@ def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
     formatter = source.formatter
 
     def format_amount(amount: Decimal) -> str:
+        if not amount:
+            return ""
         if remedy.estimated and not remedy.positions:
-            return formatter.render(
-                Text("about {amount}", amount=formatter.with_currency(formatter.number(round_to_two_digits(amount))))
-            )
+            rounded = formatter.with_currency(formatter.number(round_to_two_digits(amount)))
+            return formatter.render(Text("about {amount}", amount=rounded))
         return formatter.estimate(amount)
 
-    once, yearly = (format_amount(amount) if amount else "" for amount in (remedy.once_net, remedy.per_year_net))
     return OfferChoice(
-        formatter.render(remedy.title), formatter.render(remedy.effect), once, yearly, bool(remedy.positions), remedy
+        title=formatter.render(remedy.title),
+        note=formatter.render(remedy.effect),
+        once=format_amount(remedy.once_net),
+        per_year=format_amount(remedy.per_year_net),
+        orderable=bool(remedy.positions),
+        remedy=remedy,
     )
 
 
@@ -69,33 +78,45 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
     offer = source.offer
     formatter = source.formatter
     render = source.formatter.render
-    title = truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH)
-    change = line.difference_net or ZERO
     base = next((other for other in offer.lines if other.position == line.base), None)
-    item = filter(None, (render(Text("Item {number}", number=line.position)), line_location(source, line)))
-    notes = [", ".join(item), truncate_line(line.note, MAX_NAME_LENGTH)]
-    if base is not None:
-        notes[1] = render(
-            Text("instead of: {item}", item=truncate_line(source.format_sentence(base.text), MAX_NAME_LENGTH))
-        )
+
+    item_number = render(Text("Item {number}", number=line.position))
+    notes = [", ".join(filter(None, (item_number, line_location(source, line))))]
+    if base is None:
+        notes.append(truncate_line(line.note, MAX_NAME_LENGTH))
+    else:
+        base_name = truncate_line(source.format_sentence(base.text), MAX_NAME_LENGTH)
+        notes.append(render(Text("instead of: {item}", item=base_name)))
+
+    change = line.difference_net or ZERO
+    is_one_off = line.per == "once"
     if line.on_request:
         amount = render(Text("on request"))
     elif base is not None and base.per != line.per:
+        # One of the two is one-off and the other yearly, so the difference fits neither column.
         amount = ""
         notes.append(f"{render(Text('Change in total'))} {formatter.estimate(change, signed=True)}")
     else:
-        amount = formatter.estimate(
-            change if line.per == "once" else to_cents(change / offer.years), signed=base is not None
-        )
-    amounts = (amount, "") if line.per == "once" else ("", amount)
-    return OfferChoice(title, " · ".join(filter(None, notes)), *amounts, orderable=not line.on_request)
+        change_per_period = change if is_one_off else to_cents(change / offer.years)
+        amount = formatter.estimate(change_per_period, signed=base is not None)
+    return OfferChoice(
+        title=truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH),
+        note=" · ".join(filter(None, notes)),
+        once=amount if is_one_off else "",
+        per_year="" if is_one_off else amount,
+        orderable=not line.on_request,
+    )
 
 
 def remedy_label(source: DocumentSource, letter: str, choice: OfferChoice) -> str:
     """Return a remedy's letter and price as a label."""
     render = source.formatter.render
-    yearly = choice.per_year and render(Text("{amount} a year", amount=choice.per_year))
-    price = " + ".join(filter(None, (choice.once, yearly))) or source.formatter.estimate(ZERO)
+    amounts = []
+    if choice.once:
+        amounts.append(choice.once)
+    if choice.per_year:
+        amounts.append(render(Text("{amount} a year", amount=choice.per_year)))
+    price = " + ".join(amounts) if amounts else source.formatter.estimate(ZERO)
     return render(Text("Option {letter}: {price}", letter=letter, price=price))
 
 
@@ -105,30 +126,23 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
         return
     render = source.formatter.render
     yield Heading(2, render(Text("Optional extras")), CHOICES_ANCHOR, front_matter=True)
-    orderable = any(choice.orderable for choice in choices[:MAX_CHOICES]) and not source.is_self_assessment
-    first_column = 0 if orderable else 1
+    has_tick_boxes = any(choice.orderable for choice in choices[:MAX_CHOICES]) and not source.is_self_assessment
+    first_column = 0 if has_tick_boxes else 1
     columns = (
         Column("", weight=18),
         Column("", weight=16, muted=True),
         Column("", weight=284, strong=True),
-        Column(render(Text("one-off")), "money", 88),
-        Column(render(Text("per year")), "money", 84),
+        Column(render(Text("one-off")), "money", weight=88),
+        Column(render(Text("per year")), "money", weight=84),
     )
-    rows = tuple(
-        Row(
-            (
-                CHECKBOX if choice.orderable else "",
-                letter,
-                choice.title,
-                choice.once or UNKNOWN_MARK,
-                choice.per_year or UNKNOWN_MARK,
-            )[first_column:],
-            note=choice.note,
-            links=(None, None, None, *["bill" if choice.orderable else "findings"] * 2)[first_column:],
-        )
-        for letter, choice in assign_letters(choices)
-    )
-    yield Table(columns[first_column:], rows, heading_column=2 - first_column, plain=True)
+    rows = []
+    for letter, choice in assign_letters(choices):
+        tick_box = CHECKBOX if choice.orderable else ""
+        cells = (tick_box, letter, choice.title, choice.once or UNKNOWN_MARK, choice.per_year or UNKNOWN_MARK)
+        price_link = "bill" if choice.orderable else "findings"
+        links = (None, None, None, price_link, price_link)
+        rows.append(Row(cells[first_column:], note=choice.note, links=links[first_column:]))
+    yield Table(columns[first_column:], tuple(rows), heading_column=2 - first_column, plain=True)
     if not source.is_self_assessment:
         yield Paragraph(" ".join(map(render, _small_print(choices))), "small")
 
@@ -140,7 +154,6 @@ def _small_print(choices: Sequence[OfferChoice]) -> Iterator[Text]:
             yield Text("Items without a tick box can be added to the offer on request.")
         else:
             yield Text("We can add these to the offer on request.")
-    if len(choices) > MAX_CHOICES:
-        yield Text(
-            "The bill of materials has {n:more optional item|more optional items}.", n=len(choices) - MAX_CHOICES
-        )
+    omitted = len(choices) - MAX_CHOICES
+    if omitted > 0:
+        yield Text("The bill of materials has {n:more optional item|more optional items}.", n=omitted)

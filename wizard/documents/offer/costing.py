@@ -33,9 +33,8 @@ def costing_chapters(source: DocumentSource) -> Iterable[Block]:
     yield _margin_figures(source, offer.costing)
     for remark in offer.remarks:
         if remark.level == "blocker":
-            yield NoteBlock(
-                "blocker", source.formatter.label_for(LEVEL_LABELS, "blocker"), source.format_sentence(remark.text)
-            )
+            label = source.formatter.label_for(LEVEL_LABELS, "blocker")
+            yield NoteBlock("blocker", label, source.format_sentence(remark.text))
     yield _costing_table(source, offer.costing)
     notes = tuple(Row((source.format_sentence(remark.text),)) for remark in offer.remarks if remark.level == "note")
     if notes:
@@ -47,19 +46,14 @@ def _margin_figures(source: DocumentSource, costing: Costing) -> KeyFigures:
     render = source.formatter.render
     formatter = source.formatter
     margin = UNKNOWN_MARK if costing.margin_percent is None else f"{formatter.number(costing.margin_percent)} %"
-    floor = costing.floor_percent
+    if costing.floor_percent is not None:
+        margin = render(Text("{margin}, minimum {floor:number} %", margin=margin, floor=costing.floor_percent))
     unknown = render(Text("Items without a known purchase price: {n}", n=costing.unknown)) if costing.unknown else ""
     return KeyFigures(
         (
             KeyFigure(render(Text("Cost, net")), formatter.money(costing.cost_net), unknown),
             KeyFigure(render(Text("Revenue, net")), formatter.money(costing.net), render(Text("after all discounts"))),
-            KeyFigure(
-                render(Text("Margin")),
-                formatter.money(costing.margin_net),
-                margin
-                if floor is None
-                else render(Text("{margin}, minimum {floor:number} %", margin=margin, floor=floor)),
-            ),
+            KeyFigure(render(Text("Margin")), formatter.money(costing.margin_net), margin),
         )
     )
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
 from wizard.documents.blocks import CoverBlock, Fact, KeyFigure, Table
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.parties import address_lines, reference_facts, sender_lines
@@ -14,45 +16,51 @@ from wizard.model.values.text import Text
 
 def build_cover(source: DocumentSource, title: str) -> CoverBlock:
     offer = source.offer
-    render = source.formatter.render
-    unpriced = source.edition == "annex" or offer.check_only
-    facts = [Fact(render(Text("Date")), source.format_date(offer.date))]
-    number = Text("Number") if source.is_self_assessment or offer.check_only else Text("Offer number")
-    facts.insert(0, Fact(render(number), format_offer_number(source)))
-    if not unpriced and not source.is_self_assessment:
-        facts.append(
-            Fact(
-                render(Text("Binding until") if offer.mode == "tender" else Text("Valid until")),
-                source.format_date(offer.valid_until),
-            )
-        )
-    if offer.project.customer.contact:
-        facts.insert(
-            0,
-            Fact(render(Text("For the attention of")), truncate_line(offer.project.customer.contact, MAX_NAME_LENGTH)),
-        )
-    if address := address_lines(offer.project.customer.address):
-        facts.insert(0, Fact(render(Text("Address")), ", ".join(address)))
-    facts += reference_facts(source)
-    if sender := sender_lines(source):
-        facts.append(Fact(render(Text("Prepared by") if offer.check_only else Text("Offered by")), " · ".join(sender)))
-    if offer.contact.said:
-        facts.append(Fact(render(Text("Your contact")), format_contact(source)))
-    caveats = [] if offer.caveat is None else [render(offer.caveat)]
-    label = "" if unpriced else " ".join((*caveats, *example_price_notes(source)))
+    is_annex = source.edition == "annex"
+    has_price = not (is_annex or offer.check_only)
+    is_quote = has_price and not source.is_self_assessment
+    has_small_print = not (is_annex or source.is_self_assessment)
     return CoverBlock(
         eyebrow=eyebrow_text(source),
         title=title,
         customer=truncate_line(offer.project.customer.name, MAX_NAME_LENGTH),
         vendor=truncate_line(offer.vendor, MAX_NAME_LENGTH),
-        label=label,
-        facts=tuple(facts),
+        label=" ".join(_price_caveats(source)) if has_price else "",
+        facts=tuple(_cover_facts(source, with_validity=is_quote)),
         figures=_cover_figures(source),
-        sums=Table((), ()) if unpriced or source.is_self_assessment else totals_table(source),
-        small_print=()
-        if source.edition == "annex" or source.is_self_assessment
-        else (" ".join(validity_notes(source)),),
+        sums=totals_table(source) if is_quote else Table((), ()),
+        small_print=(" ".join(validity_notes(source)),) if has_small_print else (),
     )
+
+
+def _price_caveats(source: DocumentSource) -> Iterator[str]:
+    if source.offer.caveat is not None:
+        yield source.formatter.render(source.offer.caveat)
+    yield from example_price_notes(source)
+
+
+def _cover_facts(source: DocumentSource, *, with_validity: bool) -> Iterator[Fact]:
+    """Yield the recipient, the document's number and dates, the customer's references and the sender."""
+    offer = source.offer
+    customer = offer.project.customer
+    render = source.formatter.render
+    if address := address_lines(customer.address):
+        yield Fact(render(Text("Address")), ", ".join(address))
+    if customer.contact:
+        yield Fact(render(Text("For the attention of")), truncate_line(customer.contact, MAX_NAME_LENGTH))
+    is_report = source.is_self_assessment or offer.check_only
+    number_label = Text("Number") if is_report else Text("Offer number")
+    yield Fact(render(number_label), format_offer_number(source))
+    yield Fact(render(Text("Date")), source.format_date(offer.date))
+    if with_validity:
+        validity_label = Text("Binding until") if source.is_bid else Text("Valid until")
+        yield Fact(render(validity_label), source.format_date(offer.valid_until))
+    yield from reference_facts(source)
+    if sender := sender_lines(source):
+        sender_label = Text("Prepared by") if offer.check_only else Text("Offered by")
+        yield Fact(render(sender_label), " · ".join(sender))
+    if offer.contact.said:
+        yield Fact(render(Text("Your contact")), format_contact(source))
 
 
 def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
@@ -62,8 +70,12 @@ def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
         verdict = source.offer.assessment.existing
         if verdict is None or source.offer.is_specified:
             return ()
-        texts = (Text("Are your servers sufficient?"), verdict.answer, verdict.because)
-        return (KeyFigure(*map(source.format_sentence, texts)),)
+        verdict_figure = KeyFigure(
+            label=source.format_sentence(Text("Are your servers sufficient?")),
+            value=source.format_sentence(verdict.answer),
+            note=source.format_sentence(verdict.because),
+        )
+        return (verdict_figure,)
     return estimated_price_figures(source) if source.is_self_assessment else _total_figures(source)
 
 

@@ -78,24 +78,27 @@ def datacenter_manager_section(source: DocumentSource) -> Iterator[Block]:
     A brief offer names only the functions, and does not count a standby cluster.
     """
     design = source.offer.design
-    if not (design.is_fleet or (not source.is_brief and len(design.clusters) > 1)):
+    if not design.is_fleet and (source.is_brief or len(design.clusters) <= 1):
         return
     render = source.formatter.render
     updates = _OFFLINE_UPDATES if source.offer.project.air_gapped else _UPDATES
-    has_ceph = any(cluster.design.quorum.monitors for cluster in design.clusters)
-    functions = (updates, *[_CEPH_MONITORING] * has_ceph, *_OTHER_FUNCTIONS)
+    functions = [updates]
+    if any(cluster.design.quorum.monitors for cluster in design.clusters):
+        functions.append(_CEPH_MONITORING)
+    functions += _OTHER_FUNCTIONS
     yield Heading(2, render(Text("Proxmox Datacenter Manager")), "datacenter-manager", kept_blocks=1)
     if source.is_brief:
         text = Text("It manages all clusters: {functions}. The technical annex lists what the network must allow.")
-        yield Paragraph(render(text.filled(functions=join_texts((one.benefit for one in functions), "; "))))
+        benefits = join_texts((function.benefit for function in functions), "; ")
+        yield Paragraph(render(text.filled(functions=benefits)))
         return
-    yield Table(
-        (Column(render(Text("What it provides"))), Column(render(Text("What the network must allow")), weight=2.8)),
-        tuple(
-            Row((render(function.benefit), render(function.needs)), links=(source_url(function.source), None))
-            for function in functions
-        ),
-        keep_together=True,
-        heading_column=0,
+    columns = (
+        Column(render(Text("What it provides"))),
+        Column(render(Text("What the network must allow")), weight=2.8),
     )
+    rows = tuple(
+        Row((render(function.benefit), render(function.needs)), links=(source_url(function.source), None))
+        for function in functions
+    )
+    yield Table(columns, rows, keep_together=True, heading_column=0)
     yield Paragraph(render(_NOTE), "small")

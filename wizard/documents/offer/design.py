@@ -26,6 +26,7 @@ from wizard.documents.offer.network import network_chapter, recovery_chapter
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import STORAGE_LABELS, TOPOLOGY_LABELS
 from wizard.model.parts.erasure import chunks_of
+from wizard.model.results.design import SiteDesign
 from wizard.model.results.design_names import design_label
 from wizard.model.results.failures import ASSUMED_CABLING_NOTICE
 from wizard.model.results.loads import resource_loads
@@ -52,16 +53,18 @@ _PLACEMENT_TEXTS = {
 
 def design_chapters(source: DocumentSource) -> Iterable[Block]:
     """Yield all chapters that describe the design."""
-    if source.offer.design.nodes:
+    design = source.offer.design
+    if design.nodes:
         yield from _overview_chapter(source)
-    if source.offer.design.has_nodes:
+    if design.has_nodes:
         yield from _storage_section(source)
         yield from _failure_reserve_section(source)
         yield from gpu_section(source)
         yield from network_chapter(source)
         yield from recovery_chapter(source)
     yield from rack_chapter(source)
-    if source.offer.design.includes_backup or (source.offer.design.has_nodes and not source.offer.design.keeps_servers):
+    is_all_new = design.has_nodes and not design.keeps_servers
+    if design.includes_backup or is_all_new:
         yield from backup_chapter(source)
 
 
@@ -109,19 +112,20 @@ def _fleet_table(source: DocumentSource) -> Table:
         )
         site_source = source.for_site(number)
         design = site.design
-        figure_links = (
-            site_source.link_to(design.compute.cores_after_failure),
-            site_source.link_to(resource_loads(design)["storage"].there),
-        )
-        rows.append(Row(cells, links=(None, None, *figure_links, site_source.link_to(design.price.total_net))))
+        nodes_link = site_source.link_to(design.compute.cores_after_failure)
+        usable_link = site_source.link_to(resource_loads(design)["storage"].there)
+        price_link = site_source.link_to(design.price.total_net)
+        rows.append(Row(cells, links=(None, None, nodes_link, usable_link, price_link)))
     rows += _fleet_total_rows(source)
+    usable_title = render(Text("Usable"))
+    usable_column = Column(usable_title, "size")
+    if source.offer.design.storage.pools:  # The cells are then texts that name each pool.
+        usable_column = Column(usable_title, weight=2)
     columns = (
         Column(render(Text("Cluster")), weight=2),
         Column(render(Text("Topology")), weight=2),
         Column(render(Text("Nodes")), "number"),
-        Column(render(Text("Usable")), weight=2)
-        if source.offer.design.storage.pools
-        else Column(render(Text("Usable")), "size"),
+        usable_column,
         Column(render(Text("Total, net ({currency})", currency=formatter.currency)), "money"),
     )
     return Table(columns, tuple(rows))
@@ -144,14 +148,13 @@ def _fleet_total_rows(source: DocumentSource) -> Iterable[Row]:
     total = design.price.total_net
     total_link = source.link_to(design.price.total_net)
     shared = total - sum((site.design.price.total_net * site.count for site in design.per_site), ZERO)
-    if len(design.per_site) > MAX_DESIGN_ROWS:
-        yield Row(
-            (render(Text("and {n:more row|more rows}", n=len(design.per_site) - MAX_DESIGN_ROWS)), "", None, None, "")
-        )
+    omitted = len(design.per_site) - MAX_DESIGN_ROWS
+    if omitted > 0:
+        yield Row((render(Text("and {n:more row|more rows}", n=omitted)), "", None, None, ""))
     elif shared:
         yield Row(
             (render(Text("Shared by all clusters")), "", None, None, source.money_cell(shared)),
-            links=(*[None] * 4, total_link),
+            links=(None, None, None, None, total_link),
         )
     nodes = sum(node_set.count for node_set in design.nodes if node_set.role == "compute")
     usable = "" if design.standby_nodes else _usable_cell(design.storage, source)  # Standby capacity is not added.
@@ -169,27 +172,24 @@ def _storage_section(source: DocumentSource) -> Iterable[Block]:
     yield Heading(2, render(Text("Storage")), "storage")
     facts = [
         Fact(render(Text("Kind")), describe_storage_kinds(storage, source)),
-        Fact(
-            render(Text("Layout")),
-            truncate_line(_describe_layout(storage, source), 200) or "–",
-        ),
+        Fact(render(Text("Layout")), truncate_line(_describe_layout(storage, source), 200) or "–"),
     ]
     if storage.array is not None:
         facts.append(Fact(render(Text("Storage system")), truncate_line(formatter.part_name(storage.array), 200)))
-        facts.append(
-            Fact(render(Text("RAID")), " + ".join(formatter.drive_layout(pool.layout) for pool in storage.pools))
-        )
+        layouts = " + ".join(formatter.drive_layout(pool.layout) for pool in storage.pools)
+        facts.append(Fact(render(Text("RAID")), layouts))
     limit = Fact(render(Text("Limit of the usable capacity")), source.format_sentence(storage.limited_by))
     yield FactList((*facts, *_redundancy_facts(storage, source), limit))
-    if (settings := describe_ceph_settings(storage)) is not None:
+    settings = describe_ceph_settings(storage)
+    if settings is not None:
         yield Paragraph(render(settings), "small")
 
 
 def _redundancy_facts(storage: Storage, source: DocumentSource) -> Iterator[Fact]:
     formatter = source.formatter
     render = formatter.render
-    if (profile := storage.erasure_profile) is not None:
-        yield from _erasure_facts(storage, profile, source)
+    if storage.erasure_profile is not None:
+        yield from _erasure_facts(storage, storage.erasure_profile, source)
         return
     if storage.kind != "external":  # An external array manages its own redundancy.
         yield Fact(render(Text("Replicas")), formatter.number(storage.copies), source.link_to(storage.nominal_bytes))
@@ -199,7 +199,9 @@ def _redundancy_facts(storage: Storage, source: DocumentSource) -> Iterator[Fact
 
 def describe_storage_kinds(storage: Storage, source: DocumentSource) -> str:
     """Return the kind of the storage, or of each of its pools if they differ."""
-    kinds = dict.fromkeys(pool.kind for pool in storage.pools) if storage.erasure_profile else (storage.kind,)
+    if not storage.erasure_profile:
+        return source.formatter.label_for(STORAGE_LABELS, storage.kind)
+    kinds = dict.fromkeys(pool.kind for pool in storage.pools)
     return "; ".join(source.formatter.label_for(STORAGE_LABELS, kind) for kind in kinds)
 
 
@@ -214,7 +216,8 @@ def _erasure_facts(storage: Storage, profile: str, source: DocumentSource) -> It
     )
     yield Fact(render(Text("Erasure coding")), render(coding))
     replicas = Text("{n}; writes need {least}", n=storage.copies, least=storage.min_size)
-    yield Fact(render(Text("Replicas of the metadata") if storage.erasure else Text("Replicas")), render(replicas))
+    label = Text("Replicas of the metadata") if storage.erasure else Text("Replicas")
+    yield Fact(render(label), render(replicas))
     if any(pool.shares_drives for pool in storage.pools):
         text = Text("Replicated and erasure-coded data use the same drives; each pool is shown with its own share.")
         yield Fact(render(Text("Shared drives")), render(text))
@@ -223,13 +226,14 @@ def _erasure_facts(storage: Storage, profile: str, source: DocumentSource) -> It
 def _describe_layout(storage: Storage, source: DocumentSource) -> str:
     """Return the drive layout of each pool or, for a storage system, its protocol."""
     formatter = source.formatter
-    texts = []
-    for pool in stated_pools(storage) if storage.array is None else (storage,):
-        if pool.shares_drives:
-            continue
+
+    def describe(pool: Storage) -> str:
         layout = formatter.drive_layout(formatter.label_for(STORAGE_LABELS, pool.layout))
-        texts.append(formatter.render(with_pool_name(pool.medium, Text("{name}", name=layout))))
-    return "; ".join(texts)
+        return formatter.render(with_pool_name(pool.medium, Text("{name}", name=layout)))
+
+    if storage.array is not None:
+        return "" if storage.shares_drives else describe(storage)
+    return "; ".join(describe(pool) for pool in stated_pools(storage) if not pool.shares_drives)
 
 
 def _failure_reserve_section(source: DocumentSource) -> Iterable[Block]:
@@ -246,28 +250,34 @@ def _describe_failure_reserve(source: DocumentSource) -> str:
     placement = source.format_sentence(_PLACEMENT_TEXTS.get(placed.template, placed)).rstrip(".")
     placement = placement[:1].upper() + placement[1:]
     design = source.offer.design
-    site_reserves = [
-        site.design.compute.plans_failure
-        for site in design.main_cluster.active_sites
-        for _ in range(site.count * max(1, len(site.design.rooms)))
-    ]
-    if any(site_reserves) and not all(site_reserves):
-        text = Text("Clusters with a failover reserve: {n} of {all}. {placed}.")
-        return render(text.filled(n=sum(site_reserves), all=len(site_reserves), placed=placement))
-    if site_reserves and not any(site_reserves):
-        return render(Text("No cluster has a failover reserve."))
-    if site_reserves:
-        return render(Text("Each cluster has its own failover reserve. {placed}.", placed=placement))
+    if design.main_cluster.active_sites:
+        return render(_describe_site_reserves(design.main_cluster.active_sites, placement))
     if not source.plans_failure:
-        return render(
-            Text(
-                "The design does not allow for a node failure: if a node fails, its VMs stay down until it is repaired."
-            )
+        text = Text(
+            "The design does not allow for a node failure: if a node fails, its VMs stay down until it is repaired."
         )
+        return render(text)
     nodes = source.formatter.quantity(compute.failures_tolerated, "nodes")
     if design.recovery.site_loss_survived:
         return render(Text("Sized for the loss of an entire site ({nodes}). {placed}.", nodes=nodes, placed=placement))
     return render(Text("Sized for the failure of {nodes}. {placed}.", nodes=nodes, placed=placement))
+
+
+def _describe_site_reserves(sites: Iterable[SiteDesign], placement: str) -> Text:
+    """Say how many sites have a failover reserve. Each identical branch counts, and each room of a cluster."""
+    total = 0
+    with_reserve = 0
+    for site in sites:
+        count = site.count * max(1, len(site.design.rooms))
+        total += count
+        if site.design.compute.plans_failure:
+            with_reserve += count
+    if with_reserve == 0:
+        return Text("No cluster has a failover reserve.")
+    if with_reserve == total:
+        return Text("Each cluster has its own failover reserve. {placed}.", placed=placement)
+    text = Text("Clusters with a failover reserve: {n} of {all}. {placed}.")
+    return text.filled(n=with_reserve, all=total, placed=placement)
 
 
 def rack_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -284,9 +294,13 @@ def rack_chapter(source: DocumentSource) -> Iterable[Block]:
     if source.offer.design.keeps_servers:
         caption = Text("New equipment in the rack, heights to scale; existing machines are not shown")
     # The racks of further locations get a second row; those of one large cluster all look alike.
-    shown = all_racks[: MAX_DRAWN_RACKS * (2 if source.offer.design.has_several_locations else 1)]
-    half = ceil(len(shown) / 2)
-    for racks in (shown[:half], shown[half:]) if len(shown) > MAX_DRAWN_RACKS else (shown,):
+    max_rows = 2 if source.offer.design.has_several_locations else 1
+    shown = all_racks[: MAX_DRAWN_RACKS * max_rows]
+    rack_rows = [shown]
+    if len(shown) > MAX_DRAWN_RACKS:
+        half = ceil(len(shown) / 2)
+        rack_rows = [shown[:half], shown[half:]]
+    for racks in rack_rows:
         yield Figure(rack_scene(racks, formatter, source.measure), render(caption), rack_alt_text(racks, formatter))
     if len(all_racks) > len(shown):
         yield Paragraph(render(Text("and {n:more rack|more racks}", n=len(all_racks) - len(shown))), "small")

@@ -60,6 +60,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language, Text
 
 _ChapterBuilder = Callable[[DocumentSource], Iterable[Block]]
+_SHORT_FINGERPRINT_LENGTH = 16
 
 
 def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple[_ChapterBuilder, object], ...]:
@@ -71,6 +72,12 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     is_annex = source.edition == "annex"
     is_sale = is_offer and not offer.check_only
     has_early_findings = is_sale and not has("advice")  # Warnings alone follow the sizing.
+    has_late_findings = not has_early_findings and (has("advice") or not is_annex)
+    has_existing_servers = not is_report and (has("design") or has("glance") or offer.check_only)
+    has_extension_options = has("topologies") and not is_annex and not offer.check_only
+    has_exploration = not (is_annex or is_report or source.is_bid or offer.is_configured)
+    has_assumptions = has("assumptions") or (offer.check_only and not is_report)
+    has_price_dates = is_offer and has("prices") and any(line.quoted for line in offer.lines)
     return (
         (sizing_chapter, True),
         (findings_chapter, has_early_findings),
@@ -85,23 +92,20 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
         (costing_chapters, is_sale),
         (partial(_free_software_chapter, brand), _has_software_text(brand, source)),
         (requirements_chapter, has("request")),
-        (existing_servers_chapter, not is_report and (has("design") or has("glance") or offer.check_only)),
+        (existing_servers_chapter, has_existing_servers),
         (design_chapters, has("design")),
         (drill_chapter, has("drill")),
         (growth_chapter, has("growth")),
         (technical_data_chapter, is_offer),
-        (extension_options_chapter, has("topologies") and not is_annex and not offer.check_only),
-        (exploration_chapter, not (is_annex or is_report or source.is_bid or offer.is_configured)),
-        (findings_chapter, not has_early_findings and (has("advice") or not is_annex)),
+        (extension_options_chapter, has_extension_options),
+        (exploration_chapter, has_exploration),
+        (findings_chapter, has_late_findings),
         (topologies_chapter, source.is_search_result and has("topologies")),
-        (  # Changed rules are always disclosed.
-            assumptions_chapter,
-            has("assumptions") or (offer.check_only and not is_report) or offer.assessment.rules_changed,
-        ),
+        (assumptions_chapter, has_assumptions or offer.assessment.rules_changed),  # Changed rules are always disclosed.
         (calculation_chapter, has("calculations")),
         (rules_chapter, has("calculations")),
         (cabling_chapter, has("cabling")),
-        (price_validity_chapter, is_offer and has("prices") and any(line.quoted for line in offer.lines)),
+        (price_validity_chapter, has_price_dates),
         (search_chapter, source.is_search_result and has("calculations")),
     )
 
@@ -141,21 +145,19 @@ def offer_document(
     """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
     source = replace(offer_source(offer, language, measure, edition), chapters=chapters)
     offer = source.offer
-    printed = with_equal_sites_merged(source.offer, source.formatter, is_short=source.is_brief)
-    source = replace(source, offer=printed, merge_identical_sites=True)
+    merged_offer = with_equal_sites_merged(offer, source.formatter, is_short=source.is_brief)
+    source = replace(source, offer=merged_offer, merge_identical_sites=True)
     render = source.formatter.render
     title = truncate_line(offer.project.title, MAX_NAME_LENGTH) or render(default_title(source))
     blocks = bill_blocks(source) if source.is_bill else _document_blocks(source, brand, title)
     document_name = format_document_name(source)
     customer = truncate_line(offer.project.customer.name, 60)
-    footer = Text("{title} · fingerprint {print}", title=document_name, print=offer.assessment.fingerprint[:16])
-    has_fingerprint = source.has_chapter("calculations") or not (source.has_decision_pages or source.is_bill)
     return Document(
         title=f"{document_name}: {title}",
         author=truncate_line(offer.vendor, MAX_NAME_LENGTH) or "Rackwright",
         subject=render(Text("{document} for {customer}", document=document_name, customer=customer or "–")),
         running_title=" · ".join(part for part in (title, customer) if part),
-        footer=render(footer) if has_fingerprint else document_name,
+        footer=_footer(source, document_name),
         page_template=render(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
         date=offer.date,
         language=language,
@@ -163,6 +165,14 @@ def offer_document(
         stamp=page_stamp(source),
         paper_size=offer.paper_size,
     )
+
+
+def _footer(source: DocumentSource, document_name: str) -> str:
+    has_cover = not (source.has_decision_pages or source.is_bill)
+    if not (has_cover or source.has_chapter("calculations")):
+        return document_name
+    fingerprint = source.offer.assessment.fingerprint[:_SHORT_FINGERPRINT_LENGTH]
+    return source.formatter.render(Text("{title} · fingerprint {print}", title=document_name, print=fingerprint))
 
 
 def _self_assessment_notice(source: DocumentSource) -> Iterable[Block]:
@@ -175,9 +185,10 @@ def offer_source(
     offer: Offer, language: Language, measure: TextMeasurer = fonts.measure_label, edition: Edition = "complete"
 ) -> DocumentSource:
     """Return the data source for a document's chapters."""
-    coarse = edition == "self-assessment" or offer.self_assessment
-    shown = supplier_request(offer, language) if edition == "request" else apply_package_price(offer)
-    return DocumentSource(shown, Formatter(language, offer.assessment.currency, coarse), measure, edition)
+    is_self_assessment = edition == "self-assessment" or offer.self_assessment
+    shown_offer = supplier_request(offer, language) if edition == "request" else apply_package_price(offer)
+    formatter = Formatter(language, offer.assessment.currency, approximate=is_self_assessment)
+    return DocumentSource(shown_offer, formatter, measure, edition)
 
 
 def _cover_letter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:
@@ -213,11 +224,12 @@ def _terms_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Bloc
 
 def _number_headings(blocks: Iterable[Block]) -> Iterable[Block]:
     """Number the headings: 1, 1.1, 1.2, 2 …"""
-    chapter = section = 0
+    chapter = 0
+    section = 0
     for block in blocks:
         if isinstance(block, Heading) and block.is_numbered and not block.front_matter:
             if block.level == 1:
-                chapter = chapter + 1
+                chapter += 1
                 section = 0
                 block = replace(block, text=f"{chapter}\u2002{block.text}")
             else:

@@ -39,12 +39,11 @@ def drill_chapter(source: DocumentSource) -> Iterator[Block]:
     yield from (Paragraph(render(notice)) for notice in drill_notices(source.offer.design))
     rows = []
     for state, group in groupby(failures, lambda failure: failure.state):
-        rows.append(Row((render(SERVICE_STATE_LABELS[state]), *[""] * (len(_COLUMN_WEIGHTS) - 1)), "group"))
+        rows.append(Row((render(SERVICE_STATE_LABELS[state]), "", "", "", ""), "group"))
         rows += [_failure_row(failure, source) for failure in group]
-    headings = zip(
-        (FAILURE_HEADING, Text("Interruption"), *DRILL_QUESTIONS[2:], REMEDY_HEADING), _COLUMN_WEIGHTS, strict=True
-    )
-    columns = tuple(Column(render(title), weight=weight) for title, weight in headings)
+    _, _, data_question, further_question = DRILL_QUESTIONS
+    titles = (FAILURE_HEADING, Text("Interruption"), data_question, further_question, REMEDY_HEADING)
+    columns = tuple(Column(render(title), weight=weight) for title, weight in zip(titles, _COLUMN_WEIGHTS, strict=True))
     yield Table(columns, tuple(rows), heading_column=0, dense=True)
     note = Text(
         "Each row shows the worst case of its type, with the current VMs. “One power feed” assumes two separate feeds "
@@ -56,18 +55,16 @@ def drill_chapter(source: DocumentSource) -> Iterator[Block]:
 
 
 def _failure_row(failure: Failure, source: DocumentSource) -> Row:
-    _, interruption, *others = (answer.short for answer in drill_answers(failure))
+    _, pause, data, further = drill_answers(failure)
+    interruption = pause.short
     guests = failure.guests
     if failure.state == "runs":
         interruption = Text("none")
     elif guests.down and (guests.run or guests.restart):
         interruption = Text("{answer}; {n:VM stops|VMs stop}", answer=interruption, n=guests.down)
-    return Row(
-        (
-            truncate_line(source.format_sentence(failure.title), 120),
-            *map(source.format_sentence, (interruption, *others, failure.remedy)),
-        )
-    )
+    title = truncate_line(source.format_sentence(failure.title), 120)
+    answers = (interruption, data.short, further.short, failure.remedy)
+    return Row((title, *map(source.format_sentence, answers)))
 
 
 def _downtime_section(downtime: Downtime, source: DocumentSource) -> Iterator[Block]:

@@ -57,7 +57,8 @@ def describe_existing_verdict(source: DocumentSource, *, brief: bool = False) ->
 def _describe_replacement(offer: Offer, verdict: ExistingAssessment) -> Iterator[Text]:
     """Yield why servers are replaced. That they would still suffice is a remark for the vendor."""
     yield Text("This design replaces the existing servers.")
-    if years := [server.year for server in offer.project.existing.servers if server.year]:
+    years = [server.year for server in offer.project.existing.servers if server.year]
+    if years:
         yield Text("The oldest date from about {year}.", year=str(min(years)))
     if verdict.verdict != "enough":
         yield Text("If they were kept: {reason}", reason=verdict.because)
@@ -67,8 +68,9 @@ def describe_work(source: DocumentSource) -> Iterator[str]:
     """Yield the work that the extension of the existing servers requires."""
     if source.offer.check_only:
         yield source.format_sentence(Text("Nothing needs to be ordered."))
-    elif (extension := source.offer.extension) is not None:
-        yield f"{source.format_sentence(extension.work).rstrip('.')}."
+    elif source.offer.extension is not None:
+        work = source.format_sentence(source.offer.extension.work)
+        yield work.rstrip(".") + "."
 
 
 def describe_reuse(source: DocumentSource) -> Iterator[str]:
@@ -99,14 +101,21 @@ def describe_service_life(source: DocumentSource) -> Iterator[Text]:
         yield Text("How long this lasts depends on that storage: tell us which drives or which system you have.")
     elif until is not None:
         yield Text("This is sufficient until {day:month}.", day=until)
-    servers = (group.server for cluster in offer.design.configuration.clusters for group in cluster.groups)
-    end = min((server.support_until for server in servers if server and server.support_until), default=None)
+    end = _earliest_support_end(offer.design)
     start = offer.assessment.growth_start
-    (_, years) = growth_parameters(offer.assessment)
+    _, years = growth_parameters(offer.assessment)
     if has_ended(end, offer.date):
         yield Text("Support for existing servers ended in {day:month}; a renewal is not included.", day=end)
     elif has_ended(end, until or date(start.year + years, start.month, 1)):
         yield Text("Support for existing servers ends earlier, in {day:month}; a renewal is not included.", day=end)
+
+
+def _earliest_support_end(design: Design) -> date | None:
+    ends = []
+    for cluster in design.configuration.clusters:
+        servers = [group.server for group in cluster.groups if group.server]
+        ends += [server.support_until for server in servers if server.support_until]
+    return min(ends, default=None)
 
 
 def describe_replacement_price(source: DocumentSource) -> Iterator[Text]:
@@ -157,9 +166,8 @@ def _topology_note(topology: Topology | None, source: DocumentSource) -> Iterabl
     if topology is Topology.FLEET:
         yield Paragraph(source.formatter.render(Text("The figures are for the site that runs out of capacity first.")))
     elif topology is not None:
-        yield Paragraph(
-            source.formatter.render(Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[topology]))
-        )
+        text = Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[topology])
+        yield Paragraph(source.formatter.render(text))
 
 
 def _format_server_drives(server: Server, formatter: Formatter) -> str:
@@ -183,24 +191,19 @@ def _servers_table(servers: Sequence[Server], source: DocumentSource) -> Table:
     rows = []
     for server in servers:
         branches = branch_count(source.offer.project, server.site)
-        name = ", ".join(
-            truncate_line(str(part), MAX_NAME_LENGTH)
-            for part in (server.name, server.cpu, server.year, server.site and site_label(server.site, branches))
-            if part
-        )
+        site = site_label(server.site, branches) if server.site else None
+        details = (server.name, server.cpu, server.year, site)
+        name = ", ".join(truncate_line(str(detail), MAX_NAME_LENGTH) for detail in details if detail)
         drives = truncate_line(_format_server_drives(server, source.formatter), MAX_NAME_LENGTH) or UNKNOWN_MARK
-        rows.append(
-            Row(
-                (
-                    server.count * branches,
-                    name or render(Text("Server")),
-                    server.cores,
-                    server.memory,
-                    drives,
-                    source.format_date(server.support_until),
-                )
-            )
+        cells = (
+            server.count * branches,
+            name or render(Text("Server")),
+            server.cores,
+            server.memory,
+            drives,
+            source.format_date(server.support_until),
         )
+        rows.append(Row(cells))
     return Table(columns, tuple(rows))
 
 
@@ -210,45 +213,54 @@ def runway_resource_label(runway: ResourceRunway, source: DocumentSource) -> str
     name = labels[runway.resource]
     if runway.medium:
         name = Text("{pool}, usable", pool=POOL_LABELS[runway.medium])
-    return source.formatter.render(
-        Text("{name}, {n:server|servers} down", name=name, n=runway.failures) if runway.failures else name
-    )
+    if runway.failures:
+        name = Text("{name}, {n:server|servers} down", name=name, n=runway.failures)
+    return source.formatter.render(name)
 
 
 def format_runway_end(runway: ResourceRunway, source: DocumentSource) -> str:
     """Format the month in which a resource runs out."""
     if runway.short_today:
         return source.formatter.render(Text("already insufficient"))
-    return (
-        source.formatter.render(Text("no limit reached"))
-        if runway.until is None
-        else source.formatter.month(runway.until)
-    )
+    if runway.until is None:
+        return source.formatter.render(Text("no limit reached"))
+    return source.formatter.month(runway.until)
 
 
 def capacity_outlook_table(runways: Iterable[ResourceRunway], source: DocumentSource) -> Table:
     """Return the table of demand against capacity, highlighting shortfalls within the planning period."""
-    formatter = source.formatter
-    rows = []
-    for runway in (pool for total in runways for pool in total.stated_pools):
-        figures = (int(runway.today), runway.needed, runway.available)
-        formatted = (
-            formatter.number(figure) if runway.resource == "cores" else formatter.size(figure) for figure in figures
-        )
-        cells = (runway_resource_label(runway, source), *formatted, format_runway_end(runway, source))
-        links = (None, "workload", *map(source.link_to, figures[1:]), source.link_to(runway.months))
-        rows.append(Row(cells, "subtotal" if runway.needed > runway.available else "body", links=links))
-    name, *others = map(formatter.render, RUNWAY_HEADINGS)
-    return Table(
-        (Column(name, weight=2), *(Column(title, "number") for title in others)), tuple(rows), keep_together=True
+    rows: list[Row] = []
+    for runway in runways:
+        rows += (_outlook_row(pool, source) for pool in runway.stated_pools)
+    resource_title, *figure_titles = map(source.formatter.render, RUNWAY_HEADINGS)
+    columns = [Column(resource_title, weight=2)]
+    columns += (Column(title, "number") for title in figure_titles)
+    return Table(tuple(columns), tuple(rows), keep_together=True)
+
+
+def _outlook_row(runway: ResourceRunway, source: DocumentSource) -> Row:
+    def format_figure(figure: int) -> str:
+        return source.formatter.number(figure) if runway.resource == "cores" else source.formatter.size(figure)
+
+    cells = (
+        runway_resource_label(runway, source),
+        format_figure(int(runway.today)),
+        format_figure(runway.needed),
+        format_figure(runway.available),
+        format_runway_end(runway, source),
     )
+    links = (None, "workload", *map(source.link_to, (runway.needed, runway.available, runway.months)))
+    is_short = runway.needed > runway.available
+    return Row(cells, "subtotal" if is_short else "body", links=links)
 
 
 def extension_options_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the comparison of the chosen extension with the alternatives and with a full replacement."""
     offer = source.offer
     render = source.formatter.render
-    rows = tuple(_extension_option_rows(source)) if source.extension_options else ()
+    if not source.extension_options:
+        return
+    rows = (*_extension_option_rows(source), *_replacement_rows(source))
     if len(rows) < 2:
         return
     yield Heading(1, render(Text("Comparison of options")), "ways")
@@ -279,21 +291,25 @@ def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
         links = (None, None, None, source.link_to(total))
         note = _licence_note(option.design, source)
         yield Row(cells, "total" if option.chosen else "body", note=note, links=links)
+
+
+def _replacement_rows(source: DocumentSource) -> Iterator[Row]:
+    """Yield the row for the best all-new design, if there is one."""
+    render = source.formatter.render
     best = source.offer.assessment.best
-    if best is not None and (replacement_total := source.topology_total(best)) is not None:
-        title = Text("Full replacement: {topology}", topology=TOPOLOGY_LABELS[best.id])
-        if best.design is not None and best.design.includes_backup and not source.offer.sized.includes_backup:
-            title = Text("{way}; the only option that includes backup", way=title)
-        texts = (
-            title,
-            Text("All VMs migrate to the new servers"),
-            Text("at least the end of the planning period"),
-        )
-        yield Row(
-            (*map(render, texts), source.money_cell(replacement_total)),
-            note=_licence_note(best.design, source),
-            links=(None, None, None, source.link_to(replacement_total)),
-        )
+    if best is None or best.design is None:
+        return
+    total = source.topology_total(best)
+    title = Text("Full replacement: {topology}", topology=TOPOLOGY_LABELS[best.id])
+    if best.design.includes_backup and not source.offer.sized.includes_backup:
+        title = Text("{way}; the only option that includes backup", way=title)
+    cells = (
+        render(title),
+        render(Text("All VMs migrate to the new servers")),
+        render(Text("at least the end of the planning period")),
+        source.money_cell(total),
+    )
+    yield Row(cells, note=_licence_note(best.design, source), links=(None, None, None, source.link_to(total)))
 
 
 def _licence_note(design: Design | None, source: DocumentSource) -> str:

@@ -58,11 +58,9 @@ def _variant_blocks(variant: Variant, source: DocumentSource) -> Iterable[Block]
     if variant.lasts_until is not None:
         facts.append(Fact(render(Text("Sufficient until")), source.format_date(variant.lasts_until)))
     if variant.given_up:
-        facts.append(
-            Fact(render(Text("Trade-off")), "; ".join(source.format_sentence(text) for text in variant.given_up))
-        )
+        facts.append(Fact(render(Text("Trade-off")), "; ".join(map(source.format_sentence, variant.given_up))))
     if variant.gained:
-        facts.append(Fact(render(Text("Benefit")), "; ".join(source.format_sentence(text) for text in variant.gained)))
+        facts.append(Fact(render(Text("Benefit")), "; ".join(map(source.format_sentence, variant.gained))))
     yield Paragraph(source.format_sentence(variant.title), "strong")
     yield FactList(tuple(facts))
 
@@ -79,25 +77,21 @@ def _relaxations_section(exploration: Exploration, source: DocumentSource) -> It
     if not exploration.effective_relaxations:
         return
     yield Heading(2, render(Text("Relaxing one requirement")), "relaxations")
-    if exploration.relaxation is not None and exploration.relaxation.figures is not None:
-        price = source.formatter.estimate(exploration.relaxation.figures.total_net)
-        advice = Text(
-            "{text}: this makes a design possible, at {price}.", text=exploration.relaxation.text, price=price
-        )
-        yield NoteBlock(
-            "advice", render(Text("Smallest change that makes a design possible")), source.format_sentence(advice)
-        )
+    smallest = exploration.relaxation
+    if smallest is not None and smallest.figures is not None:
+        price = source.formatter.estimate(smallest.figures.total_net)
+        advice = Text("{text}: this makes a design possible, at {price}.", text=smallest.text, price=price)
+        label = render(Text("Smallest change that makes a design possible"))
+        yield NoteBlock("advice", label, source.format_sentence(advice))
     columns = (
         Column(render(Text("Relaxed requirement")), weight=3),
         Column(render(Text("New design")), weight=1.4),
         Column(render(Text("Change, net ({currency})", currency=source.offer.assessment.currency)), "money"),
     )
-    rows = tuple(
-        _relaxation_row(relaxation, source) for relaxation in exploration.effective_relaxations[:MAX_EXPLORATION_ROWS]
-    )
-    yield Table(
-        columns, rows, caption=render(Text("Each requirement is relaxed separately, smallest concession first."))
-    )
+    shown = exploration.effective_relaxations[:MAX_EXPLORATION_ROWS]
+    rows = tuple(_relaxation_row(relaxation, source) for relaxation in shown)
+    caption = Text("Each requirement is relaxed separately, smallest concession first.")
+    yield Table(columns, rows, caption=render(caption))
 
 
 def _relaxation_row(relaxation: Relaxation, source: DocumentSource) -> Row:
@@ -114,43 +108,32 @@ def _relaxation_row(relaxation: Relaxation, source: DocumentSource) -> Row:
 
 def _sensitivities_section(exploration: Exploration, source: DocumentSource) -> Iterable[Block]:
     render = source.formatter.render
-    formatter = source.formatter
     sensitivities = exploration.moving[:MAX_EXPLORATION_ROWS]
+    if not sensitivities:
+        return
     swings = [
         PriceSwing(source.format_sentence(sensitivity.title), sensitivity.less_net, sensitivity.more_net)
         for sensitivity in sensitivities
     ]
-    if not swings:
-        return
     yield Heading(2, render(Text("Price drivers")), "sensitivities")
-    description = "; ".join(
-        render(
-            Text(
-                "{name}: {less} if lower, {more} if higher",
-                name=swing.name,
-                less=_format_change(swing.less, source),
-                more=_format_change(swing.more, source),
-            )
-        )
-        for swing in swings
+    caption = Text(
+        "Change in the full-term price if one input is {share:percent} lower or higher", share=exploration.share
     )
-    yield Figure(
-        swing_scene(swings, formatter, source.measure),
-        render(
-            Text(
-                "Change in the full-term price if one input is {share:percent} lower or higher", share=exploration.share
-            )
-        ),
-        render(
-            Text(
-                "Bars on either side of the recommended price, cheaper to the left, longest first. {swings}.",
-                swings=description,
-            )
-        ),
+    alt_text = Text(
+        "Bars on either side of the recommended price, cheaper to the left, longest first. {swings}.",
+        swings="; ".join(_describe_swing(swing, source) for swing in swings),
     )
-    others = " ".join(_describe_topology_changes(sensitivities, exploration, source))
-    if others:
-        yield Paragraph(others, "small")
+    yield Figure(swing_scene(swings, source.formatter, source.measure), render(caption), render(alt_text))
+    topology_changes = " ".join(_describe_topology_changes(sensitivities, exploration, source))
+    if topology_changes:
+        yield Paragraph(topology_changes, "small")
+
+
+def _describe_swing(swing: PriceSwing, source: DocumentSource) -> str:
+    less = _format_change(swing.less, source)
+    more = _format_change(swing.more, source)
+    text = Text("{name}: {less} if lower, {more} if higher", name=swing.name, less=less, more=more)
+    return source.formatter.render(text)
 
 
 def _describe_topology_changes(
@@ -158,30 +141,16 @@ def _describe_topology_changes(
 ) -> Iterable[str]:
     """Yield a sentence for each input change that would lead to a different recommended topology."""
     recommended = None if exploration.recommended is None else exploration.recommended.topology
+    if_lower = Text("A lower value for “{name}” would lead to a different topology: {topology}.")
+    if_higher = Text("A higher value for “{name}” would lead to a different topology: {topology}.")
     for sensitivity in sensitivities:
-        for topology, text in (
-            (
-                sensitivity.less_topology,
-                Text(
-                    "A lower value for “{name}” would lead to a different topology: {topology}.",
-                    name=sensitivity.title,
-                    topology=TOPOLOGY_LABELS.get(sensitivity.less_topology or "", ""),
-                ),
-            ),
-            (
-                sensitivity.more_topology,
-                Text(
-                    "A higher value for “{name}” would lead to a different topology: {topology}.",
-                    name=sensitivity.title,
-                    topology=TOPOLOGY_LABELS.get(sensitivity.more_topology or "", ""),
-                ),
-            ),
-        ):
+        for topology, text in ((sensitivity.less_topology, if_lower), (sensitivity.more_topology, if_higher)):
             if topology is not None and topology is not recommended:
-                yield source.format_sentence(text)
+                label = TOPOLOGY_LABELS.get(topology, "")
+                yield source.format_sentence(text.filled(name=sensitivity.title, topology=label))
 
 
 def _format_change(amount: Decimal | None, source: DocumentSource) -> str:
-    return (
-        source.formatter.render(Text("no design")) if amount is None else format_price_change(amount, source.formatter)
-    )
+    if amount is None:
+        return source.formatter.render(Text("no design"))
+    return format_price_change(amount, source.formatter)

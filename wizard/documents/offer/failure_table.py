@@ -14,7 +14,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_power_cut
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.labels.names import abbreviate_names, join_texts, join_with_and, unchecked_backup_notice
-from wizard.model.results.design import Design
+from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.failures import NO_PROMISE_NOTICE, Failure
 from wizard.model.results.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
@@ -47,29 +47,33 @@ class FailureScenario:
 def failure_table_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield the table of failure scenarios, least severe first."""
     render = source.formatter.render
-    scenarios = list(failure_scenarios(source.offer))
-    remedies: dict[RemedyKey | None, Text] = {
-        choice.remedy.key: Text("See option {letter}.", letter=letter)
-        for letter, choice in assign_letters(list_choices(source))
-        if choice.remedy
-    }
-    lines = [
-        (
-            "" if number else render(outcome),
-            render(scenario.event),
-            " ".join(map(render, (*scenario.consequences, *filter(None, [remedies.get(scenario.remedy)])))),
-        )
-        for outcome in (WORK_CONTINUES, WORK_STOPS, NOT_COVERED)
-        for number, scenario in enumerate(candidate for candidate in scenarios if candidate.outcome == outcome)
-    ]
-    columns = (Column("", weight=80, strong=True), Column("", weight=118), Column("", weight=296))
     if source.offer.design.has_items_only:
         return
     yield Heading(2, render(Text("If something fails")), "mishaps", front_matter=True, kept_blocks=1)
     if source.has_blockers:
         yield Paragraph(render(NO_PROMISE_NOTICE))
         return
-    yield Table(columns, tuple(map(Row, lines)), heading_column=1, plain=True, keep_together=True)
+    columns = (Column("", weight=80, strong=True), Column("", weight=118), Column("", weight=296))
+    yield Table(columns, tuple(_scenario_rows(source)), heading_column=1, plain=True, keep_together=True)
+
+
+def _scenario_rows(source: DocumentSource) -> Iterator[Row]:
+    """Yield the scenarios by outcome, which only the first row of each names."""
+    render = source.formatter.render
+    scenarios = list(failure_scenarios(source.offer))
+    remedy_references: dict[RemedyKey | None, Text] = {
+        choice.remedy.key: Text("See option {letter}.", letter=letter)
+        for letter, choice in assign_letters(list_choices(source))
+        if choice.remedy
+    }
+    for outcome in (WORK_CONTINUES, WORK_STOPS, NOT_COVERED):
+        with_outcome = [scenario for scenario in scenarios if scenario.outcome == outcome]
+        for index, scenario in enumerate(with_outcome):
+            label = render(outcome) if index == 0 else ""
+            sentences = list(scenario.consequences)
+            if scenario.remedy in remedy_references:
+                sentences.append(remedy_references[scenario.remedy])
+            yield Row((label, render(scenario.event), " ".join(map(render, sentences))))
 
 
 def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
@@ -79,8 +83,8 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     if offer.design.has_nodes:
         yield from _hardware_scenarios(offer)
     if offer.design.relies_on_existing_backup:
-        event = Text("Deletion, fire, ransomware")
         yield from _site_failover_scenarios(offer.design)
+        event = Text("Deletion, fire, ransomware")
         if _has_failover_for_every_site(offer.design):
             event = Text("Deletion, ransomware")
         yield FailureScenario(_YOUR_BACKUP, event, (unchecked_backup_notice(offer.design.backup_product),), "backup")
@@ -91,22 +95,31 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
 def main_failure_outcomes(offer: Offer) -> tuple[FailureOutcome, ...]:
     """Return the scenarios in which designs differ most: the loss of a server, and of a site."""
     design = offer.design
-    if design.blockers or design.has_items_only:
-        return (FailureOutcome("server", _SERVER_FAILS, NO_PROMISE_NOTICE),) if design.blockers else ()
-    designs = [site.design for site in design.active_sites] or [design]
-    servers = _server_scenarios(offer, designs) if design.has_nodes else ()
-    sites = [*_site_failover_scenarios(design)]
+    if design.blockers:
+        return (FailureOutcome("server", _SERVER_FAILS, NO_PROMISE_NOTICE),)
+    if design.has_items_only:
+        return ()
+    outcomes: list[FailureOutcome] = []
+    if design.has_nodes:
+        servers = _server_scenarios(offer, _active_designs(design))
+        outcomes += (FailureOutcome("server", server.event, join_texts(server.consequences, " ")) for server in servers)
+    sites = list(_site_failover_scenarios(design))
     if not _has_failover_for_every_site(design):
-        unchecked = FailureScenario(_YOUR_BACKUP, _FIRE, (unchecked_backup_notice(design.backup_product),))
-        sites.append(unchecked if design.relies_on_existing_backup else _unprotected_site_scenario(offer))
-    return (
-        *(FailureOutcome("server", server.event, join_texts(server.consequences, " ")) for server in servers),
-        *(FailureOutcome("site", site.event, join_texts(site.consequences, " ")) for site in sites),
-    )
+        if design.relies_on_existing_backup:
+            sites.append(FailureScenario(_YOUR_BACKUP, _FIRE, (unchecked_backup_notice(design.backup_product),)))
+        else:
+            sites.append(_unprotected_site_scenario(offer))
+    outcomes += (FailureOutcome("site", site.event, join_texts(site.consequences, " ")) for site in sites)
+    return tuple(outcomes)
+
+
+def _active_designs(design: Design) -> list[Design]:
+    """Return the design of each active site, or the design itself if it is not divided into sites."""
+    return [site.design for site in design.active_sites] or [design]
 
 
 def _hardware_scenarios(offer: Offer) -> Iterator[FailureScenario]:
-    designs = [site.design for site in offer.design.active_sites] or [offer.design]
+    designs = _active_designs(offer.design)
     yield from _drive_scenarios(offer, designs)
     yield from _server_scenarios(offer, designs)
     if any(design.storage.kind == "external" for design in designs):
@@ -140,7 +153,8 @@ def _describe_single_point(failure: Failure) -> Text:
 
 
 def _power_scenario(offer: Offer, event: Text) -> FailureScenario:
-    if (power_cut := describe_power_cut(offer.design)) is not None:
+    power_cut = describe_power_cut(offer.design)
+    if power_cut is not None:
         return FailureScenario(WORK_STOPS, event, (power_cut,))
     if has_own_ups(offer.project):
         return FailureScenario(WORK_STOPS, event, (Text("Work continues only while your UPS lasts."),))
@@ -150,14 +164,13 @@ def _power_scenario(offer: Offer, event: Text) -> FailureScenario:
 def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[FailureScenario]:
     event = Text("A drive fails")
     availability = offer.project.availability
+    wants_redundancy = availability is None or availability.disk_failures != 0
     if any(design.storage.is_single_drive for design in designs):
         outcome = WORK_STOPS if offer.sized.includes_backup else NOT_COVERED
         yield FailureScenario(outcome, event, (Text("Its data is lost unless it has been backed up."),), "drives")
     elif not all(design.storage.specified for design in designs):
         yield FailureScenario(NOT_COVERED, event, (Text("Not checked: the existing storage is not specified."),))
-    elif not any(design.storage.existing for design in designs) and (
-        availability is None or availability.disk_failures != 0
-    ):
+    elif not any(design.storage.existing for design in designs) and wants_redundancy:
         yield FailureScenario(WORK_CONTINUES, event, (Text("No interruption, and nothing is lost."),))
 
 
@@ -168,29 +181,34 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
         if not matching:
             continue
         clusters = [site for site in offer.design.active_sites if site.design.compute.plans_failure == reserve]
-        sites = [name for site in clusters for name in site.design.rooms or (site.site,)]
         event = _SERVER_FAILS
         if len(matching) < len(designs):
-            event = Text(
-                "A server fails ({sites})",
-                sites=abbreviate_names(
-                    [truncate_line(cluster_label(site), _MAX_SITE_NAME_LENGTH) for site in clusters]
-                ),
-            )
-        if shortfalls := tuple(filter(None, (design.recovery.shortfall for design in matching))):
-            yield FailureScenario(WORK_STOPS, event, shortfalls[:1], "memory")
+            names = [truncate_line(cluster_label(site), _MAX_SITE_NAME_LENGTH) for site in clusters]
+            event = Text("A server fails ({sites})", sites=abbreviate_names(names))
+        shortfalls = [design.recovery.shortfall for design in matching if design.recovery.shortfall]
+        if shortfalls:
+            yield FailureScenario(WORK_STOPS, event, (shortfalls[0],), "memory")
             continue
-        follows = [_describe_downtime(matching, reserve=reserve), _describe_data_loss(offer, matching)]
-        workload = with_site_settings_in_groups(offer.project).workload
-        groups = [group for group in workload.groups if not sites or group.site in (None, *sites)]
+        consequences = [_describe_downtime(matching, reserve=reserve), _describe_data_loss(offer, matching)]
+        if not reserve:
+            yield FailureScenario(WORK_STOPS, event, tuple(consequences), "failover")
+            continue
         is_manual = any(design.recovery.manual_restart for design in matching)
-        if reserve and (waiting := sum(group.count for group in groups if group.ha is False and not is_manual)):
-            follows.append(
-                Text("{n:less critical system|less critical systems} may have to wait for the repair.", n=waiting)
-            )
-        yield FailureScenario(
-            WORK_CONTINUES if reserve else WORK_STOPS, event, tuple(follows), None if reserve else "failover"
-        )
+        waiting = 0 if is_manual else _count_vms_without_ha(offer, clusters)
+        if waiting:
+            text = Text("{n:less critical system|less critical systems} may have to wait for the repair.", n=waiting)
+            consequences.append(text)
+        yield FailureScenario(WORK_CONTINUES, event, tuple(consequences))
+
+
+def _count_vms_without_ha(offer: Offer, clusters: Sequence[SiteDesign]) -> int:
+    """Count the VMs without HA at the clusters' sites, or all of them if no cluster is given."""
+    sites: list[str] = []
+    for cluster in clusters:
+        sites += cluster.design.rooms or (cluster.site,)
+    groups = with_site_settings_in_groups(offer.project).workload.groups
+    groups_at_sites = [group for group in groups if not sites or group.site in (None, *sites)]
+    return sum(group.count for group in groups_at_sites if group.ha is False)
 
 
 def _describe_downtime(designs: Sequence[Design], *, reserve: bool) -> Text:
@@ -229,17 +247,15 @@ def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         yield _unprotected_site_scenario(offer)
     if not offer.sized.includes_backup:
         yield FailureScenario(NOT_COVERED, deleted, (Text("Backup is not included."),), "backup")
-    else:
-        yield FailureScenario(WORK_CONTINUES, deleted, (Text("You can restore them from the last backup."),))
-        if copies is not None and copies.offline:
-            restore = Text(
-                "You restore from the off-site server. It fetches its copies, so the cluster cannot delete them."
-            )
-            if copies.has_portable_media:
-                restore = Text("You restore from a copy that is out of the attacker’s reach.")
-            yield FailureScenario(WORK_STOPS, attack, (restore,))
-        else:
-            yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), "offline")
+        return
+    yield FailureScenario(WORK_CONTINUES, deleted, (Text("You can restore them from the last backup."),))
+    if copies is None or not copies.offline:
+        yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), "offline")
+        return
+    restore = Text("You restore from the off-site server. It fetches its copies, so the cluster cannot delete them.")
+    if copies.has_portable_media:
+        restore = Text("You restore from a copy that is out of the attacker’s reach.")
+    yield FailureScenario(WORK_STOPS, attack, (restore,))
 
 
 def _has_failover_for_every_site(design: Design) -> bool:
@@ -256,23 +272,23 @@ def _site_failover_scenarios(design: Design) -> Iterator[FailureScenario]:
         if failover.rooms:
             rooms = tuple(truncate_line(room, _MAX_SITE_NAME_LENGTH) for room in failover.rooms)
             takeover = Text("Another of these sites takes over after {time}.", time=time)
-            yield FailureScenario(
-                WORK_CONTINUES, Text("{site} fails", site=describe_either_room(rooms)), (takeover, lost)
-            )
+            room_fails = Text("{site} fails", site=describe_either_room(rooms))
+            yield FailureScenario(WORK_CONTINUES, room_fails, (takeover, lost))
+            # The cluster survives the loss of one room, so a further failover is for the loss of all of them.
             together = join_with_and([Text("{name}", name=room) for room in rooms])
             event = Text("{sites} fail together, or another site") if design.is_fleet else Text("{sites} fail together")
             event = event.filled(sites=together)
         elif failover.is_automatic or standby is None:
-            yield FailureScenario(
-                WORK_CONTINUES, event, (Text("Another site takes over after {time}.", time=time), lost)
-            )
+            takeover = Text("Another site takes over after {time}.", time=time)
+            yield FailureScenario(WORK_CONTINUES, event, (takeover, lost))
         else:
             manual = Text("Failover is manual: work resumes at the standby site after {time}.")
             if standby.site is None:
                 manual = Text("Failover is manual: work resumes at another site after {time}.")
-            uncovered = [Text("{n:VM is|VMs are} not covered.", n=standby.unprotected_guests)]
-            consequences = (manual.filled(time=time), lost, *(uncovered if standby.unprotected_guests else ()))
-            yield FailureScenario(WORK_STOPS, event, consequences)
+            consequences = [manual.filled(time=time), lost]
+            if standby.unprotected_guests:
+                consequences.append(Text("{n:VM is|VMs are} not covered.", n=standby.unprotected_guests))
+            yield FailureScenario(WORK_STOPS, event, tuple(consequences))
 
 
 def _unprotected_site_scenario(offer: Offer) -> FailureScenario:
@@ -290,17 +306,17 @@ def _branch_fire_scenario(offer: Offer) -> FailureScenario:
 def _fire_scenario(offer: Offer) -> FailureScenario:
     copies = offer.sized.copy_rule
     recovery = offer.design.recovery
-    fire = _FIRE
     if not offer.sized.includes_backup:
-        return FailureScenario(NOT_COVERED, fire, (Text("The data is lost along with the servers."),))
+        return FailureScenario(NOT_COVERED, _FIRE, (Text("The data is lost along with the servers."),))
     if copies is not None and copies.offsite:
-        lost = () if recovery.site_rpo_minutes is None else (_describe_lost_work(recovery.site_rpo_minutes),)
-        return FailureScenario(WORK_STOPS, fire, (Text("You need new servers. A backup is safe off site."), *lost))
+        consequences = [Text("You need new servers. A backup is safe off site.")]
+        if recovery.site_rpo_minutes is not None:
+            consequences.append(_describe_lost_work(recovery.site_rpo_minutes))
+        return FailureScenario(WORK_STOPS, _FIRE, tuple(consequences))
     if copies is not None and copies.has_portable_media:
-        return FailureScenario(
-            WORK_STOPS, fire, (Text("You need new servers. Only backups that you keep off site are safe."),), "offsite"
-        )
+        consequence = Text("You need new servers. Only backups that you keep off site are safe.")
+        return FailureScenario(WORK_STOPS, _FIRE, (consequence,), "offsite")
     consequence = Text("Both data and backups are lost.")
     if offer.design.active_site_count > 1 or offer.design.standby_nodes:
         consequence = Text("At the backup server’s site, both data and backups are lost.")
-    return FailureScenario(NOT_COVERED, fire, (consequence,), "offsite")
+    return FailureScenario(NOT_COVERED, _FIRE, (consequence,), "offsite")

@@ -49,11 +49,13 @@ def _capacity_section(source: DocumentSource) -> Iterator[Block]:
 def _price_section(source: DocumentSource) -> Iterator[Block]:
     render = source.formatter.render
     if source.is_self_assessment:
-        yield from () if source.offer.check_only else estimated_price_section(source)
+        if not source.offer.check_only:
+            yield from estimated_price_section(source)
         return
     yield Heading(2, render(Text("Price, excluding {tax}", tax=TAX)), "price", front_matter=True, kept_blocks=1)
     yield KeyFigures(tuple(_price_figures(source)))
-    if (costs := source.offer.costs) is not None and costs.case is not None:
+    costs = source.offer.costs
+    if costs is not None and costs.case is not None:
         # The chart may flow on to the next page, but its result belongs beside the price.
         yield Paragraph(case_headline(costs.case, source.formatter))
     if licences := separate_licence_note(source.offer.design, source.formatter.rough):
@@ -74,12 +76,12 @@ def _price_figures(source: DocumentSource) -> Iterator[KeyFigure]:
         text = Text("{amount} with {percent:exact} % {tax}") if offer.vat.percent else Text("{amount} with {tax}")
         gross = render(text.filled(amount=money(offer.vat.gross), percent=offer.vat.percent, tax=TAX))
     if not offer.per_year_net:
-        yield KeyFigure(render(Text("One-off")), money(offer.once_net), gross, SUMS_ANCHOR)
+        yield KeyFigure(render(Text("One-off")), money(offer.once_net), note=gross, link=SUMS_ANCHOR)
         return
     yield KeyFigure(render(Text("One-off")), money(offer.once_net), link=SUMS_ANCHOR)
     yield KeyFigure(render(Text("Per year")), money(offer.per_year_net), link=SUMS_ANCHOR)
     label = Text("Total over {years:year|years}", years=offer.years)
-    yield KeyFigure(render(label), money(offer.total_net), gross, SUMS_ANCHOR)
+    yield KeyFigure(render(label), money(offer.total_net), note=gross, link=SUMS_ANCHOR)
 
 
 def _price_notes(source: DocumentSource) -> Iterator[str]:

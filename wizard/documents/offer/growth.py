@@ -40,11 +40,13 @@ def growth_chapter(source: DocumentSource) -> Iterable[Block]:
     intro = Text("Demand grows by {rates}; the design is sized for {n:year|years}.", rates=rates, n=horizon)
     if source.has_blockers or source.offer.is_specified:
         intro = Text("Demand grows by {rates}; the planning period is {n:year|years}.", rates=rates, n=horizon)
-    fleet_notes = (
-        Text("Sites do not share resources, so the site with the highest utilisation is shown for each resource."),
-    )
-    notes = (render(note) for note in (fleet_notes if source.offer.design.main_cluster.per_site else ()))
-    yield Paragraph(" ".join((render(intro), *_describe_runway(source), *notes)))
+    sentences = [render(intro), *_describe_runway(source)]
+    if source.offer.design.main_cluster.per_site:
+        note = Text(
+            "Sites do not share resources, so the site with the highest utilisation is shown for each resource."
+        )
+        sentences.append(render(note))
+    yield Paragraph(" ".join(sentences))
     yield Figure(
         growth_scene(lines, horizon, source.formatter, source.measure),
         render(growth_title(source.plans_failure)),
@@ -54,12 +56,14 @@ def growth_chapter(source: DocumentSource) -> Iterable[Block]:
         yield _runway_table(source, source.offer.expansion)
     elif source.offer.design.retained_nodes:  # No next expansion is planned for existing servers.
         yield capacity_outlook_table(source.offer.design.runway, source)
-    if (first := first_limit(source.offer.design.runway)) is not None and first.cause is not None:
+    first = first_limit(source.offer.design.runway)
+    if first is not None and first.cause is not None:
         text = Text("This limit comes before the totals are used up. {cause}", cause=first.cause)
         yield Paragraph(source.format_sentence(text), "small")
     # Revisions that were sent before 0.5.0 store these findings under a rule of their own.
     keys = ("default.growth_percent/room", "expansion.room_share")
-    if room_notes := [render(finding.text) for finding in source.offer.design.findings if finding.key in keys]:
+    room_notes = [render(finding.text) for finding in source.offer.design.findings if finding.key in keys]
+    if room_notes:
         yield Paragraph(" ".join(room_notes))
 
 
@@ -94,30 +98,33 @@ def _runway_table(source: DocumentSource, expansion: Expansion) -> Table:
 def _runway_row(source: DocumentSource, runway: Runway) -> Row:
     formatter = source.formatter
     render = source.formatter.render
-    duration = render(Text("more than 20 years")) if runway.months is None else _format_months(source, runway.months)
     if runway.needed > runway.available and not runway.months:
         duration = render(Text("already insufficient"))
+    elif runway.months is None:
+        duration = render(Text("more than 20 years"))
+    else:
+        duration = _format_months(source, runway.months)
 
     def format_value(value: int) -> str:
         return formatter.number(value) if runway.key == "cores" else formatter.size(value)
 
     basis = runway.available if runway.months is None else runway.months
     links = (None, *map(source.link_to, (runway.needed, runway.available, basis)))
-    return Row(
-        (render(runway.text), format_value(runway.needed), format_value(runway.available), duration), links=links
-    )
+    cells = (render(runway.text), format_value(runway.needed), format_value(runway.available), duration)
+    return Row(cells, links=links)
 
 
 def _format_months(source: DocumentSource, months: int) -> str:
     """Format a month count as years and months, omitting a part that is zero."""
     formatter = source.formatter
     years, rest = divmod(months, 12)
-    parts = [formatter.quantity(years, "years")] if years else []
-    if rest or not years:
-        parts.append(formatter.quantity(rest, "months"))
-    return (
-        parts[0] if len(parts) == 1 else formatter.render(Text("{years} and {months}", years=parts[0], months=parts[1]))
-    )
+    years_text = formatter.quantity(years, "years")
+    months_text = formatter.quantity(rest, "months")
+    if not years:
+        return months_text
+    if not rest:
+        return years_text
+    return formatter.render(Text("{years} and {months}", years=years_text, months=months_text))
 
 
 def growth_series(source: DocumentSource) -> list[GrowthSeries]:
@@ -133,7 +140,8 @@ def growth_series(source: DocumentSource) -> list[GrowthSeries]:
         "storage": POOL_LABELS.get(usage["storage"].medium, Text("Storage")),
     }
     for resource, name in names.items():
-        if (load := usage[resource]).there:
+        load = usage[resource]
+        if load.there:
             rate, _ = growth_parameters(source.offer.assessment, resource)
             share_at_horizon = Fraction(load.needed, load.there)
             shares = (share_at_horizon * (1 + rate) ** (year - horizon) for year in range(last_year + 1))

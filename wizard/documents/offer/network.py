@@ -28,9 +28,10 @@ _POWER_TITLES = (Text("Power, typical and maximum"), Text("Heat output"), Text("
 def network_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the chapter on the traffic, per site type for a fleet. The ports are in the sizing."""
     yield Heading(1, source.formatter.render(Text("Network traffic")), "network")
-    yield from (
-        _site_sections(source, "network", _network_blocks) if source.offer.design.per_site else _network_blocks(source)
-    )
+    if source.offer.design.per_site:
+        yield from _site_sections(source, "network", _network_blocks)
+    else:
+        yield from _network_blocks(source)
 
 
 def _network_blocks(source: DocumentSource) -> Iterable[Block]:
@@ -52,21 +53,18 @@ def _contention_fact(contention: Contention, source: DocumentSource) -> Fact:
     if contention.minutes is not None:
         demand = Text("{load}, for {time:minutes}", load=demand, time=contention.minutes)
     text = Text("{load}. This leaves {left:number} Gbit/s for: {others}.")
-    value = render(
-        text.filled(load=demand, left=contention.left_gbps, others=join_labels(TRAFFIC_LABELS, *contention.others))
-    )
-    return Fact(
-        " + ".join(render(TRAFFIC_LABELS[cause]) for cause in contention.causes),
-        value,
-        source.link_to(contention.left_gbps),
-    )
+    others = join_labels(TRAFFIC_LABELS, *contention.others)
+    value = render(text.filled(load=demand, left=contention.left_gbps, others=others))
+    label = " + ".join(render(TRAFFIC_LABELS[cause]) for cause in contention.causes)
+    return Fact(label, value, source.link_to(contention.left_gbps))
 
 
 def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the quorum, recovery and power chapter; for a fleet, worst case and power, then each site type."""
     design = source.offer.design
     render = source.formatter.render
-    standalone = all(part.quorum.votes < 2 for part in (design, *(site.design for site in design.per_site)))
+    site_designs = [site.design for site in design.per_site]
+    standalone = all(part.quorum.votes < 2 for part in (design, *site_designs))
     title = Text("Recovery and power") if standalone else Text("Quorum, recovery and power")
     yield Heading(1, render(title), "recovery")
     if not design.per_site:
@@ -87,15 +85,12 @@ def _recovery_summary(source: DocumentSource) -> Paragraph:
 def _recovery_blocks(source: DocumentSource) -> Iterable[Block]:
     design = source.offer.design
     yield _recovery_summary(source)
-    yield FactList(
-        (
-            *_quorum_facts(design.quorum, source),
-            *_recovery_facts(design.recovery, source),
-            *(_power_facts(source) if source.site is None else ()),
-        )
-    )
-    if source.site is None:
-        yield from _power_table(source)
+    facts = (*_quorum_facts(design.quorum, source), *_recovery_facts(design.recovery, source))
+    if source.site is not None:  # A fleet states the power once, before its sites.
+        yield FactList(facts)
+        return
+    yield FactList((*facts, *_power_facts(source)))
+    yield from _power_table(source)
 
 
 def _site_sections(
@@ -115,10 +110,9 @@ def _site_sections(
         if sum(site.count for site in sites) > 1:
             yield Paragraph(source.identical_sites_note(names))
         yield from build_blocks(source.for_site(number))
-    if len(numbers) > MAX_SITE_TYPES:
-        yield Paragraph(
-            render(Text("and {n:more cluster type|more cluster types}", n=len(numbers) - MAX_SITE_TYPES)), "small"
-        )
+    omitted = len(numbers) - MAX_SITE_TYPES
+    if omitted > 0:
+        yield Paragraph(render(Text("and {n:more cluster type|more cluster types}", n=omitted)), "small")
 
 
 def _quorum_facts(quorum: Quorum, source: DocumentSource) -> Iterable[Fact]:
@@ -172,9 +166,8 @@ def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact
     if len(source.offer.project.sites) > 1 and source.site is None:
         answer = formatter.yes_no(recovery.site_loss_survived)
         if recovery.site_loss_survived and source.offer.design.is_fleet:
-            answer = source.format_sentence(
-                Text("only for {sites}", sites=", ".join(source.offer.design.failover_rooms))
-            )
+            rooms = ", ".join(source.offer.design.failover_rooms)
+            answer = source.format_sentence(Text("only for {sites}", sites=rooms))
         yield Fact(render(Text("Automatic failover if a site is lost")), answer)
     if source.site is None and source.offer.design.standby is None:  # A standby site has its own section.
         yield from site_loss_facts(source)
@@ -188,7 +181,8 @@ def _power_facts(source: DocumentSource) -> Iterable[Fact]:
     if design.keeps_servers:
         yield Fact(render(Text("Existing servers")), render(Text("not included in power, heat and rack space")))
     if not design.has_several_locations:
-        for title, value, figure in zip(_POWER_TITLES, *_power_cells(design.power, formatter), strict=True):
+        values, figures = _power_cells(design.power, formatter)
+        for title, value, figure in zip(_POWER_TITLES, values, figures, strict=True):
             if figure:
                 yield Fact(render(title), value, source.link_to(figure))
 
@@ -201,15 +195,17 @@ def _power_table(source: DocumentSource) -> Iterable[Block]:
     if not design.has_several_locations or not design.power.maximum_watts:
         return
     by_power: dict[Power, list[Location]] = {}
-    for location in (location for location in design.locations if location.power.maximum_watts):
-        by_power.setdefault(location.power, []).append(location)
+    for location in design.locations:
+        if location.power.maximum_watts:
+            by_power.setdefault(location.power, []).append(location)
 
     def row(title: str, power: Power) -> Row:
         values, figures = _power_cells(power, formatter)
         return Row((title, *values), links=(None, *map(source.link_to, figures)))
 
     rows = [row(equal_locations_title(locations, design, formatter), power) for power, locations in by_power.items()]
-    if (omitted := len(rows) - MAX_SITE_TYPES) > 0:
+    omitted = len(rows) - MAX_SITE_TYPES
+    if omitted > 0:
         rows[MAX_SITE_TYPES:] = [Row((render(Text("and {n:more row|more rows}", n=omitted)), "", "", ""))]
     total = replace(row(render(Text("Total")), design.power), role="total")
     columns = tuple(Column(render(title)) for title in (LOCATION_TITLE, *_POWER_TITLES))

@@ -18,15 +18,15 @@ def blocker_notes(source: DocumentSource) -> Iterable[NoteBlock]:
     """Yield a prominent note for each blocking finding."""
     for finding in source.offer.findings:
         if finding.level is Level.BLOCKER:
-            yield NoteBlock(
-                "blocker", source.formatter.label_for(LEVEL_LABELS, finding.level), source.format_sentence(finding.text)
-            )
+            label = source.formatter.label_for(LEVEL_LABELS, finding.level)
+            yield NoteBlock("blocker", label, source.format_sentence(finding.text))
 
 
 def missed_requirement_notes(source: DocumentSource) -> Iterable[NoteBlock]:
     """Yield prominent notes on missed requirements that are no blockers, and on a self-assessment's budget."""
     design = source.offer.design
     blockers = {str(finding.text) for finding in design.blockers}
-    if missed := [source.format_sentence(text) for text in design.missed_requirements if str(text) not in blockers]:
+    missed = [source.format_sentence(text) for text in design.missed_requirements if str(text) not in blockers]
+    if missed:
         yield NoteBlock("warning", source.formatter.render(Text("Requirement not met")), " ".join(missed))
     yield from budget_verdict_notes(source)

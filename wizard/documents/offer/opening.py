@@ -33,14 +33,17 @@ def opening_blocks(source: DocumentSource) -> Iterator[Block]:
     if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
         yield Paragraph(goal, "opening")
     situation = map(render, _describe_situation(offer))
-    if sentences := (*situation, *describe_reuse(source), *map(render, _describe_design(source))):
+    proposal = map(render, _describe_design(source))
+    sentences = (*situation, *describe_reuse(source), *proposal)
+    if sentences:
         yield Paragraph(" ".join(sentences), "body" if goal else "opening")
 
 
 def _describe_situation(offer: Offer) -> Iterator[Text]:
     project = offer.project
     vms = offer.assessment.demand.guests
-    platform = HYPERVISOR_NAMES.get("proxmox" if project.existing.runs_proxmox else project.existing.hypervisor or "")
+    hypervisor = "proxmox" if project.existing.runs_proxmox else project.existing.hypervisor
+    platform = HYPERVISOR_NAMES.get(hypervisor or "")
     if project.existing.servers:
         estate = project_estate(project)
         text = Text("Today you run {n:server|servers} with {cores:core|cores} and {memory:size} of memory.")
@@ -72,11 +75,17 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
     yield from plan_changes(current_clusters(offer.project), design).describe()
     yield from _describe_protection(design)
     yield from _describe_growth(offer)
-    causes = (cause for finding in design.findings for cause in finding.causes)
-    if design.uses_owned_storage and any(cause.key == THIN_VOLUMES_KEY for cause in causes):
+    if design.uses_owned_storage and _needs_thin_provisioning(design):
         yield Text("Your storage system holds the VMs only with thin provisioning.")
     if design.retained_nodes:
         yield from describe_service_life(source)
+
+
+def _needs_thin_provisioning(design: Design) -> bool:
+    cause_keys: set[str | None] = set()
+    for finding in design.findings:
+        cause_keys.update(cause.key for cause in finding.causes)
+    return THIN_VOLUMES_KEY in cause_keys
 
 
 def _describe_nodes(offer: Offer, *, counts_vms: bool) -> Text:
@@ -92,8 +101,10 @@ def _describe_nodes(offer: Offer, *, counts_vms: bool) -> Text:
         target = Text("{n:Proxmox VE server|Proxmox VE servers} at {sites:site|sites}, managed centrally")
     elif design.failover_rooms:
         target = Text("a Proxmox VE cluster of {n:server|servers} across {sites:site|sites}")
+    elif count == 1:
+        target = Text("one Proxmox VE server")
     else:
-        target = Text("one Proxmox VE server") if count == 1 else Text("a Proxmox VE cluster of {n:server|servers}")
+        target = Text("a Proxmox VE cluster of {n:server|servers}")
     target = target.filled(n=count, sites=design.active_site_count)
     if not vms or not counts_vms:
         return Text("You get {target}.", target=target)
@@ -131,5 +142,7 @@ def _describe_growth(offer: Offer) -> Iterator[Text]:
         yield UNSPECIFIED_STORAGE_NOTICE
         return
     states_date = offer.design.retained_nodes and offer.lasts_until is not None
-    if not states_date and (growth := describe_growth(offer.assessment)):
+    if states_date:
+        return
+    if growth := describe_growth(offer.assessment):
         yield growth

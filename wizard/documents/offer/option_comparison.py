@@ -19,12 +19,14 @@ COMPARISON_LEGEND: Final = Text(
     mark=DIFFERENCE_MARK,
 )
 _SPACE_BEFORE_UNIT: Final = re.compile(r"(?<=\d) (?=[%×]|(?:[GT]i?B|Gbit|W|h|min)\b)")
+"""The space between a number and its unit, as in ``512 GiB`` or ``25 Gbit/s``."""
 
 
 def column_titles(comparison: OptionComparison, formatter: Formatter) -> list[str]:
     """Return the names of the designs; the first is labelled as the offered one."""
-    offered, *others = (column.title for column in comparison.columns)
-    return [formatter.render(title) for title in (Text("{name} (offered)", name=offered), *others)]
+    titles = [column.title for column in comparison.columns]
+    titles[0] = Text("{name} (offered)", name=titles[0])
+    return [formatter.render(title) for title in titles]
 
 
 def format_value(row: ComparisonRow, cell: ComparisonCell, formatter: Formatter) -> str:
@@ -54,13 +56,11 @@ def option_comparison_chapter(source: DocumentSource) -> Iterator[Block]:
     if comparison is None:
         return
     columns = (Column("", weight=0.8, muted=True), *map(Column, column_titles(comparison, formatter)))
-    rows = (
-        Row(
-            (formatter.render(row.label), *(format_marked(row, cell, formatter) for cell in row.cells)),
-            "total" if row.key == "price" else "body",
-        )
-        for row in printed_rows(comparison, source)
-    )
+    rows = []
+    for row in printed_rows(comparison, source):
+        values = [format_marked(row, cell, formatter) for cell in row.cells]
+        rows.append(Row((formatter.render(row.label), *values), "total" if row.key == "price" else "body"))
     yield Heading(1, formatter.render(COMPARISON_TITLE), "designs-compared")
     yield Table(columns, tuple(rows), keep_together=True, heading_column=0)
-    yield from (Paragraph(source.format_sentence(text), "small") for text in (COMPARISON_LEGEND, *comparison.problems))
+    for text in (COMPARISON_LEGEND, *comparison.problems):
+        yield Paragraph(source.format_sentence(text), "small")

@@ -24,11 +24,14 @@ _MAX_TERMS_IN_ONE_PARAGRAPH = 500
 
 def schedule_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield the estimated schedule, if the offer has one."""
-    if (schedule := source.offer.schedule) is not None:
-        formatter = source.formatter
-        yield Heading(2, formatter.render(Text("Estimated schedule")), "schedule", front_matter=True)
-        yield Figure(timeline_scene(schedule, formatter, source.measure), "", timeline_alt_text(schedule, formatter))
-        yield Paragraph(formatter.render(schedule.basis), "small")
+    schedule = source.offer.schedule
+    if schedule is None:
+        return
+    formatter = source.formatter
+    yield Heading(2, formatter.render(Text("Estimated schedule")), "schedule", front_matter=True)
+    scene = timeline_scene(schedule, formatter, source.measure)
+    yield Figure(scene, caption="", alternative=timeline_alt_text(schedule, formatter))
+    yield Paragraph(formatter.render(schedule.basis), "small")
 
 
 def order_blocks(source: DocumentSource, choices: Sequence[OfferChoice], *, has_terms: bool) -> Iterator[Block]:
@@ -50,7 +53,8 @@ def order_blocks(source: DocumentSource, choices: Sequence[OfferChoice], *, has_
         yield from _terms_blocks(source)
         yield _signature_block(source, choices, has_terms=has_terms)
     elif terms := tuple(_terms_blocks(source)):
-        yield from (Heading(2, render(Text("Commercial terms")), "conditions", front_matter=True), *terms)
+        yield Heading(2, render(Text("Commercial terms")), "conditions", front_matter=True)
+        yield from terms
 
 
 def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -67,11 +71,11 @@ def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
     )
     stated = [(render(label), text) for label, text in conditions if text.strip()]
     if sum(len(text) for _, text in stated) > _MAX_TERMS_IN_ONE_PARAGRAPH:
-        rows = (
-            Row(("" if number else label, part))
-            for label, text in stated
-            for number, part in enumerate(wrap(text, MAX_SENTENCE_LENGTH))
-        )
+        rows = []
+        for label, text in stated:
+            for index, part in enumerate(wrap(text, MAX_SENTENCE_LENGTH)):
+                row_label = label if index == 0 else ""
+                rows.append(Row((row_label, part)))
         yield Table((Column("", weight=92, strong=True), Column("", weight=398)), tuple(rows), plain=True)
     elif stated:
         yield Paragraph(" ".join(f"{label}: {text.strip().removesuffix('.')}." for label, text in stated), "plain")
@@ -103,9 +107,12 @@ def _signature_block(source: DocumentSource, choices: Sequence[OfferChoice], *, 
     labels = (Text("Place, date"), Text("Name, position"), Text("Customer’s signature"))
     recipient = truncate_line(offer.contact.email.strip() or offer.vendor, MAX_NAME_LENGTH)
     until = source.format_date(offer.valid_until)
-    return_note = Text("Please sign and return to {address} by {day}.", day=until, address=recipient.rstrip("."))
+    if recipient:
+        deadline = Text("Please sign and return to {address} by {day}.", day=until, address=recipient.rstrip("."))
+    else:
+        deadline = Text("Valid until {day}.", day=until)
     return SignatureBlock(
-        " ".join(map(render, statements)),
-        tuple(map(render, labels)),
-        render(return_note if recipient else Text("Valid until {day}.", day=until)),
+        declaration=" ".join(map(render, statements)),
+        labels=tuple(map(render, labels)),
+        small_print=render(deadline),
     )

@@ -49,13 +49,13 @@ def part_words(source: DocumentSource, line: OfferLine) -> PartWords:
     render = source.formatter.render
     text = source.format_sentence(line.text)
     if line.is_estimate:
-        return PartWords(render(Text("Accessories and warranty")), render(Text("estimate")), "")
+        return PartWords(kind=render(Text("Accessories and warranty")), model=render(Text("estimate")), purpose="")
     part = None if line.own else source.parts.get(line.part)
     reason = _purpose(line, part) if line.priced else None
     purpose = "" if reason is None else source.format_sentence(reason)
     kind = None if part is None else describe_part_kind(part)
     if part is None or kind is None:
-        return PartWords(text, "", purpose)
+        return PartWords(kind=text, model="", purpose=purpose)
     # A class of parts lists several makers, of which none is meant.
     is_class = "/" in part.vendor and text == source.formatter.part_name(part.full_name)
     model = source.formatter.part_name(part.name) if is_class else text
@@ -68,12 +68,14 @@ def _purpose(line: OfferLine, part: Part | None) -> Text | None:
     if line.is_upgrade or line.is_spare:
         return line.because
     role = None if line.server is None else line.server.role
-    for (own_role, kind), purpose in _PURPOSES.items():
-        if role == own_role and isinstance(part, kind):
+    for (server_role, part_type), purpose in _PURPOSES.items():
+        if role == server_role and isinstance(part, part_type):
             return purpose
     if isinstance(part, BootDevice):
         is_mirrored = part.mirrored or (line.per_server or 0) > 1
         return Text("Mirrored for the system") if is_mirrored else Text("Not mirrored")
-    if isinstance(part, _SELF_EVIDENT) or line.own or (isinstance(part, Adapter) and role != "compute"):
+    if isinstance(part, _SELF_EVIDENT) or line.own:
+        return None
+    if isinstance(part, Adapter) and role != "compute":
         return None
     return line.because

@@ -27,21 +27,18 @@ def build_opening(source: DocumentSource) -> LetterOpening:
     if source.is_self_assessment:  # It is not an offer, so it has no number and no validity.
         facts = (Fact(render(Text("Date")), source.format_date(offer.date)),)
     recipient = (*_non_empty_lines((customer.name, customer.contact)), *address_lines(customer.address))
-    return LetterOpening(sender_lines(source), _non_empty_lines(offer.contact.said), recipient, facts)
+    contact = _non_empty_lines(offer.contact.said)
+    return LetterOpening(sender=sender_lines(source), contact=contact, recipient=recipient, facts=facts)
 
 
 def sender_lines(source: DocumentSource) -> tuple[str, ...]:
     """Return the vendor's name, address and tax number, where known."""
     particulars = source.offer.particulars
-    tax = particulars.tax_number and source.formatter.render(
-        Text("Tax number {number}", number=truncate_line(particulars.tax_number, MAX_NAME_LENGTH))
-    )
-    return tuple(
-        filter(
-            None,
-            (truncate_line(source.offer.vendor, MAX_NAME_LENGTH), ", ".join(address_lines(particulars.address)), tax),
-        )
-    )
+    lines = [truncate_line(source.offer.vendor, MAX_NAME_LENGTH), ", ".join(address_lines(particulars.address))]
+    if particulars.tax_number:
+        number = truncate_line(particulars.tax_number, MAX_NAME_LENGTH)
+        lines.append(source.formatter.render(Text("Tax number {number}", number=number)))
+    return tuple(line for line in lines if line)
 
 
 def reference_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -70,7 +67,10 @@ def contact_notice(source: DocumentSource) -> Iterator[str]:
     """Yield the sentence on whom to contact, if a vendor or contact person is known."""
     vendor = truncate_line(source.offer.vendor, MAX_NAME_LENGTH)
     contact = format_contact(source)
-    if addressee := f"{vendor} ({contact})" if vendor and contact else vendor or contact:
-        yield source.formatter.render(
-            Text("If you have any questions, please contact {vendor}.", vendor=addressee.rstrip("."))
-        )
+    addressee = vendor or contact
+    if not addressee:
+        return
+    if vendor and contact:
+        addressee = f"{vendor} ({contact})"
+    text = Text("If you have any questions, please contact {vendor}.", vendor=addressee.rstrip("."))
+    yield source.formatter.render(text)

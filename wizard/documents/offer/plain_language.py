@@ -69,7 +69,8 @@ def describe_topology_plainly(topology: Topology) -> Text:
 
 def describe_design_plainly(design: Design) -> Text:
     """Return a short, jargon-free description of a design, or say that it has blockers."""
-    if (notice := blocker_notice(design)) is not None:
+    notice = blocker_notice(design)
+    if notice is not None:
         return notice
     if design.topology is None:
         return Text("Items as sent") if design.has_items_only else Text("Your existing servers stay as they are.")
@@ -89,10 +90,11 @@ def approximate_duration(minutes: Fraction | int) -> Text:
     """Return a duration rounded to minutes, hours or days, such as “about 3 hours”."""
     if minutes >= _MIN_DAYS_TO_ROUND * _MINUTES_PER_DAY:
         return Text("about {n:day|days}", n=round(Fraction(minutes) / _MINUTES_PER_DAY))
-    if round(Fraction(minutes) / _MINUTES_PER_HOUR) == _MINUTES_PER_DAY // _MINUTES_PER_HOUR:
+    hours = round(Fraction(minutes) / _MINUTES_PER_HOUR)
+    if hours * _MINUTES_PER_HOUR == _MINUTES_PER_DAY:
         return Text("about a day")
     if minutes > _MAX_EXACT_MINUTES:
-        return Text("about {n:hour|hours}", n=round(Fraction(minutes) / _MINUTES_PER_HOUR))
+        return Text("about {n:hour|hours}", n=hours)
     return Text("about {n:minute|minutes}", n=max(round(Fraction(minutes)), 1))
 
 
@@ -108,15 +110,7 @@ def describe_consequences(design: Design, assessment: Assessment | None = None) 
     elif design.recovery.site_loss_survived and design.is_fleet:
         text = Text("If {site} is lost, work is only briefly interrupted. This does not apply to the other sites.")
         statements.append(text.filled(site=describe_either_room(design.failover_rooms)))
-    if survives_loss_of_any_site(design):
-        statements.append(Text("Even if a whole site is lost, work is only briefly interrupted."))
-    elif design.standby is not None and (minutes := design.recovery.site_rto_minutes) is not None:
-        text = Text("If a site is lost, failover is manual: work resumes at another site after {time}.")
-        statements.append(text.filled(time=approximate_duration(minutes)))
-    elif design.relies_on_existing_backup:
-        statements.append(unchecked_backup_notice(design.backup_product))
-    else:
-        statements.append(_describe_fire_outcome(design))
+    statements.append(_describe_site_loss(design))
     if design.has_nodes:
         statements.append(_describe_capacity(design))
         if assessment is not None and assessment.demand.guests:
@@ -124,6 +118,18 @@ def describe_consequences(design: Design, assessment: Assessment | None = None) 
     if design.power.rack_units or not design.keeps_servers:
         statements.append(_describe_power(design))
     return statements
+
+
+def _describe_site_loss(design: Design) -> Text:
+    if survives_loss_of_any_site(design):
+        return Text("Even if a whole site is lost, work is only briefly interrupted.")
+    minutes = design.recovery.site_rto_minutes
+    if design.standby is not None and minutes is not None:
+        text = Text("If a site is lost, failover is manual: work resumes at another site after {time}.")
+        return text.filled(time=approximate_duration(minutes))
+    if design.relies_on_existing_backup:
+        return unchecked_backup_notice(design.backup_product)
+    return _describe_fire_outcome(design)
 
 
 def _describe_power(design: Design) -> Text:
@@ -141,25 +147,23 @@ def _describe_power(design: Design) -> Text:
 
 def _describe_server_failure(design: Design) -> list[Text]:
     nodes = sum(node.count for node in design.active_nodes)
-    statements = [
-        Text("Your applications run on one server.")
-        if nodes == 1
-        else Text("Your applications run on {n:server|servers}.", n=nodes)
-    ]
+    statements = []
+    if nodes == 1:
+        statements.append(Text("Your applications run on one server."))
+    else:
+        statements.append(Text("Your applications run on {n:server|servers}.", n=nodes))
     recovery = design.recovery
     if recovery.rto_minutes is not None:
-        statements.append(
-            Text("If a server fails, work resumes after {time}.", time=approximate_duration(recovery.rto_minutes))
-        )
+        downtime = approximate_duration(recovery.rto_minutes)
+        statements.append(Text("If a server fails, work resumes after {time}.", time=downtime))
     rpo_minutes = recovery.rpo_minutes
     if rpo_minutes is None:
         statements.append(Text("Anything entered since the last backup is then lost."))
     elif rpo_minutes == 0:
         statements.append(Text("Saved data is not lost."))
     else:
-        statements.append(
-            Text("The most recent changes are lost: at most {time} of work.", time=approximate_duration(rpo_minutes))
-        )
+        lost_work = approximate_duration(rpo_minutes)
+        statements.append(Text("The most recent changes are lost: at most {time} of work.", time=lost_work))
     return statements
 
 

@@ -45,6 +45,7 @@ _UNNAMED_LOCATION_NEEDS = {
     THIRD_SITE: (Text("Room for the witness"), Text("apart from the others; please tell us its address")),
 }
 _INDEPENDENT_ROUTES = Text("The two routes must be independent: if both are cut, all servers may restart")
+_PLANNED_WITH = Text("Planned with: {figures}")
 _COLUMN_WEIGHTS = (1.15, 0.98, 1.42, 2.55)
 _MAX_STORAGE_ROWS = 6
 
@@ -56,12 +57,18 @@ class Prerequisites(NamedTuple):
     facts: Sequence[Fact]
 
 
+class _LinkStatement(NamedTuple):
+    """A statement about the link between two locations. A link without an end leads to the Internet."""
+
+    start: str | None
+    end: str | None
+    text: Text
+
+
 def list_prerequisites(source: DocumentSource) -> Prerequisites:
     """Return what the customer's rooms, links and equipment must provide."""
-    return Prerequisites(
-        _location_rows(source),
-        [*_room_facts(source), *_link_facts(source), *_equipment_facts(source), *_ups_facts(source)],
-    )
+    facts = [*_room_facts(source), *_link_facts(source), *_equipment_facts(source), *_ups_facts(source)]
+    return Prerequisites(_location_rows(source), facts)
 
 
 def prerequisite_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -82,7 +89,8 @@ def general_prerequisites(source: DocumentSource) -> Iterator[Block]:
     if has_core_licences(offer.project) and offer.licensable_cores:
         cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
         yield Paragraph(render(cores))
-    if lacks_linux_skills(offer.project) and not any(line.counted and line.group == "training" for line in offer.lines):
+    has_training = any(line.counted and line.group == "training" for line in offer.lines)
+    if lacks_linux_skills(offer.project) and not has_training:
         yield Paragraph(render(Text("The staff who run the servers need Linux skills or training.")))
     yield from _backup_prerequisites(source)
 
@@ -107,7 +115,8 @@ def _location_rows(source: DocumentSource) -> list[Row]:
     power = source.offer.design.power
     if design.has_several_locations:
         return [Row((name, *needs)) for name, needs in group_equal_needs(design, source.formatter)]
-    needs = describe_needs(next(iter(design.locations), Location(None, "main", 1, power)), source.formatter)
+    location = design.locations[0] if design.locations else Location(name=None, role="main", count=1, power=power)
+    needs = describe_needs(location, source.formatter)
     links = (None, source.link_to(power.rack_units), source.link_to(power.maximum_watts), "cabling")
     return [Row(("", *needs), links=links)] if any(needs) else []
 
@@ -117,26 +126,32 @@ def prerequisite_tables(
 ) -> Iterator[Block]:
     """Yield the locations without empty columns, and the other prerequisites."""
     render = source.formatter.render
-    (rows, facts) = prerequisites
-    titles = (LOCATION_TITLE, SPACE_TITLE, POWER_TITLE, LAN_PORTS_TITLE)
-    shown = [number for number in range(len(titles)) if any(row.cells[number] for row in rows)]
+    rows, facts = prerequisites
     if rows:
-        columns = (Column(render(titles[number]), weight=_COLUMN_WEIGHTS[number]) for number in shown)
-        body = (
-            Row(
-                tuple(row.cells[n] or UNKNOWN_MARK for n in shown),
-                links=tuple(row.links[n] for n in shown if row.links),
-            )
-            for row in rows[:MAX_DESIGN_ROWS]
-        )
-        yield Table(tuple(columns), tuple(body), heading_column=0, plain=plain)
-    if (omitted := len(rows) - MAX_DESIGN_ROWS) > 0:
+        yield _location_table(source, rows, plain=plain)
+    omitted = len(rows) - MAX_DESIGN_ROWS
+    if omitted > 0:
         yield Paragraph(render(Text("and {n:more row|more rows}", n=omitted)), "small")
     if facts and plain:
         widths = (Column("", weight=sum(_COLUMN_WEIGHTS[:2])), Column("", weight=sum(_COLUMN_WEIGHTS[2:])))
         yield Table(widths, tuple(Row((fact.label, fact.value)) for fact in facts), heading_column=0, plain=True)
     elif facts:
         yield FactList(tuple(facts))
+
+
+def _location_table(source: DocumentSource, rows: Sequence[Row], *, plain: bool) -> Table:
+    columns = []
+    shown_indexes = []
+    for index, title in enumerate((LOCATION_TITLE, SPACE_TITLE, POWER_TITLE, LAN_PORTS_TITLE)):
+        if any(row.cells[index] for row in rows):
+            columns.append(Column(source.formatter.render(title), weight=_COLUMN_WEIGHTS[index]))
+            shown_indexes.append(index)
+    shown_rows = []
+    for row in rows[:MAX_DESIGN_ROWS]:
+        cells = tuple(row.cells[index] or UNKNOWN_MARK for index in shown_indexes)
+        links = tuple(row.links[index] for index in shown_indexes) if row.links else ()
+        shown_rows.append(Row(cells, links=links))
+    return Table(tuple(columns), tuple(shown_rows), heading_column=0, plain=plain)
 
 
 def _room_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -146,9 +161,10 @@ def _room_facts(source: DocumentSource) -> Iterator[Fact]:
     if design.keeps_servers:
         condition = Text("in working order and as described; their space, power and cooling are not included here")
         yield Fact(formatter.render(Text("Servers retained")), formatter.render(condition))
-    for name in (location.name for location in design.locations if location.name in _UNNAMED_LOCATION_NEEDS):
-        room, condition = _UNNAMED_LOCATION_NEEDS[name or ""]
-        yield Fact(formatter.render(room), formatter.render(condition))
+    for location in design.locations:
+        if location.name in _UNNAMED_LOCATION_NEEDS:
+            room, condition = _UNNAMED_LOCATION_NEEDS[location.name]
+            yield Fact(formatter.render(room), formatter.render(condition))
 
 
 def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -158,7 +174,9 @@ def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
     formatter = source.formatter
     render = formatter.render
     clusters = [cluster.design for cluster in design.clusters]
-    for location in (location for location in design.locations if location.storage_ports):
+    for location in design.locations:
+        if not location.storage_ports:
+            continue
         site = location_title(location, design, formatter) if design.has_several_locations else ""
         value = ": ".join(filter(None, (site, describe_ports(location.storage_ports, formatter))))
         yield Fact(render(Text("Free ports on the existing storage")), value, "cabling")
@@ -171,7 +189,7 @@ def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
     is_on_backup_server = design.backup is not None and backup is not None and backup.qdevice
     if existing.qdevice_on_storage and design.needs_customers_qdevice and not is_on_backup_server:
         yield Fact(render(Text("QDevice")), render(Text("a Debian VM or container on your storage system")))
-    elif existing.quorum_host and any(one.quorum.qdevice for one in clusters):
+    elif existing.quorum_host and any(cluster.quorum.qdevice for cluster in clusters):
         yield Fact(render(Text("QDevice")), render(Text("a machine outside the cluster for the third vote")))
 
 
@@ -203,38 +221,57 @@ def _link_facts(source: DocumentSource) -> Iterator[Fact]:
     render = source.formatter.render
     ends_by_value = dict[str, list[str]]()
     for ends, texts in _link_texts(source).items():
-        ends_by_value.setdefault(". ".join(dict.fromkeys(map(render, texts))), []).append(ends)
+        distinct_sentences = dict.fromkeys(map(render, texts))
+        value = ". ".join(distinct_sentences)
+        ends_by_value.setdefault(value, []).append(ends)
     for value, links in list(ends_by_value.items())[:MAX_DESIGN_ROWS]:
         yield Fact(render(Text("Link {sites}", sites=abbreviate_names(links))), value, "request")
 
 
 def _link_texts(source: DocumentSource) -> dict[str, list[Text]]:
     """Return the statements about each link, by the names of its ends."""
-    design = source.offer.design
     formatter = source.formatter
-    counts = {location.name: location.count for location in reversed(design.locations)}
-    offsite_mbps = source.offer.project.backup and source.offer.project.backup.offsite_mbps
-    names: dict[frozenset[str | None], str] = {}
-    texts = dict[str, list[Text]]()
-    planned = Text("Planned with: {figures}")
+    # Reversed, so that the first location of a name gives the count.
+    counts = {location.name: location.count for location in reversed(source.offer.design.locations)}
+    titles: dict[frozenset[str | None], str] = {}
+    texts: dict[str, list[Text]] = {}
+    for start, end, text in (*_required_links(source), *_stated_links(source)):
+        if end:
+            names = [location_name(name, formatter, counts.get(name, 1)) for name in (start, end)]
+            title = " – ".join(filter(None, names))
+        else:
+            title = formatter.render(Text("to the Internet"))
+        # Both directions of a link share the title of the first.
+        title = titles.setdefault(frozenset((start, end)), title)
+        texts.setdefault(title, []).append(text)
+    return texts
 
-    def add(start: str | None, end: str | None, text: Text) -> None:
-        ends = (location_name(name, formatter, counts.get(name, 1)) for name in (start, end))
-        title = " – ".join(filter(None, ends)) if end else formatter.render(Text("to the Internet"))
-        texts.setdefault(names.setdefault(frozenset((start, end)), title), []).append(text)
 
-    for location in design.locations:
+def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
+    """Yield what the design asks of each link."""
+    backup = source.offer.project.backup
+    offsite_mbps = None if backup is None else backup.offsite_mbps
+    may_reset_all = any(failure.may_reset_all for failure in source.offer.sized.failures)
+    for location in source.offer.design.locations:
         for link in location.links:
             for end in link.to or (None,):
-                add(location.name, end, describe_link(link))
-                if link.purpose == "backup" and (end is None or location.role == "backup") and offsite_mbps:
-                    add(location.name, end, planned.filled(figures=Text("{mbps:number} Mbit/s", mbps=offsite_mbps)))
-                is_unsettled = any(failure.may_reset_all for failure in source.offer.sized.failures)
-                if link.purpose == "cluster" and is_unsettled:
-                    add(location.name, end, _INDEPENDENT_ROUTES)
-    for stated in source.offer.project.site_links:
-        speed = None if stated.gbps is None else Text("{gbps:number} Gbit/s", gbps=stated.gbps)
-        delay = None if stated.rtt_ms is None else Text("round trip up to {ms:number} ms", ms=stated.rtt_ms)
-        if speed or delay:
-            add(*stated.between, planned.filled(figures=join_texts(filter(None, (speed, delay)))))
-    return texts
+                yield _LinkStatement(location.name, end, describe_link(link))
+                is_offsite_copy = link.purpose == "backup" and (end is None or location.role == "backup")
+                if is_offsite_copy and offsite_mbps:
+                    speed = Text("{mbps:number} Mbit/s", mbps=offsite_mbps)
+                    yield _LinkStatement(location.name, end, _PLANNED_WITH.filled(figures=speed))
+                if link.purpose == "cluster" and may_reset_all:
+                    yield _LinkStatement(location.name, end, _INDEPENDENT_ROUTES)
+
+
+def _stated_links(source: DocumentSource) -> Iterator[_LinkStatement]:
+    """Yield the speed and the latency that the project states for each link."""
+    for link in source.offer.project.site_links:
+        figures = []
+        if link.gbps is not None:
+            figures.append(Text("{gbps:number} Gbit/s", gbps=link.gbps))
+        if link.rtt_ms is not None:
+            figures.append(Text("round trip up to {ms:number} ms", ms=link.rtt_ms))
+        if figures:
+            start, end = link.between
+            yield _LinkStatement(start, end, _PLANNED_WITH.filled(figures=join_texts(figures)))

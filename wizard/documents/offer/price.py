@@ -84,7 +84,8 @@ def _price_notes(source: DocumentSource) -> Iterator[str]:
 
 def _budget_notes(source: DocumentSource) -> Iterator[str]:
     """Yield the budget, which a customer's offer has only if the vendor shows it."""
-    if (budget := source.offer.assessment.budget_net) is None:
+    budget = source.offer.assessment.budget_net
+    if budget is None:
         return
     formatter = source.formatter
     excess = source.offer.total_net - budget
@@ -97,7 +98,9 @@ def _budget_notes(source: DocumentSource) -> Iterator[str]:
 def licence_notes(source: DocumentSource) -> Iterator[str]:
     """Yield the note on Microsoft licences. A bid states no amount beside its price."""
     note = licence_note(source.offer.sized, source.formatter.rough, with_methods=not source.is_bid)
-    if note is not None and not (source.is_bid and source.offer.sized.separate_licences):
+    if source.is_bid and source.offer.sized.separate_licences:
+        return
+    if note is not None:
         yield source.formatter.render(note)
 
 
@@ -122,13 +125,15 @@ def totals_table(source: DocumentSource, anchor: str | None = None) -> Table:
     offer = source.offer
     render = source.formatter.render
     title = Text("Total, net ({currency})", currency=offer.currency)
-    rows = [*_discount_rows(source), Row((render(title), offer.once_net, offer.per_year_net, offer.total_net), "total")]
+    rows = list(_discount_rows(source))
+    rows.append(Row((render(title), offer.once_net, offer.per_year_net, offer.total_net), "total"))
     if offer.states_tax:
         rows += (Row((label, "", "", amount)) for label, amount in vat_rows(source))
         rows.append(Row((render(Text("Total, gross")), "", "", offer.vat.gross), "subtotal"))
     if offer.optional_once_net or offer.optional_per_year_net:
-        options = offer.optional_once_net or "", offer.optional_per_year_net or ""
-        rows.append(Row((render(Text("Optional items, net")), *options, "")))
+        optional_once = offer.optional_once_net or ""
+        optional_yearly = offer.optional_per_year_net or ""
+        rows.append(Row((render(Text("Optional items, net")), optional_once, optional_yearly, "")))
         rows.append(Row((render(Text("Total with all optional items, net")), "", "", offer.with_options_net)))
     rows[0] = replace(rows[0], anchor=anchor)
     columns = (
@@ -154,7 +159,7 @@ def _discount_rows(source: DocumentSource) -> Iterator[Row]:
     yearly = offer.per_year_net + sum(discount.per_year_net for _, discount in discounts)
     yield Row((source.formatter.render(Text("Sum of the items")), once, yearly, ""))
     for heading, discount in discounts:
-        label = " · ".join(filter(None, (heading, discount_label(source, discount, ""))))
+        label = " · ".join(filter(None, (heading, discount_label(source, discount, per=""))))
         yield Row((label, -discount.once_net or "", -discount.per_year_net or "", ""))
 
 
@@ -200,22 +205,23 @@ def price_reliability_notes(source: DocumentSource) -> Iterator[str]:
     others = [line for line in lines if not offer.has_example_price(line)]
     if offer.example_price_note is not None:
         yield render(offer.example_price_note)
-    if estimated := [line for line in others if line.price_estimated]:
-        yield render(
-            Text("Estimated, and not yet confirmed by a supplier: {prices}.", prices=_name_prices(estimated, lines))
-        )
-    if expired := [line for line in others if line.price_stale]:
+    estimated = [line for line in others if line.price_estimated]
+    if estimated:
+        prices = _name_prices(estimated, lines)
+        yield render(Text("Estimated, and not yet confirmed by a supplier: {prices}.", prices=prices))
+    expired = [line for line in others if line.price_stale]
+    if expired:
         yield render(Text("No longer valid on the offer date: {prices}.", prices=_name_prices(expired, lines)))
 
 
 def _name_prices(marked: Sequence[OfferLine], lines: Sequence[OfferLine]) -> Text:
     """Return which of all prices are meant, by the items on the side that is the exception."""
-    numbers = dict.fromkeys(line.position for line in marked)
-    rest = [line.position for line in lines if line.position not in numbers]
-    if not rest:
+    marked_positions = dict.fromkeys(line.position for line in marked)
+    other_positions = [line.position for line in lines if line.position not in marked_positions]
+    if not other_positions:
         return Text("all prices")
-    if min(len(numbers), len(rest)) > _MAX_NAMED_ITEMS:
-        return Text("{n} of {total:price|prices}", n=len(numbers), total=len(lines))
-    if len(numbers) <= len(rest):
-        return Text("the prices under {items}", items=", ".join(numbers))
-    return Text("all prices except those under {items}", items=", ".join(rest))
+    if min(len(marked_positions), len(other_positions)) > _MAX_NAMED_ITEMS:
+        return Text("{n} of {total:price|prices}", n=len(marked_positions), total=len(lines))
+    if len(marked_positions) <= len(other_positions):
+        return Text("the prices under {items}", items=", ".join(marked_positions))
+    return Text("all prices except those under {items}", items=", ".join(other_positions))

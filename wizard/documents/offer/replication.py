@@ -22,7 +22,8 @@ def replication_section(source: DocumentSource) -> Iterator[Block]:
         return
     yield Heading(2, render(Text("Replication between sites")), "replication")
     yield FactList(tuple(replication_facts(source, standby, _MAX_LINKS_IN_DOCUMENT)))
-    if (omitted := len(standby.links) - _MAX_LINKS_IN_DOCUMENT) > 0:
+    omitted = len(standby.links) - _MAX_LINKS_IN_DOCUMENT
+    if omitted > 0:
         text = Text("The workbook lists {n:more link|more links} with less traffic.", n=omitted)
         yield Paragraph(render(text), "small")
 
@@ -33,7 +34,8 @@ def replication_facts(source: DocumentSource, standby: Standby, max_links: int |
     yield Fact(render(Text("Method")), render(describe_replication(standby)))
     yield Fact(render(Text("VMs")), render(describe_coverage(standby)))
     yield from site_loss_facts(source)
-    for link in sorted(standby.links, key=lambda link: -link.mbps_needed)[:max_links]:
+    busiest_first = sorted(standby.links, key=lambda link: -link.mbps_needed)
+    for link in busiest_first[:max_links]:
         yield from _link_facts(source, link)
 
 
@@ -52,15 +54,15 @@ def site_loss_facts(source: DocumentSource) -> Iterator[Fact]:
     design = source.offer.design
     formatter = source.formatter
     failovers = site_failovers(design)
-    if not failovers and not source.has_blockers and (lost := design.recovery.site_rpo_minutes) is not None:
+    lost = design.recovery.site_rpo_minutes
+    if not failovers and not source.has_blockers and lost is not None:
         yield source.linked_fact(Text("Data loss on site failure"), formatter.minutes(lost), lost)
     for failover in failovers:
         lost = failover.rpo_minutes
         time = failover.rto_minutes
         if lost is not None:
-            yield source.linked_fact(
-                failover.at_rooms(Text("Data loss on site failure")), formatter.minutes(lost), lost
-            )
+            title = failover.at_rooms(Text("Data loss on site failure"))
+            yield source.linked_fact(title, formatter.minutes(lost), lost)
         text = Text("{time}, automatic failover") if failover.is_automatic else Text("{time}, manual failover")
         value = formatter.render(text.filled(time=formatter.minutes(time)))
         yield source.linked_fact(failover.at_rooms(Text("Recovery after site failure")), value, time)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
+from typing import NamedTuple
 
 from wizard.documents.blocks import (
     UNKNOWN_MARK,
     Block,
+    Cell,
     Column,
     Fact,
     FactList,
@@ -41,10 +43,12 @@ from wizard.model.labels.names import (
     site_label,
 )
 from wizard.model.labels.pin_table import PINS, describe_pin, describe_pinned_properties
+from wizard.model.parts.catalogue import Part
 from wizard.model.results.gpu import describe_gpu
 from wizard.model.values.text import Text
 
 MAX_GROUP_ROWS = 40
+_MAX_STORAGE_ROWS = 6
 _MAX_NAME_LENGTH = 80
 
 
@@ -65,57 +69,82 @@ def requirements_chapter(source: DocumentSource) -> Iterable[Block]:
     yield FactList(tuple(_availability_facts(source)))
 
 
+class _ExtraColumns(NamedTuple):
+    """The columns that the workload table has only if some group has a value for them."""
+
+    usage: bool
+    gpu: bool
+    site: bool
+
+
 def _workload_table(source: DocumentSource) -> Table:
     """Return the table of guest groups; those beyond the row limit are summed in one row."""
-    formatter = source.formatter
     render = source.formatter.render
     groups = source.offer.project.workload.groups
-    has_sites = any(group.site or group.cluster for group in groups)
-    measured = any(group.measured for group in groups)
-    has_gpus = any(group.gpu for group in groups)
+    extra = _ExtraColumns(
+        usage=any(group.measured for group in groups),
+        gpu=any(group.gpu for group in groups),
+        site=any(group.site or group.cluster for group in groups),
+    )
     merged = _merge_identical_groups(groups)
-    rows = []
-    for members in merged[:MAX_GROUP_ROWS]:
-        group = members[0]
-        cells = (
-            truncate_line(group.name, _MAX_NAME_LENGTH) or "–",
-            group.count,
-            *((None, None) if group.disks_only else (group.vcpus, group.memory)),
-            group.disk,
-            None if group.iops is None else group.iops,
-            *((_format_measured_use(group, source),) if measured else ()),
-            *((group.gpu and render(describe_gpu(group.gpu.cards, group.gpu.memory)),) if has_gpus else ()),
-        )
-        rows.append(Row((*cells, _format_sites(members, source)) if has_sites else cells))
-    rest = [
-        group.model_copy(update={"count": group.count * branch_count(source.offer.project, group.site)})
-        for members in merged[MAX_GROUP_ROWS:]
-        for group in members
-    ]
-    if rest:
-        label = render(Text("and {n:more group|more groups}, combined", n=len(rest)))
-        cells = (
-            label,
-            sum(g.count for g in rest),
-            sum(g.count * g.vcpus for g in rest if not g.disks_only),
-            sum(g.count * g.memory for g in rest if not g.disks_only),
-            sum(g.count * g.disk for g in rest),
-            None,
-            *[""] * (measured + has_gpus),
-        )
-        rows.append(Row((*cells, "") if has_sites else cells, "subtotal"))
-    columns = (
+    columns = [
         Column(render(Text("Group")), weight=3),
         Column(render(Text("VMs")), "number"),
         Column(render(Text("vCPUs per VM")), "number"),
         Column(render(Text("Memory per VM")), "size"),
         Column(render(Text("Disk size per VM")), "size"),
         Column(render(Text("IOPS per VM")), "number"),
-        *((Column(render(Text("Usage per VM"))),) if measured else ()),
-        *((Column(render(Text("GPU per VM"))),) if has_gpus else ()),
-        *((Column(formatter.render(Text("Site")), weight=2 if len(merged) < len(groups) else 1),) if has_sites else ()),
-    )
-    return Table(columns, tuple(rows))
+    ]
+    if extra.usage:
+        columns.append(Column(render(Text("Usage per VM"))))
+    if extra.gpu:
+        columns.append(Column(render(Text("GPU per VM"))))
+    if extra.site:
+        lists_several_sites = len(merged) < len(groups)
+        columns.append(Column(render(Text("Site")), weight=2 if lists_several_sites else 1))
+    rows = [_group_row(members, extra, source) for members in merged[:MAX_GROUP_ROWS]]
+    rest: list[GuestGroup] = []
+    for members in merged[MAX_GROUP_ROWS:]:
+        rest += members
+    if rest:
+        rows.append(_combined_row(rest, len(columns), source))
+    return Table(tuple(columns), tuple(rows))
+
+
+def _group_row(members: Sequence[GuestGroup], extra: _ExtraColumns, source: DocumentSource) -> Row:
+    """Return the row for guest groups that differ only in their site."""
+    group = members[0]
+    vcpus = None if group.disks_only else group.vcpus
+    memory = None if group.disks_only else group.memory
+    name = truncate_line(group.name, _MAX_NAME_LENGTH) or "–"
+    cells: list[Cell] = [name, group.count, vcpus, memory, group.disk, group.iops]
+    if extra.usage:
+        cells.append(_format_measured_use(group, source))
+    if extra.gpu:
+        gpu = group.gpu
+        cells.append(None if gpu is None else source.formatter.render(describe_gpu(gpu.cards, gpu.memory)))
+    if extra.site:
+        cells.append(_format_sites(members, source))
+    return Row(tuple(cells))
+
+
+def _combined_row(groups: Sequence[GuestGroup], column_count: int, source: DocumentSource) -> Row:
+    """Return one row with the totals of some guest groups, over all identical branches."""
+    vms = 0
+    vcpus = 0
+    memory = 0
+    disk = 0
+    for group in groups:
+        count = group.count * branch_count(source.offer.project, group.site)
+        vms += count
+        disk += count * group.disk
+        if not group.disks_only:
+            vcpus += count * group.vcpus
+            memory += count * group.memory
+    label = source.formatter.render(Text("and {n:more group|more groups}, combined", n=len(groups)))
+    cells = (label, vms, vcpus, memory, disk, None)
+    empty_cells = [""] * (column_count - len(cells))
+    return Row((*cells, *empty_cells), "subtotal")
 
 
 def _format_measured_use(group: GuestGroup, source: DocumentSource) -> str:
@@ -124,11 +153,12 @@ def _format_measured_use(group: GuestGroup, source: DocumentSource) -> str:
         return "–"
     busy = group.measured.cpu_percent
     memory = group.measured.memory
-    parts = [
-        "" if busy is None else f"{source.formatter.number(busy)}\u00a0%",
-        source.formatter.size(memory) if memory else "",
-    ]
-    return ", ".join(filter(None, parts))
+    parts = []
+    if busy is not None:
+        parts.append(f"{source.formatter.number(busy)}\u00a0%")
+    if memory:
+        parts.append(source.formatter.size(memory))
+    return ", ".join(parts)
 
 
 def _merge_identical_groups(groups: Sequence[GuestGroup]) -> list[list[GuestGroup]]:
@@ -167,22 +197,19 @@ def _format_sites(members: Sequence[GuestGroup], source: DocumentSource) -> str:
 
 def _demand_paragraph(source: DocumentSource) -> Block:
     demand = source.offer.assessment.demand
-    return Paragraph(
-        source.formatter.render(
-            Text(
-                "{guests:VM today; at the end of the planning period it needs|VMs today; at the end of the "
-                "planning period they need} {vcpus:vCPU|vCPUs}, {memory:size} of memory and {disk:size} of "
-                "storage in total. The largest VM has {largest_vcpus:vCPU|vCPUs} and {largest_memory:size} of "
-                "memory.",
-                guests=demand.guests,
-                vcpus=demand.vcpus,
-                memory=demand.memory_bytes,
-                disk=demand.disk_bytes,
-                largest_vcpus=demand.largest_guest.vcpus,
-                largest_memory=demand.largest_guest.memory_bytes,
-            )
-        )
+    text = Text(
+        "{guests:VM today; at the end of the planning period it needs|VMs today; at the end of the "
+        "planning period they need} {vcpus:vCPU|vCPUs}, {memory:size} of memory and {disk:size} of "
+        "storage in total. The largest VM has {largest_vcpus:vCPU|vCPUs} and {largest_memory:size} of "
+        "memory.",
+        guests=demand.guests,
+        vcpus=demand.vcpus,
+        memory=demand.memory_bytes,
+        disk=demand.disk_bytes,
+        largest_vcpus=demand.largest_guest.vcpus,
+        largest_memory=demand.largest_guest.memory_bytes,
     )
+    return Paragraph(source.formatter.render(text))
 
 
 def measured_use_blocks(source: DocumentSource) -> Iterable[Block]:
@@ -191,8 +218,11 @@ def measured_use_blocks(source: DocumentSource) -> Iterable[Block]:
     reserve = source.offer.assessment.demand.reserve_percent
     render = source.formatter.render
     if reserve is not None:
-        method = (one.text for one in source.offer.assessment.assumptions if one.key == "workload.size_by")
-        sentences = (*([f"{render(use.text)}."] if use else ()), *map(render, method))
+        sentences = []
+        if use is not None:
+            sentences.append(f"{render(use.text)}.")
+        assumptions = source.offer.assessment.assumptions
+        sentences += (render(assumption.text) for assumption in assumptions if assumption.key == "workload.size_by")
         yield NoteBlock("warning", render(Text("Sized by measured usage")), " ".join(sentences))
     elif use is not None:
         text = Text("{use}. The VMs are sized by their allocated resources, not by this usage.", use=use.text)
@@ -201,7 +231,8 @@ def measured_use_blocks(source: DocumentSource) -> Iterable[Block]:
 
 def _hard_disk_note(source: DocumentSource) -> Iterator[Block]:
     """List the guests explicitly allowed on hard disks; assumed ones are listed elsewhere."""
-    if groups := [group for group in source.offer.project.workload.groups if group.storage == "disk"]:
+    groups = [group for group in source.offer.project.workload.groups if group.storage == "disk"]
+    if groups:
         text = Text("Hard disks are fast enough for the data of: {names}.", names=abbreviate_vm_groups(groups))
         yield Paragraph(source.format_sentence(text))
 
@@ -223,19 +254,7 @@ def _sites_section(source: DocumentSource) -> Iterable[Block]:
     if not project.sites:
         return
     yield Heading(2, render(Text("Sites")), "sites")
-    rows = list(_site_rows(source))
-    titles = (
-        Text("Site"),
-        Text("Role"),
-        Text("High availability"),
-        Text("Data loss (RPO)"),
-        Text("Specified hardware"),
-    )
-    shown = [number for number in range(len(titles)) if any(row[number] for row in rows)]
-    yield Table(
-        tuple(Column(render(titles[number]), weight=2 if number in (0, 4) else 1) for number in shown),
-        tuple(Row(tuple(row[number] or UNKNOWN_MARK for number in shown)) for row in rows),
-    )
+    yield _sites_table(source)
     if project.site_links:
         links = tuple(_link_rows(source))
         columns = (
@@ -248,32 +267,54 @@ def _sites_section(source: DocumentSource) -> Iterable[Block]:
             yield Paragraph(render(Text("and {n:more row|more rows}", n=len(links) - MAX_GROUP_ROWS)), "small")
 
 
-def _site_rows(source: DocumentSource) -> Iterator[tuple[str, ...]]:
-    """Yield name, role, HA setting, RPO and pins of each site; many branches with the same settings share a row."""
-    formatter = source.formatter
-    sites = source.offer.project.sites
-    alike: dict[Site, list[Site]] = {}
-    for site in sites:
-        alike.setdefault(
-            site.model_copy(update={"name": "", "count": 1}) if site.role == "branch" else site, []
-        ).append(site)
+def _sites_table(source: DocumentSource) -> Table:
+    """Return the sites and their settings, without the columns that are empty for all."""
+    render = source.formatter.render
+    columns = (
+        Column(render(Text("Site")), weight=2),
+        Column(render(Text("Role")), weight=1),
+        Column(render(Text("High availability")), weight=1),
+        Column(render(Text("Data loss (RPO)")), weight=1),
+        Column(render(Text("Specified hardware")), weight=2),
+    )
     parts = source.offer.design.configuration.parts()
-    for group in alike.values():
-        for members in [group] if len(group) >= MIN_BRANCHES_TO_MERGE else ([site] for site in group):
-            first = members[0]
-            count = sum(site.count for site in members)
-            names = ", ".join(truncate_line(site.name, _MAX_NAME_LENGTH) for site in members)
-            pins = [
-                describe_pin(name, getattr(first.preferences, name), parts)
-                for name in first.preferences.pinned(tuple(PINS))
-            ]
-            yield (
-                truncate_line(names, MAX_SENTENCE_LENGTH),
-                site_label(formatter.label_for(ROLE_LABELS, first.role), count),
-                "" if first.ha is None else formatter.yes_no(first.ha),
-                "" if first.rpo_minutes is None else formatter.minutes(first.rpo_minutes),
-                source.format_sentence(join_texts(pins)),
-            )
+    site_cells = [_site_cells(sites, parts, source) for sites in _sites_by_row(source.offer.project.sites)]
+    shown_indexes = [index for index in range(len(columns)) if any(cells[index] for cells in site_cells)]
+    rows = []
+    for cells in site_cells:
+        shown_cells = tuple(cells[index] or UNKNOWN_MARK for index in shown_indexes)
+        rows.append(Row(shown_cells))
+    return Table(tuple(columns[index] for index in shown_indexes), tuple(rows))
+
+
+def _sites_by_row(sites: Iterable[Site]) -> Iterator[list[Site]]:
+    """Yield the sites of each row; many branches with the same settings share one."""
+    by_settings: dict[Site, list[Site]] = {}
+    for site in sites:
+        settings = site.model_copy(update={"name": "", "count": 1}) if site.role == "branch" else site
+        by_settings.setdefault(settings, []).append(site)
+    for alike in by_settings.values():
+        if len(alike) >= MIN_BRANCHES_TO_MERGE:
+            yield alike
+        else:
+            yield from ([site] for site in alike)
+
+
+def _site_cells(sites: Sequence[Site], parts: Mapping[str, Part], source: DocumentSource) -> tuple[str, ...]:
+    """Return the names, role, HA setting, RPO and pins of sites with the same settings."""
+    formatter = source.formatter
+    first = sites[0]
+    count = sum(site.count for site in sites)
+    names = ", ".join(truncate_line(site.name, _MAX_NAME_LENGTH) for site in sites)
+    pinned_names = first.preferences.pinned(tuple(PINS))
+    pins = [describe_pin(name, getattr(first.preferences, name), parts) for name in pinned_names]
+    return (
+        truncate_line(names, MAX_SENTENCE_LENGTH),
+        site_label(formatter.label_for(ROLE_LABELS, first.role), count),
+        "" if first.ha is None else formatter.yes_no(first.ha),
+        "" if first.rpo_minutes is None else formatter.minutes(first.rpo_minutes),
+        source.format_sentence(join_texts(pins)),
+    )
 
 
 def _link_rows(source: DocumentSource) -> Iterator[Row]:
@@ -281,18 +322,14 @@ def _link_rows(source: DocumentSource) -> Iterator[Row]:
     ends_by_link: dict[SiteLink, list[str]] = {}
     for link in source.offer.project.site_links:
         start, end = link.between
-        ends_by_link.setdefault(link.model_copy(update={"between": (start, "")}), []).append(
-            truncate_line(end, _MAX_NAME_LENGTH)
-        )
+        without_end = link.model_copy(update={"between": (start, "")})
+        ends_by_link.setdefault(without_end, []).append(truncate_line(end, _MAX_NAME_LENGTH))
     for link, ends in ends_by_link.items():
-        for names in [", ".join(ends)] if len(ends) >= MIN_BRANCHES_TO_MERGE else ends:
-            yield Row(
-                (
-                    f"{truncate_line(link.between[0], _MAX_NAME_LENGTH)} – {truncate_line(names, MAX_SENTENCE_LENGTH)}",
-                    link.rtt_ms,
-                    link.gbps,
-                )
-            )
+        start = truncate_line(link.between[0], _MAX_NAME_LENGTH)
+        if len(ends) >= MIN_BRANCHES_TO_MERGE:
+            ends = [", ".join(ends)]
+        for end in ends:
+            yield Row((f"{start} – {truncate_line(end, MAX_SENTENCE_LENGTH)}", link.rtt_ms, link.gbps))
 
 
 def _field_fact(source: DocumentSource, path: str, value: str) -> Fact:
@@ -301,32 +338,16 @@ def _field_fact(source: DocumentSource, path: str, value: str) -> Fact:
 
 def _availability_facts(source: DocumentSource) -> Iterable[Fact]:
     project = source.offer.project
-    formatter = source.formatter
     render = source.formatter.render
-    availability = project.availability
-    if availability is not None:
-        if availability.ha is not None:
-            yield _field_fact(source, "availability.ha", formatter.yes_no(availability.ha))
-        if availability.node_failures is not None:
-            yield Fact(render(Text("Node failures tolerated")), formatter.number(availability.node_failures))
-        if availability.disk_failures is not None:
-            yield Fact(render(Text("Drive failures tolerated per node")), formatter.number(availability.disk_failures))
-        if availability.survive_site_loss is not None:
-            yield _field_fact(
-                source, "availability.survive_site_loss", formatter.yes_no(availability.survive_site_loss)
-            )
-        if availability.survive_rack_loss:
-            yield _field_fact(source, "availability.survive_rack_loss", formatter.yes_no(True))
-        if availability.rpo_minutes is not None:
-            yield Fact(render(Text("Acceptable data loss (RPO)")), formatter.minutes(availability.rpo_minutes))
-        if availability.rto_minutes is not None:
-            yield Fact(render(Text("Recovery time")), formatter.minutes(availability.rto_minutes))
-        yield from _site_target_facts(source, availability)
-    else:
+    if project.availability is None:
         yield Fact(render(Text("Availability")), render(Text("not answered; see the assumptions")))
-    if excluded := [truncate_line(g.name, _MAX_NAME_LENGTH) for g in project.workload.groups if not g.standby]:
+    else:
+        yield from _failure_target_facts(source, project.availability)
+        yield from _time_target_facts(source, project.availability)
+    excluded = [truncate_line(group.name, _MAX_NAME_LENGTH) for group in project.workload.groups if not group.standby]
+    if excluded:
         yield Fact(render(Text("Not replicated to another site")), render(abbreviate_names(excluded)))
-    for store in project.existing.kept_storage[:6]:
+    for store in project.existing.kept_storage[:_MAX_STORAGE_ROWS]:
         yield _field_fact(source, "existing.storage", describe_existing_storage(source, store))
     yield from _backup_facts(source)
     yield from _extra_requirement_facts(source)
@@ -334,8 +355,25 @@ def _availability_facts(source: DocumentSource) -> Iterable[Fact]:
         yield _field_fact(source, "budget.net", _format_budget(source))
 
 
-def _site_target_facts(source: DocumentSource, availability: Availability) -> Iterator[Fact]:
+def _failure_target_facts(source: DocumentSource, availability: Availability) -> Iterator[Fact]:
+    formatter = source.formatter
+    render = source.formatter.render
+    if availability.ha is not None:
+        yield _field_fact(source, "availability.ha", formatter.yes_no(availability.ha))
+    if availability.node_failures is not None:
+        yield Fact(render(Text("Node failures tolerated")), formatter.number(availability.node_failures))
+    if availability.disk_failures is not None:
+        yield Fact(render(Text("Drive failures tolerated per node")), formatter.number(availability.disk_failures))
+    if availability.survive_site_loss is not None:
+        yield _field_fact(source, "availability.survive_site_loss", formatter.yes_no(availability.survive_site_loss))
+    if availability.survive_rack_loss:
+        yield _field_fact(source, "availability.survive_rack_loss", formatter.yes_no(True))
+
+
+def _time_target_facts(source: DocumentSource, availability: Availability) -> Iterator[Fact]:
     for title, minutes in (
+        (Text("Acceptable data loss (RPO)"), availability.rpo_minutes),
+        (Text("Recovery time"), availability.rto_minutes),
         (Text("Acceptable data loss if a site is lost"), availability.site_rpo_minutes),
         (Text("Recovery time if a site is lost"), availability.site_rto_minutes),
     ):
@@ -346,8 +384,10 @@ def _site_target_facts(source: DocumentSource, availability: Availability) -> It
 def describe_existing_storage(source: DocumentSource, store: ExternalStorage) -> str:
     """Return the kind and size of a storage system of the customer, and whether it is mirrored."""
     formatter = source.formatter
-    mirrored = [formatter.render(Text("mirrored across two rooms"))] if store.mirrored else []
-    return ", ".join((formatter.label_for(STORAGE_LABELS, store.kind), formatter.size(store.usable), *mirrored))
+    parts = [formatter.label_for(STORAGE_LABELS, store.kind), formatter.size(store.usable)]
+    if store.mirrored:
+        parts.append(formatter.render(Text("mirrored across two rooms")))
+    return ", ".join(parts)
 
 
 def _format_budget(source: DocumentSource) -> str:
@@ -401,9 +441,11 @@ def _extra_requirement_facts(source: DocumentSource) -> Iterable[Fact]:
     project = source.offer.project
     formatter = source.formatter
     render = source.formatter.render
-    if pins := describe_pinned_properties(project.preferences, source.offer.design.configuration.parts()):
+    pins = describe_pinned_properties(project.preferences, source.offer.design.configuration.parts())
+    if pins:
         yield Fact(render(Text("Specified hardware")), render(pins))
-    if (standard := source.offer.assessment.standard) is not None and project.workload.groups:
+    standard = source.offer.assessment.standard
+    if standard is not None and project.workload.groups:
         yield _field_fact(source, "preferences.standard", render(STANDARD_LABELS[standard]))
     if project.preferences.new_switches:
         yield _field_fact(source, "preferences.new_switches", formatter.yes_no(True))

@@ -43,22 +43,28 @@ def yearly_cost_table(
     """Return the costs year by year."""
     render = formatter.render
     years = range(costs.years)
+    amount_columns = costs.years + 1  # each year, and their total
 
     def cells(title: Text, amounts: Sequence[Decimal]) -> tuple[Cell, ...]:
         return (truncate_line(render(title), 80), *amounts, sum(amounts, ZERO))
 
     def side(heading: Text | None, rows: tuple[CostRow, ...], total: Text) -> Iterable[Row]:
         if heading is not None:
-            yield Row((render(heading), *[""] * (costs.years + 1)), "group")
-        for row in (row for row in rows if costs.case is None or not row.is_empty):
-            yield Row(cells(row.text, row.amounts), links=(None, *[link_to(row.total)] * (costs.years + 1)))
+            empty_cells = [""] * amount_columns
+            yield Row((render(heading), *empty_cells), "group")
+        for row in rows:
+            if costs.case is not None and row.is_empty:
+                continue
+            amount_links = [link_to(row.total)] * amount_columns
+            yield Row(cells(row.text, row.amounts), links=(None, *amount_links))
         yield Row(cells(total, [costs.in_year(rows, year) for year in years]), "total")
 
     if costs.case is not None:
         rows = [*side(STAYING, costs.today, Text("Total")), *side(MOVING, costs.rows, Text("Total"))]
     else:
         rows = [*side(None, costs.rows, Text("Total"))]
-        rows += side(Text("Status quo"), costs.today, Text("Total, status quo")) if costs.today else ()
+        if costs.today:
+            rows += side(Text("Status quo"), costs.today, Text("Total, status quo"))
     if costs.today:
         saved = [costs.in_year(costs.today, year) - costs.in_year(costs.rows, year) for year in years]
         rows.append(Row(cells(Text("Savings"), saved), "total"))
@@ -86,12 +92,10 @@ def running_cost_notes(costs: YearlyCosts, formatter: Formatter) -> Iterable[str
     if status_quo_total is not None:
         saved = status_quo_total - costs.total
         amount = formatter.exact_money(abs(saved))
-        text = (
-            Text("Savings over {years:year|years}: {amount}.", years=costs.years, amount=amount)
-            if saved >= 0
-            else Text("Extra cost over {years:year|years}: {amount}.", years=costs.years, amount=amount)
-        )
-        yield render(text)
+        if saved >= 0:
+            yield render(Text("Savings over {years:year|years}: {amount}.", years=costs.years, amount=amount))
+        else:
+            yield render(Text("Extra cost over {years:year|years}: {amount}.", years=costs.years, amount=amount))
 
 
 _PERIODS: tuple[tuple[Literal["once", "year"], Text], ...] = (("once", Text("one-off")), ("year", Text("per year")))
@@ -101,11 +105,10 @@ def _expansion_table(source: DocumentSource, expansion: Expansion) -> Table:
     """Return the table of the expansion's parts and prices."""
     render = source.formatter.render
     rows = [_expansion_row(source, part) for part in expansion.parts]
-    rows += [
-        Row((render(Text("Total")), "", render(label), "", expansion.sum(per)), "total")
-        for per, label in _PERIODS
-        if expansion.sum(per)
-    ]
+    for per, label in _PERIODS:
+        total = expansion.sum(per)
+        if total:
+            rows.append(Row((render(Text("Total")), "", render(label), "", total), "total"))
     columns = (
         Column(render(Text("Part")), weight=3),
         Column(render(Text("Quantity")), "number"),

@@ -37,13 +37,13 @@ def find_representative_sites(design: Design) -> dict[int, int]:
         if number is not None:
             by_site.setdefault(number, []).append(replace(calculation, key=rest))
     representatives: dict[int, int] = {}
-    kinds: list[tuple[int, list[Calculation], list[CableRun]]] = []
+    signatures: dict[int, tuple[list[Calculation], list[CableRun]]] = {}
     for number, site in enumerate(design.per_site, start=1):
         cables = [replace(run, site=None) for run in site.design.cabling]
         signature = (by_site.get(number, []), cables)
-        first = next((n for n, *other in kinds if tuple(other) == signature), number)
+        first = next((earlier for earlier, known in signatures.items() if known == signature), number)
         if first == number:
-            kinds.append((number, *signature))
+            signatures[number] = signature
         representatives[number] = first
     return representatives
 
@@ -58,9 +58,11 @@ def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: boo
     located = [line for line in offer.lines if line.location is not None and line.location in roles]
     if not located or any(line.kind == "subtotal" for line in offer.lines):
         return offer
-    groups = _equal_sites([line for line in located if roles[line.location] == "branch"], offer, MIN_BRANCHES_TO_MERGE)
+    branch_lines = [line for line in located if roles[line.location] == "branch"]
+    groups = _equal_sites(branch_lines, offer, MIN_BRANCHES_TO_MERGE)
     if is_short:
-        groups += _equal_sites([one for one in located if roles[one.location] != "branch"], offer, _MIN_ROOMS_TO_MERGE)
+        room_lines = [line for line in located if roles[line.location] != "branch"]
+        groups += _equal_sites(room_lines, offer, _MIN_ROOMS_TO_MERGE)
     rows: list[tuple[Sequence[OfferLine], str, int]] = []
     for branches in groups:
         sites = sum(lines[0].location_count for lines in branches.values())
@@ -73,7 +75,7 @@ def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: boo
 def _with_rows_merged(offer: Offer, rows: Sequence[tuple[Sequence[OfferLine], str, int]]) -> Offer:
     """Replace each set of lines by their sum, with a location and the number of sites that it stands for."""
     merged: dict[str, OfferLine] = {}
-    costs = {cost.position: cost for cost in (offer.costing.lines if offer.costing else ())}
+    costs = _costs_by_position(offer)
     omitted: set[str] = set()
     for (first, *others), title, sites in rows:
         merged[first.position] = replace(
@@ -87,12 +89,21 @@ def _with_rows_merged(offer: Offer, rows: Sequence[tuple[Sequence[OfferLine], st
         if first.position in costs:
             rest = [costs[line.position] for line in others]
             costs[first.position] = _summed(costs[first.position], rest, *_COST_TOTALS)
-    bill = tuple(
-        replace(group, lines=tuple(merged.get(one.position, one) for one in group.lines if one.position not in omitted))
-        for group in offer.groups
-    )
-    kept_costs = tuple(cost for position, cost in costs.items() if position not in omitted)
-    return replace(offer, groups=bill, costing=offer.costing and replace(offer.costing, lines=kept_costs))
+    groups = []
+    for group in offer.groups:
+        kept_lines = tuple(merged.get(line.position, line) for line in group.lines if line.position not in omitted)
+        groups.append(replace(group, lines=kept_lines))
+    costing = offer.costing
+    if costing is not None:
+        kept_costs = tuple(cost for position, cost in costs.items() if position not in omitted)
+        costing = replace(costing, lines=kept_costs)
+    return replace(offer, groups=tuple(groups), costing=costing)
+
+
+def _costs_by_position(offer: Offer) -> dict[str, LineCost]:
+    if offer.costing is None:
+        return {}
+    return {cost.position: cost for cost in offer.costing.lines}
 
 
 def _equal_sites(candidates: Sequence[OfferLine], offer: Offer, least: int) -> list[dict[str, list[OfferLine]]]:
@@ -104,29 +115,36 @@ def _equal_sites(candidates: Sequence[OfferLine], offer: Offer, least: int) -> l
     for line in candidates:
         by_location.setdefault(line.location or "", []).append(line)
     groups: dict[object, dict[str, list[OfferLine]]] = {}
-    for name, own in by_location.items():
-        items = tuple((identity[line.position], line.quantity, line.location_count) for line in own)
-        groups.setdefault(items, {})[name] = own
+    for name, lines in by_location.items():
+        items = tuple((identity[line.position], line.quantity, line.location_count) for line in lines)
+        equal_locations = groups.setdefault(items, {})
+        equal_locations[name] = lines
     return [branches for branches in groups.values() if len(branches) >= least]
 
 
 def _item_identities(lines: Iterable[OfferLine], offer: Offer) -> dict[str, object]:
     """Return by position what lines must share to be merged. An option, or a line with an alternative, never is."""
-    replaced = {position for line in offer.lines for position in line.bases}
-    purchase = {cost.position: cost.purchase_net for cost in (offer.costing.lines if offer.costing else ())}
-    blank: dict[str, Any] = dict.fromkeys(("position", "location", "location_count", "inherited", "quantity", "net"))
-    return {
-        line.position: (replace(line, key=base_key(line.key), **blank), purchase.get(line.position))
-        if line.counted and line.position not in replaced
-        else line.position
-        for line in lines
-    }
+    with_alternative: set[str] = set()
+    for line in offer.lines:
+        with_alternative.update(line.bases)
+    purchase_prices = {position: cost.purchase_net for position, cost in _costs_by_position(offer).items()}
+    ignored_fields = ("position", "location", "location_count", "inherited", "quantity", "net")
+    blanks: dict[str, Any] = dict.fromkeys(ignored_fields)
+    identities: dict[str, object] = {}
+    for line in lines:
+        if line.counted and line.position not in with_alternative:
+            comparable_line = replace(line, key=base_key(line.key), **blanks)
+            identities[line.position] = (comparable_line, purchase_prices.get(line.position))
+        else:
+            identities[line.position] = line.position  # No other line has this identity.
+    return identities
 
 
 def _summed(first: _Line, others: Sequence[_Line], *fields: str) -> _Line:
-    totals: dict[str, Any] = {
-        name: sum((getattr(other, name) for other in others), value)
-        for name in fields
-        if (value := getattr(first, name)) is not None
-    }
+    """Return the first line with the other lines' values added to each named field that it has a value for."""
+    totals: dict[str, Any] = {}
+    for name in fields:
+        first_value = getattr(first, name)
+        if first_value is not None:
+            totals[name] = sum((getattr(other, name) for other in others), first_value)
     return replace(first, **totals)

@@ -52,48 +52,57 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
     if any(line.per == "once" and line.group not in _SERVICE_GROUPS for line in counted):
         yield render(_describe_hardware(source))
     yield from _shared_service_level(source, [line for line in counted if line.article.machine])
-    if subscriptions := [line for line in counted if line.group == "subscriptions" and not is_gpu_licence(line.part)]:
+    subscriptions = [line for line in counted if line.group == "subscriptions" and not is_gpu_licence(line.part)]
+    if subscriptions:
         yield render(Text("Proxmox subscriptions with tested updates"))
         if not _has_forum_support_only(source):
             yield from _shared_service_level(source, subscriptions)
     if any(is_gpu_licence(line.part) for line in counted):
         yield render(Text("NVIDIA licences for the VMs with a GPU share"))
     if any(line.group == LICENCE_HEADING for line in counted):
-        listed = Text("The Microsoft licences in the bill of materials")
-        yield render(Text("Microsoft licences") if source.is_self_assessment else listed)
-    items = [
-        truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH)
-        for line in counted
-        if line.group in _SERVICE_GROUPS and line.key != ROUNDING_ID
-    ]
-    more = [render(Text("and {n:more|more}", n=len(items) - _MAX_SERVICES))] * (len(items) > _MAX_SERVICES)
-    if items:
-        yield " · ".join((*items[:_MAX_SERVICES], *more))
-    yield from (f"{source.group_title(key)} · {support}" for key, support in source.shared_support.items() if support)
+        if source.is_self_assessment:
+            yield render(Text("Microsoft licences"))
+        else:
+            yield render(Text("The Microsoft licences in the bill of materials"))
+    services = [line for line in counted if line.group in _SERVICE_GROUPS and line.key != ROUNDING_ID]
+    if services:
+        yield _name_services(source, services)
+    for key, support in source.shared_support.items():
+        if support:
+            yield f"{source.group_title(key)} · {support}"
+
+
+def _name_services(source: DocumentSource, services: list[OfferLine]) -> str:
+    names = [truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH) for line in services[:_MAX_SERVICES]]
+    omitted = len(services) - _MAX_SERVICES
+    if omitted > 0:
+        names.append(source.formatter.render(Text("and {n:more|more}", n=omitted)))
+    return " · ".join(names)
 
 
 def _describe_hardware(source: DocumentSource) -> Text:
     """Return the number of new servers and switches; after manual changes, the bill is the only reference."""
+    if source.is_self_assessment:
+        return Text("The new machines and parts")
     design = source.offer.design
-    lines = source.offer.lines
+    designed_lines = [line for line in source.offer.lines if line.goods and not line.own]
+    is_as_designed = all(line.counted and not line.on_request for line in designed_lines)
     servers = sum(nodes.count for nodes in design.nodes if not nodes.owned)
-    switches = sum(
-        place.count * one.count for place in design.locations for one in place.devices if one.kind == "switch"
-    )
-    is_as_designed = all(line.counted and not line.on_request for line in lines if line.goods and not line.own)
     if not (servers and is_as_designed and design.locations):
-        listed = Text("The machines and parts in the bill of materials")
-        return Text("The new machines and parts") if source.is_self_assessment else listed
-    text = Text("{n:new server|new servers} and the other listed parts", n=servers)
+        return Text("The machines and parts in the bill of materials")
+    switches = 0
+    for location in design.locations:
+        switches += location.count * sum(devices.count for devices in location.devices if devices.kind == "switch")
     if switches:
         text = Text("{n:new server|new servers}, {switches:switch|switches} and the other listed parts")
-    return (
-        Text("The new machines and parts") if source.is_self_assessment else text.filled(n=servers, switches=switches)
-    )
+        return text.filled(n=servers, switches=switches)
+    return Text("{n:new server|new servers} and the other listed parts", n=servers)
 
 
 def _has_forum_support_only(source: DocumentSource) -> bool:
-    return {line.article.response for line in source.offer.lines if line.counted} - {""} == {"forum only"}
+    responses = {line.article.response for line in source.offer.lines if line.counted}
+    responses.discard("")
+    return responses == {"forum only"}
 
 
 def _shared_service_level(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[str]:
@@ -112,52 +121,64 @@ def _needs_migration(source: DocumentSource) -> bool:
 def _lacks_array_support(source: DocumentSource) -> bool:
     """Return whether a storage system is sold, but no support with it or as an item."""
     design = source.offer.design
+    if design.is_rebuilt:
+        return False
     lines = [line for line in source.offer.lines if line.counted]
     chassis = (cluster.array.chassis for cluster in design.configuration.clusters if cluster.array)
-    if design.is_rebuilt or not (arrays := {array.part.id for array in chassis if not array.owned}):
+    sold_arrays = {array.part.id for array in chassis if not array.owned}
+    if not sold_arrays or any(line.group == "support" for line in lines):
         return False
-    return not any(
-        line.group == "support" or (line.part in arrays and (line.support or line.article.promise)) for line in lines
-    )
+    return not any(line.support or line.article.promise for line in lines if line.part in sold_arrays)
 
 
 def excluded_items(source: DocumentSource) -> Iterator[Text]:
     """Yield what the price does not include."""
+    design = source.offer.design
     lines = [line for line in source.offer.lines if line.priced]
-    if any(line.counted and line.group == LICENCE_HEADING for line in lines):
-        yield Text("Other licences, including CALs")
-    elif source.offer.design.licences_to_buy and not source.is_bid:
-        amount = source.formatter.rough(source.offer.design.licences_to_buy_net)
-        text = Text("Software licences (Microsoft: about {amount})")
-        if source.formatter.approximate:  # the amount has its own sign for that
-            text = Text("Software licences (Microsoft: {amount})")
-        yield text.filled(amount=amount)
+    yield _describe_excluded_licences(source, lines)
+    if any(location.links for location in design.locations):
+        yield Text("Changes to your network, and links between locations")
     else:
-        yield Text("Licences for operating systems and applications")
-    has_ups = any(line.counted and line.group == UPS_HEADING for line in lines)
-    has_links = any(location.links for location in source.offer.design.locations)
-    yield Text("Changes to your network, and links between locations") if has_links else Text("Changes to your network")
-    for group, label in (
-        (
-            "services",
-            Text("Installation and migration of your applications")
-            if _needs_migration(source)
-            else Text("Installation"),
-        ),
-        ("training", Text("Training")),
-        ("other", Text("Server rack, power distribution") if has_ups else Text("Server rack, power distribution, UPS")),
-    ):
-        group_lines = [line for line in lines if line.group == group]
-        if not any(line.counted for line in group_lines):
-            yield Text("{what} (see optional items)", what=label) if group_lines and group != "other" else label
+        yield Text("Changes to your network")
+    yield from _excluded_services(source, lines)
     if _lacks_array_support(source):
         yield Text("Support contract for the storage system")
     yield from source.offer.exclusions
     if _has_forum_support_only(source):
         yield Text("Proxmox support, other than the forum")
-    if product := source.offer.design.backup_product:
-        yield customer_backup_label(product)
-    elif (outside := source.offer.design.outside_backup) is not None:
-        yield Text("The machine for the backups") if outside.target == "existing" else Text("The Internet line")
-    elif source.offer.design.backup is None and not source.offer.design.has_items_only:
+    if design.backup_product:
+        yield customer_backup_label(design.backup_product)
+    elif design.outside_backup is not None:
+        is_own_machine = design.outside_backup.target == "existing"
+        yield Text("The machine for the backups") if is_own_machine else Text("The Internet line")
+    elif design.backup is None and not design.has_items_only:
         yield Text("Backup")
+
+
+def _describe_excluded_licences(source: DocumentSource, lines: list[OfferLine]) -> Text:
+    design = source.offer.design
+    if any(line.counted and line.group == LICENCE_HEADING for line in lines):
+        return Text("Other licences, including CALs")
+    if not design.licences_to_buy or source.is_bid:
+        return Text("Licences for operating systems and applications")
+    amount = source.formatter.rough(design.licences_to_buy_net)
+    if source.formatter.approximate:  # The amount then has its own sign for "about".
+        return Text("Software licences (Microsoft: {amount})", amount=amount)
+    return Text("Software licences (Microsoft: about {amount})", amount=amount)
+
+
+def _excluded_services(source: DocumentSource, lines: list[OfferLine]) -> Iterator[Text]:
+    """Yield installation, training and the rack, each unless the total has an item of its bill group."""
+    installation = Text("Installation")
+    if _needs_migration(source):
+        installation = Text("Installation and migration of your applications")
+    has_ups = any(line.counted and line.group == UPS_HEADING for line in lines)
+    rack = Text("Server rack, power distribution") if has_ups else Text("Server rack, power distribution, UPS")
+    for group, label in (("services", installation), ("training", Text("Training")), ("other", rack)):
+        group_lines = [line for line in lines if line.group == group]
+        if any(line.counted for line in group_lines):
+            continue
+        if group_lines and group != "other":
+            yield Text("{what} (see optional items)", what=label)
+        else:
+            yield label

@@ -35,12 +35,15 @@ def second_page_blocks(source: DocumentSource, *, has_terms: bool) -> Iterator[B
     elif general:
         prerequisites.append(Paragraph(render(Text("See also “{title}”.", title=_FURTHER_TITLE)), "small"))
     if prerequisites:
-        yield from (Heading(2, render(PREREQUISITES_TITLE), "provided", front_matter=True), *prerequisites)
+        yield Heading(2, render(PREREQUISITES_TITLE), "provided", front_matter=True)
+        yield from prerequisites
     yield from schedule_blocks(source)
     yield from order_blocks(source, choices, has_terms=has_terms)
 
 
 def further_prerequisites_chapter(source: DocumentSource) -> Iterator[Block]:
     """Yield the prerequisites that belong to no location."""
-    if further := (*general_prerequisites(source), *datacenter_manager_section(source)):
-        yield from (Heading(1, source.formatter.render(_FURTHER_TITLE), "scope"), *further)
+    blocks = (*general_prerequisites(source), *datacenter_manager_section(source))
+    if blocks:
+        yield Heading(1, source.formatter.render(_FURTHER_TITLE), "scope")
+        yield from blocks

@@ -62,7 +62,8 @@ def estimated_price_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
     """Return the rounded totals."""
     offer = source.offer
     formatter = source.formatter
-    once, yearly = (PriceEstimate(net, offer.currency).rounded for net in (offer.once_net, offer.per_year_net))
+    once = PriceEstimate(offer.once_net, offer.currency).rounded
+    yearly = PriceEstimate(offer.per_year_net, offer.currency).rounded
     return (
         KeyFigure(formatter.render(Text("One-off, net")), formatter.approximately(once)),
         KeyFigure(formatter.render(Text("Per year, net")), formatter.approximately(yearly)),
@@ -75,8 +76,8 @@ def estimated_total_figure(source: DocumentSource) -> KeyFigure:
     estimate = price_estimate(source)
     formatter = source.formatter
     label = formatter.render(Text("Total over {years:year|years}, net", years=source.offer.years))
-    note = estimate.budget_note
-    return KeyFigure(label, formatter.approximately(estimate.rounded), "" if note is None else formatter.render(note))
+    note = "" if estimate.budget_note is None else formatter.render(estimate.budget_note)
+    return KeyFigure(label, formatter.approximately(estimate.rounded), note)
 
 
 def design_choice_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -86,10 +87,13 @@ def design_choice_blocks(source: DocumentSource) -> Iterator[Block]:
     if result is None:
         return
     if len(result.choices) > 1:
-        panels = [(render(one.title), machine_groups(one.machines, source.formatter)) for one in result.choices]
+        panels = [
+            (render(choice.title), machine_groups(choice.machines, source.formatter)) for choice in result.choices
+        ]
         alternative = ". ".join(f"{title}: {describe_groups(groups)}" for title, groups in panels)
         yield Heading(2, render(Text("Your choices")), "design-choices", front_matter=True, kept_blocks=2)
-        yield Figure(choices_scene(panels, result.choices.index(result.selected), source.measure), "", alternative)
+        scene = choices_scene(panels, result.choices.index(result.selected), source.measure)
+        yield Figure(scene, caption="", alternative=alternative)
         yield _choice_table(source, result)
     if result.concessions:
         yield Heading(2, render(Text("What would lower the price")), "concessions", front_matter=True)
@@ -116,9 +120,11 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
     def title(choice: DesignChoice) -> str:
         return render(Text("{title} (selected)", title=choice.title) if choice is result.selected else choice.title)
 
+    prices = [_describe_price(source, choice.estimate) for choice in choices]
+    notes = [render(choice.note) if choice.note else UNKNOWN_MARK for choice in choices]
     rows = [
-        Row((render(Text("Price")), *(_describe_price(source, choice.estimate) for choice in choices))),
-        Row((render(Text("Sizing")), *(render(choice.note) if choice.note else UNKNOWN_MARK for choice in choices))),
+        Row((render(Text("Price")), *prices)),
+        Row((render(Text("Sizing")), *notes)),
         *_failure_rows(source, choices),
     ]
     columns = (Column("", weight=0.6, strong=True), *(Column(title(choice)) for choice in choices))
@@ -128,13 +134,23 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
 def _failure_rows(source: DocumentSource, choices: Sequence[DesignChoice]) -> Iterator[Row]:
     """Yield a row for each kind of failure; its cells name the events if these differ."""
     render = source.formatter.render
-    for kind, label in (("server", Text("A server fails")), ("site", Text("A whole site fails"))):
-        by_choice = [[failure for failure in choice.failures if failure.kind == kind] for choice in choices]
-        events = {render(failure.event) for failures in by_choice for failure in failures}
-        sentence = Text("{event}: {consequence}") if len(events) > 1 else Text("{consequence}")
-        cells = (
-            " ".join(render(sentence.filled(event=one.event, consequence=one.consequence)) for one in failures)
-            for failures in by_choice
-        )
-        if events:
-            yield Row((render(label) if len(events) > 1 else min(events), *(cell or UNKNOWN_MARK for cell in cells)))
+    for kind, kind_label in (("server", Text("A server fails")), ("site", Text("A whole site fails"))):
+        failures_by_choice = []
+        events: set[str] = set()
+        for choice in choices:
+            failures = [failure for failure in choice.failures if failure.kind == kind]
+            failures_by_choice.append(failures)
+            events.update(render(failure.event) for failure in failures)
+        if not events:
+            continue
+        if len(events) == 1:
+            label = events.pop()
+            sentence = Text("{consequence}")
+        else:
+            label = render(kind_label)
+            sentence = Text("{event}: {consequence}")
+        cells = [label]
+        for failures in failures_by_choice:
+            sentences = [sentence.filled(event=failure.event, consequence=failure.consequence) for failure in failures]
+            cells.append(" ".join(map(render, sentences)) or UNKNOWN_MARK)
+        yield Row(tuple(cells))

@@ -23,15 +23,21 @@ def short_cluster_name(site: SiteDesign) -> str:
 
 def sites_by_capacity(design: Design) -> list[SiteDesign]:
     """Return the active sites of a fleet whose storage is known, smallest first; none unless there are several."""
-    known = (site for site in design.active_sites if site.design.storage.specified and design.is_fleet)
+    if not design.is_fleet:
+        return []
+    known = (site for site in design.active_sites if site.design.storage.specified)
     return sorted(known, key=lambda site: site.design.storage.usable_bytes)
 
 
 def describe_site_capacity(design: Design) -> Text | None:
     """Return the usable capacity at the smallest and the largest site of a fleet."""
-    if not (sites := sites_by_capacity(design)):
+    sites = sites_by_capacity(design)
+    if not sites:
         return None
-    least, most = (describe_room(site.design.storage) for site in (sites[0], sites[-1]))
+    smallest = sites[0]
+    largest = sites[-1]
+    least = describe_room(smallest.design.storage)
+    most = describe_room(largest.design.storage)
     is_by_site = not (design.failover_rooms or design.has_further_clusters)
     if str(least) == str(most) and is_by_site:
         return Text("Each site has its own storage, with room for about {room}.", room=most)
@@ -39,5 +45,5 @@ def describe_site_capacity(design: Design) -> Text | None:
     if not is_by_site:
         text = Text("Storage is separate, from about {least} ({smallest}) to {most} ({largest}).")
     return text.filled(
-        least=least, smallest=short_cluster_name(sites[0]), most=most, largest=short_cluster_name(sites[-1])
+        least=least, smallest=short_cluster_name(smallest), most=most, largest=short_cluster_name(largest)
     )

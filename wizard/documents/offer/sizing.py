@@ -46,8 +46,9 @@ def sizing_chapter(source: DocumentSource) -> Iterator[Block]:
         yield from missed_requirement_notes(source)
     yield Paragraph(source.topology_title(), "lead")
     yield basis_facts(source)
-    if sentences := " ".join((*_explain_choice(source), *describe_existing_verdict(source), *describe_work(source))):
-        yield Paragraph(sentences)
+    explanation = " ".join((*_explain_choice(source), *describe_existing_verdict(source), *describe_work(source)))
+    if explanation:
+        yield Paragraph(explanation)
     yield from _stopped_vms_note(source)
     yield from _import_blocks(source)
     if has_figures:
@@ -74,7 +75,8 @@ def _explain_choice(source: DocumentSource) -> Iterator[str]:
     if source.is_bid:
         return
     if not source.is_search_result:
-        if (explanation := source.offer.design.explanation) is not None:
+        explanation = source.offer.design.explanation
+        if explanation is not None:
             yield formatter.render(explanation)
     elif assessment.recommended in (None, source.offer.topology):
         yield formatter.render(assessment.recommendation)
@@ -88,7 +90,8 @@ def _explain_choice(source: DocumentSource) -> Iterator[str]:
 
 def _stopped_vms_note(source: DocumentSource) -> Iterator[Paragraph]:
     groups = with_site_settings_in_groups(source.offer.project).workload.groups
-    if stopped := sum(group.count for group in groups if group.disks_only):
+    stopped = sum(group.count for group in groups if group.disks_only)
+    if stopped:
         text = Text("For {n:powered-off VM|powered-off VMs}, only storage is planned.", n=stopped)
         yield Paragraph(source.formatter.render(text), "small")
 
@@ -114,7 +117,8 @@ def capacity_and_port_blocks(source: DocumentSource) -> Iterator[Block]:
         yield from _capacity_blocks(source, sites, cluster)
     yield Paragraph(render(SIZING_LEGEND), "small")
     yield ports_table(source, shown)
-    if (omitted := len(clusters) - MAX_SITE_TYPES) > 0:
+    omitted = len(clusters) - MAX_SITE_TYPES
+    if omitted > 0:
         text = Text("The workbook has {n:more cluster type|more cluster types}.", n=omitted)
         yield Paragraph(render(text), "small")
 
@@ -124,9 +128,9 @@ def cluster_types(source: DocumentSource, *, with_standby: bool = False) -> list
     design = source.offer.design
     clusters = []
     for number in dict.fromkeys(source.representative_sites.values()):
-        sites = [
-            site for site in source.identical_sites(number) if with_standby or not design.is_standby_site(site.site)
-        ]
+        sites = source.identical_sites(number)
+        if not with_standby:
+            sites = [site for site in sites if not design.is_standby_site(site.site)]
         if not sites:
             continue
         names = abbreviate_names([source.site_label(site, _MAX_SITE_NAME_LENGTH) for site in sites])
@@ -138,15 +142,16 @@ def cluster_types(source: DocumentSource, *, with_standby: bool = False) -> list
 def _capacity_blocks(source: DocumentSource, sites: str, cluster: Design) -> Iterator[Block]:
     render = source.formatter.render
     storage = cluster.storage
-    is_main = any(cluster is own.design and own.role == "main" for own in source.offer.design.clusters)
+    is_main = any(cluster is listed.design and listed.role == "main" for listed in source.offer.design.clusters)
     if not is_main and not source.is_bid and cluster.explanation is not None:  # the main cluster's is stated above
         yield Paragraph(render(Text("{site}: {reason}", site=sites, reason=cluster.explanation)))
-    if not storage.specified:
+    if storage.specified:
+        for pool in stated_pools(storage):
+            kind = with_pool_name(pool.medium, _describe_redundancy(source, pool))
+            figures = Text("{capacity} (about {size:sold})", capacity=describe_capacity(pool), size=pool.usable_bytes)
+            yield Paragraph(" · ".join(filter(None, (sites, render(kind), render(figures)))), "strong")
+    else:
         yield Paragraph(" · ".join(filter(None, (sites, render(UNSPECIFIED_STORAGE_NOTICE)))))
-    for pool in stated_pools(storage) if storage.specified else ():
-        kind = with_pool_name(pool.medium, _describe_redundancy(source, pool))
-        figures = Text("{capacity} (about {size:sold})", capacity=describe_capacity(pool), size=pool.usable_bytes)
-        yield Paragraph(" · ".join(filter(None, (sites, render(kind), render(figures)))), "strong")
     for table in sizing_tables(cluster, source.offer.assessment):
         yield table_block(table, source.formatter.language)
     if storage.erasure_profile:
@@ -180,12 +185,14 @@ def _describe_redundancy(source: DocumentSource, pool: Storage) -> Text:
         return Text("Existing storage")
     if pool.is_ceph:
         return Text("Ceph, {protection}", protection=describe_ceph_protection(pool))
-    kind = Text("Storage system") if pool.kind == "external" else STORAGE_LABELS.get(pool.kind, Text("Storage"))
-    layout = source.formatter.drive_layout((pool.pools[0] if pool.pools else pool).layout)
-    text = Text("{kind}, {layout}", kind=kind, layout=truncate_line(layout, MAX_NAME_LENGTH)) if layout else kind
-    return (
-        Text("{text}, on {n:node|nodes}", text=text, n=pool.copies) if pool.kind == "zfs" and pool.copies > 1 else text
-    )
+    text = Text("Storage system") if pool.kind == "external" else STORAGE_LABELS.get(pool.kind, Text("Storage"))
+    first_pool = pool.pools[0] if pool.pools else pool
+    layout = source.formatter.drive_layout(first_pool.layout)
+    if layout:
+        text = Text("{kind}, {layout}", kind=text, layout=truncate_line(layout, MAX_NAME_LENGTH))
+    if pool.kind == "zfs" and pool.copies > 1:
+        text = Text("{text}, on {n:node|nodes}", text=text, n=pool.copies)
+    return text
 
 
 def ports_table(source: DocumentSource, clusters: list[tuple[str, Design]]) -> Table:
@@ -196,7 +203,8 @@ def ports_table(source: DocumentSource, clusters: list[tuple[str, Design]]) -> T
         kinds = node_ports(cluster)
         for kind in kinds:
             nodes = render(_describe_nodes(kind)) if len(kinds) > 1 else ""
-            if title := " · ".join(filter(None, (sites, nodes))):
+            title = " · ".join(filter(None, (sites, nodes)))
+            if title:
                 rows.append(Row((title, "", ""), "group"))
             rows += (_ports_row(source, ports) for ports in kind.networks)
     columns = (

@@ -38,7 +38,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 _RETENTION = re.compile(r"(\d+) daily, (\d+) weekly")
-"""The value of the assumption ``backup.keep``, which programs read."""
+"""The value of the assumption ``backup.keep``, which programs read, such as ``7 daily, 4 weekly``."""
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,7 @@ class DocumentSource:
     """The selected chapters, or ``None`` for the edition's defaults."""
 
     def __post_init__(self) -> None:
-        # Every file with prices is written from a Source, so these guards cover them all.
+        # Every file with prices is written from a DocumentSource, so these guards cover them all.
         if self.offer.at_cost and self.offer.view == "customer":
             reason = Text(
                 "for some parts only the purchase price is known, which customers must not see; enter a markup or "
@@ -74,7 +74,9 @@ class DocumentSource:
         """Return whether a chapter is selected."""
         if chapter == "topologies" and self.is_bid:
             return False
-        return chapter in (DEFAULT_CHAPTERS[self.edition] if self.chapters is None else self.chapters)
+        if self.chapters is None:
+            return chapter in DEFAULT_CHAPTERS[self.edition]
+        return chapter in self.chapters
 
     @property
     def document(self) -> DocumentKind:
@@ -99,8 +101,10 @@ class DocumentSource:
     @property
     def assumptions(self) -> tuple[Assumption, ...]:
         """The assumptions that the document may show. Import notes are for the vendor, unless they are included."""
-        shows_imports = self.is_internal or self.has_chapter("imports")
-        return tuple(one for one in self.offer.assessment.assumptions if shows_imports or one.key != "inventory")
+        assumptions = self.offer.assessment.assumptions
+        if self.is_internal or self.has_chapter("imports"):
+            return assumptions
+        return tuple(assumption for assumption in assumptions if assumption.key != "inventory")
 
     @cached_property
     def parts(self) -> Mapping[str, Part]:
@@ -121,7 +125,9 @@ class DocumentSource:
 
     def money_cell(self, value: Decimal | None) -> Decimal | str | None:
         """Return an amount for a money column: exact, or as rounded text in an approximate document."""
-        return self.formatter.money(value) if value is not None and self.formatter.approximate else value
+        if value is not None and self.formatter.approximate:
+            return self.formatter.money(value)
+        return value
 
     @cached_property
     def marks_examples(self) -> bool:
@@ -137,13 +143,18 @@ class DocumentSource:
     def calculations(self) -> tuple[Calculation, ...]:
         """All calculations: demand, offered design, downtime, costs, expansion and alternatives."""
         offer = self.offer
-        costs = () if offer.costs is None else offer.costs.calculations
-        expansion = () if offer.expansion is None else offer.expansion.calculations
+        calculations = [*offer.assessment.calculations, *self._sizing_calculations()]
+        if self.downtime is not None:
+            calculations += self.downtime.calculations
+        if offer.costs is not None:
+            calculations += offer.costs.calculations
+        if offer.expansion is not None:
+            calculations += offer.expansion.calculations
+        calculations += self._alternative_price_calculations()
         exploration = offer.assessment.exploration
-        what_if = () if exploration is None or self.is_bid else exploration.calculations
-        sizing = (*offer.assessment.calculations, *self._sizing_calculations())
-        downtime = () if self.downtime is None else self.downtime.calculations
-        return (*sizing, *downtime, *costs, *expansion, *self._alternative_price_calculations(), *what_if)
+        if exploration is not None and not self.is_bid:
+            calculations += exploration.calculations
+        return tuple(calculations)
 
     @property
     def failures(self) -> tuple[Failure, ...]:
@@ -157,41 +168,54 @@ class DocumentSource:
 
     def _sizing_calculations(self) -> Iterator[Calculation]:
         """Yield the calculations of the unchanged existing servers, then those of the offered design."""
-        for calculation in () if self.existing_verdict is None else self.existing_verdict.calculations:
-            yield replace(calculation, title=Text("Existing servers, unchanged · {figure}", figure=calculation.title))
+        if self.existing_verdict is not None:
+            for calculation in self.existing_verdict.calculations:
+                title = Text("Existing servers, unchanged · {figure}", figure=calculation.title)
+                yield replace(calculation, title=title)
         yield from self.offer.design.calculations
 
     def _alternative_price_calculations(self) -> Iterator[Calculation]:
         """Yield the price calculations of the other topologies and extension options."""
         if self.offer.check_only or not self.has_chapter("topologies"):
             return
-        assessment = self.offer.assessment
         for option in self.extension_options:
-            if not option.chosen and (calculation := calculation_of(option.price.total_net, option.calculations)):
+            if option.chosen:
+                continue
+            calculation = calculation_of(option.price.total_net, option.calculations)
+            if calculation is not None:
                 title = Text("{topology}: full-term total", topology=option.title)
                 yield replace(calculation.renamed(_key_prefixer(option.way)), title=title)
-        replacement = [assessment.best] if self.extension_options and assessment.best else []
-        for judged in assessment.topologies if self.is_search_result else replacement:
-            design = None if judged.id == self.offer.topology else judged.design
-            calculation = None if design is None else calculation_of(design.price.total_net, design.calculations)
+        for judged in self._compared_topologies():
+            if judged.design is None or judged.id == self.offer.topology:
+                continue
+            calculation = calculation_of(judged.design.price.total_net, judged.design.calculations)
             if calculation is not None:
                 title = Text("{topology}: full-term total", topology=solution_title(self.offer.assessment, judged.id))
                 yield replace(calculation.renamed(_key_prefixer(judged.id)), title=title)
 
+    def _compared_topologies(self) -> tuple[JudgedTopology, ...]:
+        """Return the all-new designs in the comparison. An extension is compared only with the best of them."""
+        assessment = self.offer.assessment
+        if self.is_search_result:
+            return assessment.topologies
+        if self.extension_options and assessment.best:
+            return (assessment.best,)
+        return ()
+
     def topology_total(self, judged: JudgedTopology) -> Decimal | None:
         """Return a topology's total over the term, as a figure linked to its calculation in this document."""
-        if judged.design is None or judged.id == self.offer.topology:
-            return None if judged.design is None else judged.design.price.total_net
+        if judged.design is None:
+            return None
+        if judged.id == self.offer.topology:
+            return judged.design.price.total_net
         total: Decimal = rename_provenance(judged.design.price.total_net, _key_prefixer(judged.id))
         return total
 
     def extension_total(self, option: Extension) -> Decimal:
         """Return an extension option's total over the term, linked to its calculation."""
-        total: Decimal = (
-            option.price.total_net
-            if option.chosen
-            else rename_provenance(option.price.total_net, _key_prefixer(option.way))
-        )
+        if option.chosen:
+            return option.price.total_net
+        total: Decimal = rename_provenance(option.price.total_net, _key_prefixer(option.way))
         return total
 
     @property
@@ -203,7 +227,9 @@ class DocumentSource:
     def extension_options(self) -> tuple[Extension, ...]:
         """All options for extending the existing servers, if one of them is offered at today's prices."""
         existing = self.offer.assessment.existing
-        return () if existing is None or self.offer.extension is None or self.offer.is_configured else existing.ways
+        if existing is None or self.offer.extension is None or self.offer.is_configured:
+            return ()
+        return existing.ways
 
     @property
     def is_search_result(self) -> bool:
@@ -221,36 +247,32 @@ class DocumentSource:
 
     def linked_fact(self, title: Text, value: str, figure: object) -> Fact:
         """Return a labelled value that links to the calculation of ``figure``."""
-        return Fact(
-            self.formatter.render(title),
-            value,
-            self.link_to(figure),
-            figure if isinstance(figure, TracedNumber) else None,
-        )
+        traced_figure = figure if isinstance(figure, TracedNumber) else None
+        return Fact(self.formatter.render(title), value, link=self.link_to(figure), figure=traced_figure)
 
     def calculation_link(self, key: str) -> str:
         """Return the anchor of a calculation; identical sites share one."""
         if self.site is not None:
             return calculation_anchor(f"{self.site}.{key}")
         number, rest = split_site_key(key)
-        return calculation_anchor(key if number is None else f"{self.representative_sites.get(number, number)}.{rest}")
+        if number is None:
+            return calculation_anchor(key)
+        representative = self.representative_sites.get(number, number)
+        return calculation_anchor(f"{representative}.{rest}")
 
     @cached_property
     def representative_sites(self) -> dict[int, int]:
         """Maps each site number to the site whose calculations and cables represent it."""
         design = self.offer.design
-        return (
-            find_representative_sites(design)
-            if self.merge_identical_sites
-            else {n: n for n in range(1, len(design.per_site) + 1)}
-        )
+        if self.merge_identical_sites:
+            return find_representative_sites(design)
+        return {number: number for number in range(1, len(design.per_site) + 1)}
 
     def for_site(self, number: int) -> DocumentSource:
         """Return a copy restricted to one site of a fleet."""
         design = self.offer.design.per_site[number - 1].design
-        return replace(
-            self, offer=replace(self.offer, sized=design), site=self.representative_sites.get(number, number)
-        )
+        representative = self.representative_sites.get(number, number)
+        return replace(self, offer=replace(self.offer, sized=design), site=representative)
 
     def identical_sites(self, representative: int) -> list[SiteDesign]:
         """Return the sites that ``representative`` stands for, including itself."""
@@ -265,12 +287,8 @@ class DocumentSource:
 
     def identical_sites_note(self, names: list[str]) -> str:
         """Return a sentence that lists identical sites."""
-        return self.formatter.render(
-            Text(
-                "Identical in each of these clusters: {sites}.",
-                sites=truncate_line(", ".join(names), MAX_SENTENCE_LENGTH),
-            )
-        )
+        sites = truncate_line(", ".join(names), MAX_SENTENCE_LENGTH)
+        return self.formatter.render(Text("Identical in each of these clusters: {sites}.", sites=sites))
 
     @property
     def plans_failure(self) -> bool:
@@ -293,7 +311,8 @@ class DocumentSource:
     def format_assumed_value(self, value: str) -> str:
         """Translate the value of an assumption."""
         if retention := _RETENTION.fullmatch(value):
-            return self.formatter.render(describe_retention(Keep(daily=int(retention[1]), weekly=int(retention[2]))))
+            keep = Keep(daily=int(retention[1]), weekly=int(retention[2]))
+            return self.formatter.render(describe_retention(keep))
         labels = {"true": Text("yes"), "false": Text("no"), "unknown": Text("not known"), "none": Text("not known")}
         return self.formatter.render(labels[value]) if value in labels else value
 
@@ -314,7 +333,10 @@ class DocumentSource:
     def default_vat_rate(self) -> Decimal | None:
         """The most common VAT rate among the bill lines."""
         rates = Counter(line.vat_percent for line in self.offer.lines if line.priced)
-        return rates.most_common(1)[0][0] if rates else None
+        if not rates:
+            return None
+        rate, _ = rates.most_common(1)[0]
+        return rate
 
     @cached_property
     def has_mixed_vat_rates(self) -> bool:
@@ -345,4 +367,4 @@ class DocumentSource:
 
 def _key_prefixer(prefix: str) -> Callable[[str], str]:
     """Return a function that prefixes the calculation keys of an alternative topology or extension."""
-    return f"{prefix}.{{}}".format
+    return lambda key: f"{prefix}.{key}"

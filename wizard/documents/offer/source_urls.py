@@ -19,8 +19,12 @@ def source_url(source: str) -> str | None:
     >>> source_url("Planning value; no vendor source")
     """
     unquoted = source.replace('"', "")
-    titles = [title for title in _load_source_urls() if title in unquoted]
-    return _load_source_urls()[max(titles, key=len)] if titles else None
+    urls = _load_source_urls()
+    titles = [title for title in urls if title in unquoted]
+    if not titles:
+        return None
+    longest_title = max(titles, key=len)
+    return urls[longest_title]
 
 
 @cache

@@ -32,8 +32,11 @@ def summary_blocks(source: DocumentSource) -> Iterator[Block]:
     design = source.offer.design
     clusters = cluster_types(source, with_standby=True) if design.has_nodes else []
     shown = clusters[:_MAX_CLUSTER_TYPES]
-    rows = [row for sites, cluster in shown for row in _cluster_rows(source, sites, cluster)]
-    if (backup := backup_row(design)) is not None:
+    rows: list[Row] = []
+    for sites, cluster in shown:
+        rows += _cluster_rows(source, sites, cluster)
+    backup = backup_row(design)
+    if backup is not None:
         if design.per_site:
             rows.append(Row((source.formatter.render(Text("All sites")), "", "", "", ""), "subgroup"))
         chapter = "backup" if source.has_chapter("design") else "glance"
@@ -75,11 +78,14 @@ def _table_row(source: DocumentSource, row: CapacityRow, chapter: str) -> Row:
     """Return a row whose figures lead to the chapter that calculates them."""
 
     def amount(value: Fraction | None) -> str | None:
-        return None if value is None else source.formatter.language.number(value, row.places, fixed=row.places > 1)
+        if value is None:
+            return None
+        return source.formatter.language.number(value, row.places, fixed=row.places > 1)
 
     label = source.formatter.render(row.label)
     figures = (amount(row.today), amount(row.required), amount(row.available), row.load)
-    return Row((label, *figures), links=(None, *(chapter for _ in figures)))
+    figure_links = [chapter] * len(figures)
+    return Row((label, *figures), links=(None, *figure_links))
 
 
 def _describe_later_figures(assessment: Assessment) -> Text:

@@ -16,10 +16,7 @@ from wizard.model.values.text import Language, Text
 def supplier_request(offer: Offer, language: Language) -> Offer:
     """Return the offer with only its parts. Sites and clusters are numbered: their names may name the customer."""
     design = offer.design
-    places = dict.fromkeys((*(one.name for one in design.locations), *(site.site for site in design.per_site)))
-    names = {name: Text("Location {n}", n=number).render(language) for number, name in enumerate(places, 1) if name}
-    further = dict.fromkeys(site.cluster for site in design.per_site if site.cluster)
-    names |= {name: Text("Cluster {n}", n=number).render(language) for number, name in enumerate(further, 2)}
+    names = _numbered_names(design, language)
     groups = (_requested_group(group, names) for group in offer.groups if group.key != PACKAGE_HEADING)
     customer = offer.project.customer
     project = offer.project.model_copy(
@@ -40,6 +37,20 @@ def supplier_request(offer: Offer, language: Language) -> Offer:
     )
 
 
+def _numbered_names(design: Design, language: Language) -> dict[str, str]:
+    """Map the name of each location and further cluster to a neutral one, such as "Location 1"."""
+    places = [location.name for location in design.locations]
+    places += [site.site for site in design.per_site]
+    names = {}
+    for number, place in enumerate(dict.fromkeys(places), start=1):
+        if place:
+            names[place] = Text("Location {n}", n=number).render(language)
+    further_clusters = dict.fromkeys(site.cluster for site in design.per_site if site.cluster)
+    for number, cluster in enumerate(further_clusters, start=2):  # The main cluster has no name and is the first.
+        names[cluster] = Text("Cluster {n}", n=number).render(language)
+    return names
+
+
 def _requested_group(group: BillGroup, names: Mapping[str, str]) -> BillGroup:
     lines = tuple(_without_price(line, names) for line in group.lines if _is_ordered(line))
     return BillGroup(group.number, group.key, lines, ZERO, ZERO)
@@ -52,6 +63,9 @@ def _is_ordered(line: OfferLine) -> bool:
 
 
 def _without_price(line: OfferLine, names: Mapping[str, str]) -> OfferLine:
+    server = line.server
+    if server is not None:
+        server = replace(server, cluster=names.get(server.cluster or ""))
     return replace(
         line,
         unit_net=ZERO,
@@ -60,25 +74,30 @@ def _without_price(line: OfferLine, names: Mapping[str, str]) -> OfferLine:
         discount_percent=None,
         vat_percent=ZERO,
         note="",
-        location=line.location and names.get(line.location),
-        server=line.server and replace(line.server, cluster=names.get(line.server.cluster or "")),
+        location=_numbered_site(line.location, names),
+        server=server,
     )
+
+
+def _numbered_site(site: str | None, names: Mapping[str, str]) -> str | None:
+    return names.get(site) if site else site
 
 
 def _with_numbered_sites(design: Design, names: Mapping[str, str]) -> Design:
     def renamed(cluster: Design) -> Design:
-        nodes = tuple(replace(nodes, site=nodes.site and names.get(nodes.site)) for nodes in cluster.nodes)
+        nodes = tuple(replace(node_set, site=_numbered_site(node_set.site, names)) for node_set in cluster.nodes)
         return replace(cluster, nodes=nodes, missed_requirements=())
 
-    standby = design.standby and replace(design.standby, site=names.get(design.standby.site or "", ""))
-    return replace(
-        renamed(design),
-        locations=tuple(replace(one, name=names.get(one.name or "", one.name)) for one in design.locations),
-        per_site=tuple(
-            replace(
-                site, site=names.get(site.site, ""), cluster=names.get(site.cluster or ""), design=renamed(site.design)
-            )
-            for site in design.per_site
-        ),
-        standby=standby,
-    )
+    locations = []
+    for location in design.locations:
+        name = names.get(location.name or "", location.name)
+        locations.append(replace(location, name=name))
+    sites = []
+    for site in design.per_site:
+        site_name = names.get(site.site, "")
+        cluster_name = names.get(site.cluster or "")
+        sites.append(replace(site, site=site_name, cluster=cluster_name, design=renamed(site.design)))
+    standby = design.standby
+    if standby is not None:
+        standby = replace(standby, site=names.get(standby.site or "", ""))
+    return replace(renamed(design), locations=tuple(locations), per_site=tuple(sites), standby=standby)

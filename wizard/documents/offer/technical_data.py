@@ -28,7 +28,9 @@ def technical_data_anchor(chapter: str) -> str:
 
 def technical_data_chapter(source: DocumentSource) -> Iterable[Block]:
     """Yield the technical data chapter, which only a bid has."""
-    proofs = collect_proofs(source.offer) if source.is_bid else ()
+    if not source.is_bid:
+        return
+    proofs = collect_proofs(source.offer)
     if not proofs:
         return
     render = source.formatter.render

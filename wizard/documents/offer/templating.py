@@ -47,6 +47,7 @@ def render_template(file: BrandFile, values: Mapping[str, str]) -> str:
 
 
 _UNDEFINED_PATTERN = re.compile(r"'(.+)' is undefined", re.DOTALL)
+"""Jinja's message for an unknown placeholder, such as ``'price' is undefined``."""
 _EXPRESSION_ERRORS = (TypeError, ValueError, ArithmeticError, LookupError, AttributeError, RecursionError, MemoryError)
 """Exceptions that a template's expressions can raise."""
 

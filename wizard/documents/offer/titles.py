@@ -29,8 +29,10 @@ def format_document_name(source: DocumentSource) -> str:
     if source.edition == "self-assessment":
         # A self-assessment is not an offer, so it has no offer number.
         return render(DOCUMENTS["self-assessment"])
-    if source.edition == "annex" or source.is_bill:
-        return f"{render(DOCUMENTS['bill' if source.is_bill else 'annex'])} {number}"
+    if source.is_bill:
+        return f"{render(DOCUMENTS['bill'])} {number}"
+    if source.edition == "annex":
+        return f"{render(DOCUMENTS['annex'])} {number}"
     if source.offer.check_only:
         return f"{render(_SERVER_CHECK_TITLE)} {number}"
     match source.offer.mode:
@@ -66,11 +68,9 @@ def eyebrow_text(source: DocumentSource) -> str:
         return render(Text("Self-assessment, non-binding"))
     if source.edition == "annex":
         return render(DOCUMENTS["annex"])
-    return (
-        render(_SERVER_CHECK_TITLE)
-        if source.offer.check_only
-        else source.formatter.label_for(OFFER_MODE_LABELS, source.offer.mode)
-    )
+    if source.offer.check_only:
+        return render(_SERVER_CHECK_TITLE)
+    return source.formatter.label_for(OFFER_MODE_LABELS, source.offer.mode)
 
 
 def page_stamp(source: DocumentSource) -> str:
