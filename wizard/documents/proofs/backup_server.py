@@ -38,10 +38,10 @@ def backup_server_proofs(design: Design) -> Iterator[Proof]:
 
 
 def _part_proofs(groups: Sequence[NodeGroup], nodes: list[NodeSet]) -> Iterator[Proof]:
-    cpus = [group.cpus for group in groups if group.cpus]
+    cpu_sets = [group.cpus for group in groups if group.cpus]
     for subject, label, numbers in (
-        ("processors", Text("Processors per server"), [one.count for one in cpus]),
-        ("processor cores", Text("Physical cores per processor"), [one.part.cores for one in cpus]),
+        ("processors", Text("Processors per server"), [cpus.count for cpus in cpu_sets]),
+        ("processor cores", Text("Physical cores per processor"), [cpus.part.cores for cpus in cpu_sets]),
         ("cores", Text("Physical cores per server"), [group.cores for group in groups]),
         ("threads", Text("Threads per server"), [group.threads for group in groups]),
     ):
@@ -50,8 +50,12 @@ def _part_proofs(groups: Sequence[NodeGroup], nodes: list[NodeSet]) -> Iterator[
     sizes = {group.memory_bytes for group in groups}
     features = memory_features(groups)
     memory = size_proof("memory", "", Text("Memory per server"), min(sizes), scopes=("each",), partial=len(sizes) > 1)
-    value = Text("{size} {kinds}", size=memory.value, kinds=" ".join(features)) if features else memory.value
+    value = memory.value
+    if features:
+        value = Text("{size} {kinds}", size=memory.value, kinds=" ".join(features))
     yield replace(memory, value=value, kinds=frozenset(map(str.casefold, features)))
     yield from drive_part_proofs(groups)
-    in_use = list(network_proofs(nodes)) if all(node_set.ports for node_set in nodes) else []
-    yield from (*in_use, *installed_port_proofs(groups, in_use))
+    knows_ports = all(node_set.ports for node_set in nodes)
+    in_use = list(network_proofs(nodes)) if knows_ports else []
+    yield from in_use
+    yield from installed_port_proofs(groups, in_use)

@@ -123,21 +123,24 @@ def _site_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:
         and not standby.unprotected_guests
         and all(link.mbps_stated is not None for link in standby.links)
     )
-    failover = next((one for one in site_failovers(design) if one.is_automatic == is_automatic), None)
-    if failover is None or failover.rpo_minutes is None or not (is_automatic or has_full_standby):
+    if not (is_automatic or has_full_standby):
         return
+    failover = next((failover for failover in site_failovers(design) if failover.is_automatic == is_automatic), None)
+    if failover is None or failover.rpo_minutes is None:
+        return
+    kinds: frozenset[str] = frozenset()
     key = "site restart/manual"
     label = Text("VM recovery time after the loss of a site, with manual failover")
     if is_automatic:
         yield Proof("site", "failure", Text("Tolerates the loss of a site"), Text("yes"))
         key = "site restart/automatic"
         label = Text("Time until VMs restart automatically after the loss of a site")
-    kinds = frozenset(["automatic"] * is_automatic)
-    yield Proof(
-        "site restart", "failure", label, *duration_value(failover.rto_minutes), "at most", kinds=kinds, key=key
-    )
+        kinds = frozenset(("automatic",))
+    time, amount = duration_value(failover.rto_minutes)
+    yield Proof("site restart", "failure", label, time, amount, bound="at most", kinds=kinds, key=key)
     label = Text("Maximum data loss if a site is lost")
-    yield Proof("site loss", "failure", label, *duration_value(failover.rpo_minutes), "at most")
+    time, amount = duration_value(failover.rpo_minutes)
+    yield Proof("site loss", "failure", label, time, amount, bound="at most")
 
 
 def _restart_proofs(design: Design, *, all_protected: bool) -> Iterator[Proof]:

@@ -53,7 +53,8 @@ def knows_drive_layout(offer: Offer) -> bool:
 def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     design = offer.design
     count = sum(node_set.count for node_set in design.active_nodes)
-    if retained := sum(node_set.count for node_set in design.active_nodes if node_set.owned):
+    retained = sum(node_set.count for node_set in design.active_nodes if node_set.owned)
+    if retained:
         # A buyer who asks for a number of servers may mean that they are to be delivered.
         label = Text("Servers for VMs, including {n:existing server|existing servers}", n=retained)
         yield Proof("servers", "compute", label, number_text(count), key=f"servers/{count}/existing/{retained}")
@@ -62,9 +63,11 @@ def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
                 "servers", "compute", Text("New servers for VMs"), count - retained, partial=True, key="servers/new"
             )
     else:
-        kinds = frozenset(["identical"] * (len({_hardware_key(node_set) for node_set in nodes}) == 1))
+        hardware_keys = {_hardware_key(node_set) for node_set in nodes}
+        kinds = frozenset(("identical",)) if len(hardware_keys) == 1 else frozenset()
         yield count_proof("servers", "compute", Text("Servers for VMs"), count, "at least", kinds=kinds)
-    if standby := sum(node_set.count for node_set in design.standby_nodes):
+    standby = sum(node_set.count for node_set in design.standby_nodes)
+    if standby:
         yield count_proof("standby servers", "compute", Text("Standby servers, not counted as capacity"), standby)
     guests = offer.assessment.demand.guests
     yield count_proof("guests", "compute", Text("Current VMs covered by the sizing"), guests)
@@ -258,8 +261,10 @@ def _drive_medium(design: Design, nodes: list[NodeSet]) -> tuple[frozenset[str],
     if names and all("nvme" in name for name in names):
         return frozenset(("local", "flash", "ssd", "nvme")), Text("SSD, NVMe")
     if names and all("ssd" in name for name in names):
-        interface = ["sata"] * all("sata" in name for name in names)
-        return frozenset(("local", "flash", "ssd", *interface)), Text("SSD")
+        kinds = {"local", "flash", "ssd"}
+        if all("sata" in name for name in names):
+            kinds.add("sata")
+        return frozenset(kinds), Text("SSD")
     return frozenset(("local",)), None
 
 

@@ -25,7 +25,10 @@ def catalogue_nodes(design: Design) -> list[NodeGroup]:
 
 
 def _words(text: str) -> frozenset[str]:
-    """Return the words of a product name, without punctuation and trademark signs."""
+    """Return the words of a product name, without punctuation and trademark signs.
+
+    ``M.2``, ``non-ECC`` and ``on-die ECC`` each stay one word: ``DDR5 (non-ECC)`` gives ``ddr5`` and ``non-ecc``.
+    """
     return frozenset(re.findall(r"m\.2|non[- ]?ecc|on-?die ecc|[a-z0-9]+", text.casefold()))
 
 
@@ -49,8 +52,11 @@ def cpu_kinds(cpu: Cpu) -> frozenset[str]:
 
 def drive_kinds(drive: Drive) -> frozenset[str]:
     """Return the attributes by which a buyer names a drive in a node."""
-    kinds = {"nvme": "flash ssd nvme", "sata-ssd": f"flash ssd {drive.interface}", "hdd": ""}[drive.kind].split()
-    return frozenset(("local", *kinds, *["protected"] * drive.power_loss_protection))
+    medium_words = {"nvme": "flash ssd nvme", "sata-ssd": f"flash ssd {drive.interface}", "hdd": ""}
+    kinds = ["local", *medium_words[drive.kind].split()]
+    if drive.power_loss_protection:
+        kinds.append("protected")
+    return frozenset(kinds)
 
 
 def _common(kinds: Iterable[frozenset[str]]) -> frozenset[str]:
@@ -147,12 +153,11 @@ def _drive_set_proof(subject: str, label: Text, counts: list[int], sizes: list[i
 
 def installed_port_proofs(groups: Sequence[NodeGroup], in_use: Sequence[Proof]) -> Iterator[Proof]:
     """Yield the Ethernet ports of the cards, as far as there are more than are in use."""
-    installed = [Counter[tuple[int, str]]() for _ in groups]
-    for counter, group in zip(installed, groups, strict=True):
-        for cards in (cards for cards in group.cards if cards.part.ports.medium == "ethernet"):
-            counter[cards.part.ports.gbps, cards.part.ports.connector] += cards.count * cards.part.ports.count
+    if not groups:
+        return
+    installed = [_count_ethernet_ports(group) for group in groups]
     label = Text("Ethernet ports per server, including unused ones")
-    for gbps, connector in installed[0] if installed else ():
+    for gbps, connector in installed[0]:
         counts = [counter[gbps, connector] for counter in installed]
         kinds = frozenset(("ethernet", connector.casefold()))
         used = (proof.amount.number for proof in in_use if proof.amount and (proof.speed, proof.kinds) == (gbps, kinds))
@@ -161,6 +166,17 @@ def installed_port_proofs(groups: Sequence[NodeGroup], in_use: Sequence[Proof]) 
             proof = per_server_proof("ports", "network", label, counts, kinds=kinds, speed=gbps)
             yield replace(proof, value=value, key=f"installed ports/{gbps}/{connector}")
     totals = [counter.total() for counter in installed]
-    if totals and min(totals) > max((proof.amount.number for proof in in_use if proof.amount), default=0):
+    most_used = max((proof.amount.number for proof in in_use if proof.amount), default=0)
+    if min(totals) > most_used:
         label = Text("Ethernet ports per server, all speeds, including unused ones")
         yield per_server_proof("ports", "network", label, totals, kinds=frozenset(("ethernet",)), key="installed ports")
+
+
+def _count_ethernet_ports(group: NodeGroup) -> Counter[tuple[int, str]]:
+    """Count the Ethernet ports on the cards of one server, by speed and connector."""
+    counts = Counter[tuple[int, str]]()
+    for cards in group.cards:
+        ports = cards.part.ports
+        if ports.medium == "ethernet":
+            counts[ports.gbps, ports.connector] += cards.count * ports.count
+    return counts

@@ -38,7 +38,10 @@ def storage_feature_proofs(design: Design) -> Iterator[Proof]:
     """Yield the features of Ceph or ZFS. Those of a storage system depend on its model and set-up."""
     storages = [cluster.design.storage for cluster in design.clusters]
     kinds = {"ceph-replicated" if storage.is_ceph else storage.kind for storage in storages}
-    if len(kinds) != 1 or (kind := kinds.pop()) not in _STORAGE_TYPES or any(one.existing for one in storages):
+    if len(kinds) != 1 or any(storage.existing for storage in storages):
+        return
+    kind = kinds.pop()
+    if kind not in _STORAGE_TYPES:
         return
     name, attributes = _STORAGE_TYPES[kind]
     yield Proof(
@@ -50,13 +53,14 @@ def storage_feature_proofs(design: Design) -> Iterator[Proof]:
         kinds=attributes,
         key=f"storage type/{kind}",
     )
+    copies = {storage.copies for storage in storages}
     if any(storage.erasure_profile for storage in storages):
         label = Text("Protection of the VM data")  # no number of replicas is true for all of it
         protection = join_texts(dict.fromkeys(map(describe_ceph_protection, storages)), "; ")
         yield Proof(
             "storage type", "storage", label, protection, scopes=_SCOPES, kinds=attributes, key="erasure coding"
         )
-    elif "ceph" in attributes and len(copies := {storage.copies for storage in storages}) == 1:
+    elif "ceph" in attributes and len(copies) == 1:
         yield count_proof("replicas", "storage", Text("Replicas of the VM data"), copies.pop(), scopes=_SCOPES)
     label = Text("Thin provisioning, snapshots and clones of running VMs")
     live = frozenset(("live",))
