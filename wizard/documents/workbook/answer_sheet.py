@@ -35,19 +35,21 @@ def answer_sheet(offer: Offer, rows: Sequence[AnswerRow], language: Language) ->
     sheet = book.add_sheet(Text("Answer sheet"), [width for _, width in _COLUMNS])
     bid = book.render(Text("Bid {number}, revision {revision}", number=offer.number, revision=offer.revision))
     parties = (offer.vendor, offer.project.customer.name, offer.project.customer.reference)
-    book.write_text(sheet, 1, 0, " · ".join(filter(None, (bid, *parties))), book.cell_format())
+    subtitle = " · ".join(text for text in (bid, *parties) if text)
+    book.write_text(sheet, 1, 0, subtitle, book.cell_format())
     book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title, _ in _COLUMNS])
     style = book.cell_format(text_wrap=True, indent=1, align="left", num_format="@", bottom=4)
-    number = _HEADER_ROW
-    section = tuple[str, ...]()
-    for row in rows:
-        if row.headings != section:
-            number = number + 1
-            section = row.headings
-            book.write_text(sheet, number, 0, " / ".join(section), book.cell_format(bold=True, indent=1, align="left"))
-            sheet.set_row(number, 22)
-        number += 1
-        for column, text in enumerate(row.cells):
-            book.write_text(sheet, number, column, text, style)
+    sheet_row = _HEADER_ROW + 1
+    section: tuple[str, ...] = ()
+    for answer in rows:
+        if answer.headings != section:
+            section = answer.headings
+            heading_style = book.cell_format(bold=True, indent=1, align="left")
+            book.write_text(sheet, sheet_row, 0, " / ".join(section), heading_style)
+            sheet.set_row(sheet_row, 22)
+            sheet_row += 1
+        for column, text in enumerate(answer.cells):
+            book.write_text(sheet, sheet_row, column, text, style)
+        sheet_row += 1
     book.file.close()
     return target.getvalue()

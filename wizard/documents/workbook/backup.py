@@ -16,7 +16,7 @@ from wizard.documents.offer.backup import (
     offsite_facts,
 )
 from wizard.documents.offer.replication import replication_facts
-from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, absolute_range
 from wizard.model.results.backup import BackupDesign
 from wizard.model.values.calculation import ExactFigure, WholeFigure
 from wizard.model.values.text import Text
@@ -42,37 +42,44 @@ def write_backup_sheet(book: WorkbookWriter) -> None:
             row += 1
     row = _write_space_usage(sheet, book, backup, row + 1)
     sheet.print_area(0, 0, row, 4)
-    sheet.fit_to_pages(1, 1)
+    sheet.fit_to_pages(width=1, height=1)
     book.protect_sheet(sheet)
 
 
 def write_replication_sheet(book: WorkbookWriter) -> None:
     """Write the replication between sites, if the design has any."""
-    if (standby := book.source.offer.design.standby) is None:
+    standby = book.source.offer.design.standby
+    if standby is None:
         return
     sheet = book.add_sheet(Text("Replication"), (44, 60, 14, 10))
     row = _write_facts(sheet, book, list(replication_facts(book.source, standby)))
     sheet.print_area(0, 0, row, 3)
-    sheet.fit_to_pages(1, 0)
+    sheet.fit_to_pages(width=1, height=0)
     book.protect_sheet(sheet)
 
 
 def _write_facts(sheet: Worksheet, book: WorkbookWriter, facts: Sequence[Fact]) -> int:
     """Write labels and values, with a live figure next to each calculated value."""
-    book.write_header_row(
-        sheet, 2, [book.render(title) for title in (Text("Figure"), Text("Value"), Text("Result"), Text("Unit"))], (2,)
-    )
+    titles = (Text("Figure"), Text("Value"), Text("Result"), Text("Unit"))
+    book.write_header_row(sheet, 2, [book.render(title) for title in titles], numeric_columns=(2,))
     for row, fact in enumerate(facts, start=3):
         book.write_text(sheet, row, 0, fact.label)
         book.write_text(sheet, row, 1, fact.value)
-        figure = fact.figure
-        if isinstance(figure, WholeFigure | ExactFigure):
-            is_size = figure.unit == "bytes"
-            unit, unit_label = (GIB, "GiB") if figure < TIB else (TIB, "TiB")
-            number_format = "#,##0.00" if is_size or isinstance(figure, ExactFigure) else INTEGER_FORMAT
-            book.write_calculated(sheet, row, 2, figure, number_format, unit if is_size else 1)
-            book.write_text(sheet, row, 3, unit_label if is_size else book.source.formatter.unit_label(figure.unit))
+        if isinstance(fact.figure, WholeFigure | ExactFigure):
+            _write_figure(sheet, book, row, fact.figure)
     return 3 + len(facts)
+
+
+def _write_figure(sheet: Worksheet, book: WorkbookWriter, row: int, figure: WholeFigure | ExactFigure) -> None:
+    """Write a calculated figure and its unit."""
+    if figure.unit == "bytes":
+        unit, unit_label = (GIB, "GiB") if figure < TIB else (TIB, "TiB")
+        book.write_calculated(sheet, row, 2, figure, "#,##0.00", unit)
+    else:
+        unit_label = book.source.formatter.unit_label(figure.unit)
+        number_format = "#,##0.00" if isinstance(figure, ExactFigure) else INTEGER_FORMAT
+        book.write_calculated(sheet, row, 2, figure, number_format)
+    book.write_text(sheet, row, 3, unit_label)
 
 
 def _write_space_usage(sheet: Worksheet, book: WorkbookWriter, backup: BackupDesign, row: int) -> int:
@@ -97,11 +104,10 @@ def _write_space_usage(sheet: Worksheet, book: WorkbookWriter, backup: BackupDes
         formula = f"=IF(Backup_usable_bytes=0,0,{name}/Backup_usable_bytes)"
         book.write_formula(sheet, data_row, 3, formula, used, num_format="0.0 %")
     chart = book.file.add_chart({"type": "bar"})
-    name = book.quoted_sheet_name(sheet)
-    cells = [
-        f"={name}!{cell_ref(row + 1, column, True, True)}:{cell_ref(row + 4, column, True, True)}" for column in (0, 2)
-    ]
-    chart.add_series({"categories": cells[0], "values": cells[1], "fill": {"color": PALETTE["accent"]}, "gap": 60})
+    sheet_name = book.quoted_sheet_name(sheet)
+    labels = f"={sheet_name}!{absolute_range(row + 1, row + len(rows), 0)}"
+    sizes = f"={sheet_name}!{absolute_range(row + 1, row + len(rows), 2)}"
+    chart.add_series({"categories": labels, "values": sizes, "fill": {"color": PALETTE["accent"]}, "gap": 60})
     chart_title = render(Text("Backup size and capacity (TiB)"))
     chart.set_title({"name": chart_title, "name_font": {"size": 10}})
     chart.set_legend({"none": True})
@@ -114,7 +120,8 @@ def _write_space_usage(sheet: Worksheet, book: WorkbookWriter, backup: BackupDes
 def _write_table(
     sheet: Worksheet, book: WorkbookWriter, row: int, titles: Sequence[Text], rows: Sequence[Sequence[Cell]]
 ) -> int:
-    numeric_columns = {column for cells in rows[:1] for column, cell in enumerate(cells) if not isinstance(cell, str)}
+    first_cells = rows[0] if rows else ()
+    numeric_columns = {column for column, cell in enumerate(first_cells) if not isinstance(cell, str)}
     book.write_header_row(sheet, row, [book.render(title) for title in titles], numeric_columns)
     for data_row, cells in enumerate(rows, start=row + 1):
         for column, cell in enumerate(cells):

@@ -41,11 +41,13 @@ from wizard.documents.workbook.server_blocks import (
 )
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
+    MONEY_FORMAT,
     NUMBER_FORMAT,
     Format,
     LinkedCell,
     WorkbookWriter,
     Worksheet,
+    absolute_cell,
     cell_ref,
 )
 from wizard.model.sales.bill_sections import (
@@ -76,9 +78,9 @@ class SummedRows(NamedTuple):
     def sum_formula(self, column: BillColumn, rate: str = '">=0"', sheet: str = "") -> str:
         """Return a formula that sums a column, at one VAT rate or at all. Subtotals have no rate and are left out."""
         prefix = f"{sheet}!" if sheet else ""
-        amounts, rates, headings = (
-            prefix + one.cells(self.first_row, self.last_row) for one in (column, BillColumn.VAT, BillColumn.HEADING)
-        )
+        amounts = prefix + column.cells(self.first_row, self.last_row)
+        rates = prefix + BillColumn.VAT.cells(self.first_row, self.last_row)
+        headings = prefix + BillColumn.HEADING.cells(self.first_row, self.last_row)
         heading_filter = f',{headings},"{self.heading}"' if self.heading else ""
         return f"SUMIFS({amounts},{rates},{rate}{heading_filter})"
 
@@ -136,7 +138,7 @@ class BillReferences:
 
     def absolute_ref(self, row: int, column: int) -> str:
         """Return a sheet-qualified absolute reference to a cell of the bill."""
-        return f"{self.sheet}!{cell_ref(row, column, True, True)}"
+        return f"{self.sheet}!{absolute_cell(row, column)}"
 
 
 def vat_rate_name(number: int) -> str:
@@ -166,23 +168,8 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     """Write the bill and return references to its cells."""
     source = book.source
     offer = book.source.offer
-    notes = (*_name_parties(source), book.render(net_prices_note(offer)), *totals_scope_notes(source, columns=True))
-    if source.marks_examples:
-        notes += (book.render(Text("Example prices are marked {mark}.", mark=EXAMPLE_MARK)),)
-    book.write_text(sheet, 1, 0, " ".join(notes), book.cell_format())
-    book.write_header_row(
-        sheet,
-        BILL_HEADER_ROW,
-        [book.render(column.title) for column in BillColumn],
-        [column for column in BillColumn if column.numeric],
-    )
-    rates = {
-        vat.percent: vat_rate_name(number)
-        for number, vat in enumerate(offer.vat_lines, start=1)
-        if vat.percent is not None
-    }
-    items = {line.position: item.number for item in order_items(offer) for line in item.lines}
-    rows = _RowTracker(rates, items)
+    _write_header(sheet, book)
+    rows = _RowTracker(_vat_rate_names(offer), _order_item_numbers(offer))
     sections = bill_sections(offer)
     for section in sections:
         _write_section(sheet, book, section, rows)
@@ -194,12 +181,43 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     watch_server_quantities(sheet, book, rows.server_rows, rows.next_row - 1)
     write_changed_servers_warning(sheet, book, 0, BillColumn.DESCRIPTION)
     bill_refs = _write_totals(sheet, book, rows)
-    last = _write_footnotes(sheet, book, rows.next_row + 1)
+    last_row = _write_footnotes(sheet, book, rows.next_row + 1)
     _hide_columns(sheet, book)
     has_servers = any(line.server for line in offer.lines)
-    sheet.print_area(0, 0, last, BillColumn.PER_SERVER if has_servers else BillColumn.VAT)
+    last_column = BillColumn.PER_SERVER if has_servers else BillColumn.VAT
+    sheet.print_area(0, 0, last_row, last_column)
     sheet.protect("", PROTECTION_OPTIONS)
     return bill_refs
+
+
+def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
+    """Write the notes on the whole bill, and the column titles below them."""
+    source = book.source
+    notes = list(_name_parties(source))
+    notes.append(book.render(net_prices_note(source.offer)))
+    notes += totals_scope_notes(source, columns=True)
+    if source.marks_examples:
+        notes.append(book.render(Text("Example prices are marked {mark}.", mark=EXAMPLE_MARK)))
+    book.write_text(sheet, 1, 0, " ".join(notes), book.cell_format())
+    titles = [book.render(column.title) for column in BillColumn]
+    numeric_columns = [column for column in BillColumn if column.numeric]
+    book.write_header_row(sheet, BILL_HEADER_ROW, titles, numeric_columns)
+
+
+def _vat_rate_names(offer: Offer) -> dict[Decimal, str]:
+    names = {}
+    for number, vat in enumerate(offer.vat_lines, start=1):
+        if vat.percent is not None:
+            names[vat.percent] = vat_rate_name(number)
+    return names
+
+
+def _order_item_numbers(offer: Offer) -> dict[str, int]:
+    numbers = {}
+    for order_item in order_items(offer):
+        for line in order_item.lines:
+            numbers[line.position] = order_item.number
+    return numbers
 
 
 def _name_parties(source: DocumentSource) -> Iterator[str]:
@@ -207,12 +225,15 @@ def _name_parties(source: DocumentSource) -> Iterator[str]:
     offer = source.offer
     if not source.is_bill:
         return
-    for text, name in (
+    parties = (
         (Text("Customer: {name}."), offer.project.customer.name),
         (Text("Vendor: {name}."), offer.vendor),
-    ):
+    )
+    for text, name in parties:
         if name:
-            yield source.formatter.render(text.filled(name=truncate_line(name, MAX_NAME_LENGTH).rstrip(".")))
+            # The sentence has its own full stop, so that of a name such as "Acme Inc." is dropped.
+            short_name = truncate_line(name, MAX_NAME_LENGTH).rstrip(".")
+            yield source.formatter.render(text.filled(name=short_name))
     if source.shows_prices:
         text = Text("{number} of {day}, valid until {end}.", number=offer.number, day=offer.date, end=offer.valid_until)
         yield source.formatter.render(text)
@@ -221,15 +242,15 @@ def _name_parties(source: DocumentSource) -> Iterator[str]:
 def _hide_columns(sheet: Worksheet, book: WorkbookWriter) -> None:
     """Hide the columns that are empty, repeat the section's title, or only serve formulas."""
     lines = book.source.offer.lines
-    is_shown = {
-        BillColumn.MARK: False,
-        BillColumn.PART_NUMBER: any(line.article.number for line in lines),
-        BillColumn.EAN: any(line.article.ean for line in lines),
-        BillColumn.LOCATION: False,
-        BillColumn.PER_SERVER: any(line.server for line in lines),
-        **{column: False for column in BillColumn if column > BillColumn.PER_SERVER},
-    }
-    for column in (column for column, shown in is_shown.items() if not shown):
+    hidden = {BillColumn.MARK, BillColumn.LOCATION}
+    hidden.update(column for column in BillColumn if column > BillColumn.PER_SERVER)
+    if not any(line.article.number for line in lines):
+        hidden.add(BillColumn.PART_NUMBER)
+    if not any(line.article.ean for line in lines):
+        hidden.add(BillColumn.EAN)
+    if not any(line.server for line in lines):
+        hidden.add(BillColumn.PER_SERVER)
+    for column in sorted(hidden):
         sheet.set_column(column, column, column.width, book.wrapped_format, {"hidden": True})
 
 
@@ -239,7 +260,8 @@ def _write_section(sheet: Worksheet, book: WorkbookWriter, section: BillSection,
     _write_band(sheet, book, section_title(book.source, section), rows)
     first = rows.next_row
     for block in section.blocks:
-        repeats_section = block is section.blocks[0] and section.heading and not (block.server or block.location)
+        has_own_title = block.server or block.location
+        repeats_section = block is section.blocks[0] and section.heading and not has_own_title
         _write_block(sheet, book, block, rows, titled=not repeats_section)
     _write_subtotal_lines(sheet, book, section, rows)
     for group in own_headings(section, offer):
@@ -273,11 +295,13 @@ def _write_block(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, rows:
         _fill_row(sheet, title_row, book.cell_format(**BLOCK_STYLE))
         write_block_title(sheet, book, block, title_row)
         rows.next_row += 1
-    servers = title_row if has_editable_count(book, block) else None
-    rows.server_rows += [] if servers is None else [servers]
+    count_row = None
+    if has_editable_count(book, block):
+        count_row = title_row
+        rows.server_rows.append(count_row)
     for line in block.lines:
         _write_line(sheet, book, line, rows)
-        write_server_share(sheet, book, line, rows.next_row, servers)
+        write_server_share(sheet, book, line, rows.next_row, count_row)
         rows.line_rows[line.position] = rows.next_row
         rows.next_row += 1
     write_price_per_server(sheet, book, block, title_row, rows.line_rows)
@@ -286,14 +310,16 @@ def _write_block(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, rows:
 def _write_subtotal_lines(sheet: Worksheet, book: WorkbookWriter, section: BillSection, rows: _RowTracker) -> None:
     """Write the amounts of the subtotal positions. They follow the item numbers, whichever block a line is in."""
     pending: dict[tuple[str, str], list[str]] = {}
+    # Positions are text, so the length comes first to get the order of numbers.
     for line in sorted(section.lines, key=lambda line: (len(line.position), line.position)):
         row = rows.line_rows[line.position]
         column = amount_column(line)
+        key = (line.group, line.per)
         if line.kind == "subtotal" and not line.dropped:
-            formula = "+".join(pending.pop((line.group, line.per), ["0"]))
-            book.write_formula(sheet, row, column, f"={formula}", line.net, italic=True)
+            cells = pending.pop(key, ["0"])
+            book.write_formula(sheet, row, column, f"={'+'.join(cells)}", line.net, italic=True)
         elif line.counted and line.priced:
-            pending.setdefault((line.group, line.per), []).append(cell_ref(row, column))
+            pending.setdefault(key, []).append(cell_ref(row, column))
 
 
 def amount_column(line: OfferLine) -> BillColumn:
@@ -315,22 +341,20 @@ def _write_group_discounts(sheet: Worksheet, book: WorkbookWriter, group: BillGr
 def _discount_percent_ref(sheet: Worksheet, book: WorkbookWriter, group: str, row: int | None) -> str | None:
     """Return the cell of a group's or the offer's discount, or its value if it applies only to options."""
     if row is not None:
-        return f"{book.quoted_sheet_name(sheet)}!{cell_ref(row, BillColumn.DISCOUNT, True, True)}"
+        return f"{book.quoted_sheet_name(sheet)}!{absolute_cell(row, BillColumn.DISCOUNT)}"
     terms = book.source.offer.project.offer
-    percent = (
-        terms.discount_percent
-        if not group
-        else next((group_terms.discount_percent for group_terms in terms.groups if group_terms.group == group), None)
-    )
+    if group:
+        percents = (group_terms.discount_percent for group_terms in terms.groups if group_terms.group == group)
+        percent = next(percents, None)
+    else:
+        percent = terms.discount_percent
     return str(percent) if percent else None
 
 
 def _count_same_rate_above(top: int, row: int) -> str:
     """Return a formula that counts the rows above, starting at ``top``, with this row's VAT rate."""
-    return (
-        f"COUNTIF({cell_ref(top, BillColumn.VAT, True, True)}:"
-        f"{cell_ref(row - 1, BillColumn.VAT, True, True)},{cell_ref(row, BillColumn.VAT)})"
-    )
+    rates_above = BillColumn.VAT.cells(top, row - 1)
+    return f"COUNTIF({rates_above},{cell_ref(row, BillColumn.VAT)})"
 
 
 def _fill_row(sheet: Worksheet, row: int, style: object) -> None:
@@ -342,12 +366,14 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, rows: _
     source = book.source
     row = rows.next_row
     book.write_text(sheet, row, BillColumn.POSITION, line.position)
-    book.write_text(sheet, row, BillColumn.KIND, "" if line.kind == "normal" else line_kind_label(source, line))
+    kind = "" if line.kind == "normal" else line_kind_label(source, line)
+    book.write_text(sheet, row, BillColumn.KIND, kind)
     description = describe_line(source, line, columns=True)
     purpose = source.formatter.render(line.because)
     if source.is_bill:
         words = part_words(source, line)
-        description = f"{words.kind} · {description}" if words.model and not line.is_estimate else description
+        if words.model and not line.is_estimate:
+            description = f"{words.kind} · {description}"
         purpose = words.purpose
     book.write_text(sheet, row, BillColumn.DESCRIPTION, description + example_mark(source, [line]))
     book.write_text(sheet, row, BillColumn.HEADING, line.group)
@@ -379,14 +405,13 @@ def write_line_prices(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, r
     book.write_text(sheet, row, BillColumn.PART_NUMBER, line.article.number)
     book.write_text(sheet, row, BillColumn.EAN, line.article.ean)
     book.write_text(sheet, row, BillColumn.LOCATION, line_location(book.source, line))
-    book.write_number(
-        sheet, row, BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT, **({} if line.is_included else INPUT_STYLE)
-    )
+    quantity_style = {} if line.is_included else INPUT_STYLE
+    book.write_number(sheet, row, BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT, **quantity_style)
     book.write_text(sheet, row, BillColumn.UNIT_LABEL, unit_label(book.source, line))
     if line.is_included:
         return
     list_price = line.unit_net if line.list_net is None else line.list_net
-    book.write_number(sheet, row, BillColumn.LIST_PRICE, list_price, "#,##0.00")
+    book.write_number(sheet, row, BillColumn.LIST_PRICE, list_price, MONEY_FORMAT)
     book.write_number(sheet, row, BillColumn.DISCOUNT, line.discount_percent or ZERO, NUMBER_FORMAT, **INPUT_STYLE)
     formula = f"=ROUND({cell_ref(row, BillColumn.LIST_PRICE)}*(100-{cell_ref(row, BillColumn.DISCOUNT)})/100,2)"
     book.write_formula(sheet, row, BillColumn.UNIT_PRICE, formula, line.unit_net)
@@ -412,7 +437,8 @@ def _write_discount(
         book.write_live_text(sheet, row, BillColumn.DESCRIPTION, _discount_label, [(percent, discount.percent)])
     _write_rate(sheet, book, row, discount.vat_percent, rows.rate_names)
     for column, value in ((BillColumn.ONCE, discount.once_net), (BillColumn.YEAR, discount.per_year_net)):
-        formula = f"-ROUND({lines.sum_formula(column, cell_ref(row, BillColumn.VAT))}*{percent}/100,2)"
+        sum_at_rate = lines.sum_formula(column, cell_ref(row, BillColumn.VAT))
+        formula = f"-ROUND({sum_at_rate}*{percent}/100,2)"
         if row > top:
             formula = f"IF({_count_same_rate_above(top, row)}>0,0,{formula})"
         if column == BillColumn.ONCE and discount.rest_net:
@@ -430,9 +456,8 @@ def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> 
     for discount in offer.discounts:
         _write_discount(sheet, book, discount, lines, top, rows)
     discount_rows = range(top, rows.next_row)
-    rows.discount_ranges[""] = DiscountRange(
-        lines, _discount_percent_ref(sheet, book, "", top if offer.discounts else None)
-    )
+    percent = _discount_percent_ref(sheet, book, group="", row=top if offer.discounts else None)
+    rows.discount_ranges[""] = DiscountRange(lines, percent)
     body = SummedRows(rows.first_row, max(rows.next_row - 1, rows.first_row))
     totals = _TotalsWriter(sheet, book, rows.next_row + 1)
     once = totals.add_total(Text("One-off, net"), body.sum_formula(BillColumn.ONCE), offer.once_net)
@@ -446,7 +471,11 @@ def _write_totals(sheet: Worksheet, book: WorkbookWriter, rows: _RowTracker) -> 
         net_total_label, years_cell, f"{once}+{year}*{years}", offer.total_net, strong=True
     )
     taxes = list(_write_taxes(totals, body, years))
-    tax = taxes[0] if len(taxes) == 1 else totals.add_total(_TAX_TITLE, "+".join(taxes) or "0", offer.vat.vat)
+    if len(taxes) == 1:
+        tax = taxes[0]
+    else:
+        sum_of_taxes = "+".join(taxes) or "0"
+        tax = totals.add_total(_TAX_TITLE, sum_of_taxes, offer.vat.vat)
     gross = totals.add_total_with_live_label(
         gross_total_label, years_cell, f"{total}+{tax}", offer.vat.gross, strong=True
     )
@@ -476,7 +505,8 @@ def _write_taxes(totals: _TotalsWriter, body: SummedRows, years: str) -> Iterato
         rate = cell_ref(totals.row, BillColumn.VAT)
         book.write_number(sheet, totals.row, BillColumn.VAT, vat.percent, NUMBER_FORMAT, **INPUT_STYLE)
         book.define_name(sheet, vat_rate_name(number), totals.row, BillColumn.VAT)
-        once, year = (body.sum_formula(column, rate) for column in (BillColumn.ONCE, BillColumn.YEAR))
+        once = body.sum_formula(BillColumn.ONCE, rate)
+        year = body.sum_formula(BillColumn.YEAR, rate)
         net = f"({once}+{year}*{years})"
         formula = f"ROUND({net}*{rate}/100,2)"
         if totals.row > top:
@@ -539,39 +569,43 @@ _DEFINED_NAMES = {
 def _name_cells(
     sheet: Worksheet, book: WorkbookWriter, cells: dict[str, str], rows: _RowTracker, discount_rows: Iterable[int]
 ) -> BillReferences:
-    name = book.quoted_sheet_name(sheet)
-    for key, defined in _DEFINED_NAMES.items():
-        address = cells[key]
-        column = address.rstrip("0123456789")
-        book.file.define_name(defined, f"={name}!${column}${address[len(column) :]}")
+    sheet_name = book.quoted_sheet_name(sheet)
+    for key, defined_name in _DEFINED_NAMES.items():
+        column_letters = cells[key].rstrip("0123456789")
+        row_number = cells[key].removeprefix(column_letters)
+        book.file.define_name(defined_name, f"={sheet_name}!${column_letters}${row_number}")
     offer = book.source.offer
-    body = rows.discount_ranges[""].rows
-    amounts = BillColumn.ONCE, BillColumn.YEAR
-    sums = tuple(
-        GroupSubtotals(group, *(body._replace(heading=group.key).sum_formula(one, sheet=name) for one in amounts))
-        for group in offer.groups
-        if not offer.packaged or group.key == PACKAGE_HEADING
-    )
-    discounts = tuple((discount, row) for discount, row in zip(book.source.offer.discounts, discount_rows, strict=True))
     return BillReferences(
-        sums,
+        group_totals=tuple(_group_subtotals(offer, rows.discount_ranges[""].rows, sheet_name)),
         once=_DEFINED_NAMES["once"],
         per_year=_DEFINED_NAMES["year"],
         years=_DEFINED_NAMES["years"],
         total=_DEFINED_NAMES["total"],
         vat=_DEFINED_NAMES["vat"],
         gross=_DEFINED_NAMES["gross"],
-        discounts=discounts,
+        discounts=tuple(zip(offer.discounts, discount_rows, strict=True)),
         line_rows=rows.line_rows,
-        sheet=name,
+        sheet=sheet_name,
         discount_ranges=rows.discount_ranges,
     )
 
 
-def _write_footnotes(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
-    for note in (*tax_notes(book.source), *price_reliability_notes(book.source), *open_items_notice(book.source)):
-        book.write_text(
-            sheet, row, BillColumn.DESCRIPTION, note, book.cell_format(text_wrap=True, font_color=PALETTE["quiet"])
+def _group_subtotals(offer: Offer, body: SummedRows, sheet_name: str) -> Iterator[GroupSubtotals]:
+    for group in offer.groups:
+        if offer.packaged and group.key != PACKAGE_HEADING:
+            continue
+        group_rows = body._replace(heading=group.key)
+        yield GroupSubtotals(
+            group,
+            once=group_rows.sum_formula(BillColumn.ONCE, sheet=sheet_name),
+            per_year=group_rows.sum_formula(BillColumn.YEAR, sheet=sheet_name),
         )
+
+
+def _write_footnotes(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
+    source = book.source
+    style = book.cell_format(text_wrap=True, font_color=PALETTE["quiet"])
+    for note in (*tax_notes(source), *price_reliability_notes(source), *open_items_notice(source)):
+        book.write_text(sheet, row, BillColumn.DESCRIPTION, note, style)
         row += 1
     return row

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import IntEnum
 
-from wizard.documents.workbook.writer import cell_ref
+from wizard.documents.workbook.writer import absolute_range
 from wizard.model.values.text import TAX, Text
 
 BILL_HEADER_ROW = 2
@@ -28,7 +28,7 @@ class BillColumn(IntEnum):
 
     def cells(self, first_row: int, last_row: int) -> str:
         """Return the absolute reference to some rows of the column."""
-        return f"{cell_ref(first_row, self, True, True)}:{cell_ref(last_row, self, True, True)}"
+        return absolute_range(first_row, last_row, self)
 
     POSITION = Text("Item"), 9
     KIND = Text("Kind"), 11

@@ -15,7 +15,7 @@ from wizard.documents.workbook.cost_inputs import (
     write_inputs,
     write_titles,
 )
-from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, absolute_range, cell_ref
 from wizard.model.sales.running_costs import BusinessCase, YearlyCosts
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -35,14 +35,19 @@ class SideCells:
 
     def month_formula(self, month: str) -> str:
         """Return the formula for the cost in the month that a cell holds."""
-        top = self.payments[0].row
-        bottom = self.payments[-1].row
-        amount, first, last, step = (
-            f"{self.sheet}!{cell_ref(top, column, True, True)}:{cell_ref(bottom, column, True, True)}"
-            for column in range(1, 5)
-        )
-        is_due = f"({first}<={month})*({last}>={month})*(MOD({month}-{first},{step}+({step}=0))=0)"
-        return f"SUMPRODUCT({amount}*{is_due}*(({step}<>1)+({step}=1)*(1+Costs_rise/100)^INT(({month}-1)/12)/12))"
+        amount = self._payments_range(1)
+        first = self._payments_range(2)
+        last = self._payments_range(3)
+        interval = self._payments_range(4)
+        # A one-off payment has the interval 0, by which MOD cannot divide.
+        divisor = f"{interval}+({interval}=0)"
+        is_due = f"({first}<={month})*({last}>={month})*(MOD({month}-{first},{divisor})=0)"
+        # A yearly amount has the interval 1: it is paid in twelfths, and rises every year.
+        monthly_share = f"(1+Costs_rise/100)^INT(({month}-1)/12)/12"
+        return f"SUMPRODUCT({amount}*{is_due}*(({interval}<>1)+({interval}=1)*{monthly_share}))"
+
+    def _payments_range(self, column: int) -> str:
+        return f"{self.sheet}!{absolute_range(self.payments[0].row, self.payments[-1].row, column)}"
 
     def renewal_formula(self, years: int) -> str:
         """Return the formula for all that depends on the price of the renewal."""
@@ -52,15 +57,15 @@ class SideCells:
 
 def write_business_case_sheet(book: WorkbookWriter, costs: YearlyCosts, staying: SideCells, moving: SideCells) -> None:
     """Write the sheet if the offer has a business case."""
-    if (case := costs.case) is None:
+    case = costs.case
+    if case is None:
         return
     sheet = book.add_sheet(CASE_TITLE, (52, 14, 14, 14, 14, 3))
     total_row = _write_totals(book, sheet, costs, staying, moving)
     write_titles(book, sheet, total_row + 2, (Text("Assumptions"), Text("Value")))
     header = write_inputs(book, sheet, costs.inputs, case_input_labels(costs), total_row + 3) + 1
     _write_months(book, sheet, case, header, staying, moving)
-    month, stay, move = (f"{cell_ref(header + 1, n)}:{cell_ref(header + len(case.moving) - 1, n)}" for n in range(3))
-    payback = f'IF(Costs_saving>0,SUMPRODUCT(MAX((ROUND({move},2)>ROUND({stay},2))*{month}))+1,"–")'
+    payback = _payback_formula(first_row=header + 1, last_row=header + len(case.moving) - 1)
     results: list[tuple[str, Text, str, float | None]] = [
         ("saving", Text("Savings"), f"{cell_ref(total_row, 1)}-{cell_ref(total_row, 3)}", float(case.saving)),
         ("payback", Text("Payback month"), payback, case.payback_month),
@@ -80,15 +85,25 @@ def write_business_case_sheet(book: WorkbookWriter, costs: YearlyCosts, staying:
     book.protect_sheet(sheet)
 
 
+def _payback_formula(first_row: int, last_row: int) -> str:
+    """Return the formula for the month after the last one in which moving has cost more than staying."""
+    months = f"{cell_ref(first_row, 0)}:{cell_ref(last_row, 0)}"
+    staying = f"{cell_ref(first_row, 1)}:{cell_ref(last_row, 1)}"
+    moving = f"{cell_ref(first_row, 2)}:{cell_ref(last_row, 2)}"
+    last_dearer_month = f"SUMPRODUCT(MAX((ROUND({moving},2)>ROUND({staying},2))*{months}))"
+    return f'IF(Costs_saving>0,{last_dearer_month}+1,"–")'
+
+
 def _write_totals(
     book: WorkbookWriter, sheet: Worksheet, costs: YearlyCosts, staying: SideCells, moving: SideCells
 ) -> int:
     title = Text("Cost, net ({currency})", currency=book.source.offer.currency)
     write_titles(book, sheet, _TABLE_ROW, (title, STAYING, Text(""), MOVING, Text("")))
     first = _TABLE_ROW + 1
-    end = _TABLE_ROW + 1 + len(costs.rows)
-    for row, text in enumerate((*(cost.text for cost in costs.rows), Text("Total")), start=first):
-        book.write_text(sheet, row, 0, book.render(text))
+    end = first + len(costs.rows)
+    for row, cost in enumerate(costs.rows, start=first):
+        book.write_text(sheet, row, 0, book.render(cost.text))
+    book.write_text(sheet, end, 0, book.render(Text("Total")))
     for column, side, rows in ((1, staying, costs.today), (3, moving, costs.rows)):
         for number, cost in enumerate(rows):
             formula = f"={side.sheet}!{cell_ref(side.first_row + number, costs.years + 1)}"
@@ -109,7 +124,8 @@ def _write_months(
         row = header + 1 + month
         book.write_number(sheet, row, 0, month + 1, INTEGER_FORMAT, align="left", indent=1)
         for column, side, amounts in ((1, staying, case.staying), (2, moving, case.moving)):
-            formula = f"={cell_ref(row - 1, column) if month else 0}+{side.month_formula(cell_ref(row, 0))}"
+            cost_so_far = cell_ref(row - 1, column) if month > 0 else "0"
+            formula = f"={cost_so_far}+{side.month_formula(cell_ref(row, 0))}"
             book.write_formula(sheet, row, column, formula, amounts[month], num_format=INTEGER_FORMAT)
 
 
@@ -117,13 +133,13 @@ def _write_chart(book: WorkbookWriter, sheet: Worksheet, header: int, months: in
     chart = book.file.add_chart({"type": "line"})
     name = sheet.get_name()
     title = payback_title(book.source.formatter)
-    for column, colour in ((1, PALETTE["quiet"]), (2, PALETTE["accent"])):
+    for column, colour, width in ((1, PALETTE["quiet"], 1.25), (2, PALETTE["accent"], 2.5)):
         chart.add_series(
             {
                 "name": [name, header, column],
                 "categories": [name, header + 1, 0, header + months, 0],
                 "values": [name, header + 1, column, header + months, column],
-                "line": {"color": colour, "width": column * 1.25},
+                "line": {"color": colour, "width": width},
             }
         )
     chart.set_title({"name": title, "name_font": {"size": 11}})

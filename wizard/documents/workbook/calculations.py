@@ -21,6 +21,7 @@ from wizard.documents.workbook.formulas import cell_formula
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     INTEGER_FORMAT,
+    MONEY_FORMAT,
     NUMBER_FORMAT,
     WorkbookWriter,
     Worksheet,
@@ -84,21 +85,28 @@ def _write_calculation(sheet: Worksheet, book: WorkbookWriter, entry: Calculatio
     book.write_text(sheet, entry.row, _UNIT_COLUMN, book.source.formatter.unit_label(calculation.unit))
     book.write_text(sheet, entry.row, _FORMULA_COLUMN, calculation.formula)
     book.write_text(sheet, entry.row, _RULES_COLUMN, ", ".join(calculation.rules))
-    cells = {
-        name: _write_input(sheet, book, entry, row, name, value)
-        for row, (name, value) in enumerate(calculation.inputs.items(), start=entry.row + 1)
-    }
-    style = {"bold": True, "top": 4, "num_format": _number_format(calculation.result)}
-    if isinstance(calculation.result, str) or calculation.result is None:
-        book.write_text(sheet, entry.row, RESULT_COLUMN, calculation.result or "–")
-    elif (formula := _try_cell_formula(calculation.formula, cells)) is None:
-        book.write_number(
-            sheet, entry.row, RESULT_COLUMN, calculation.result, _number_format(calculation.result), bold=True
-        )
-    else:
-        book.write_formula(sheet, entry.row, RESULT_COLUMN, f"={formula}", calculation.result, **style)
+    cells = {}
+    for row, (name, value) in enumerate(calculation.inputs.items(), start=entry.row + 1):
+        cells[name] = _write_input(sheet, book, entry, row, name, value)
+    _write_result(sheet, book, entry, cells)
     if book.cell_index.is_first(entry):
-        book.define_name(sheet, "Calc_" + re.sub(r"\W", "_", calculation.key), entry.row, RESULT_COLUMN)
+        defined_name = "Calc_" + re.sub(r"\W", "_", calculation.key)
+        book.define_name(sheet, defined_name, entry.row, RESULT_COLUMN)
+
+
+def _write_result(sheet: Worksheet, book: WorkbookWriter, entry: CalculationRow, cells: dict[str, str | None]) -> None:
+    """Write a result as a formula over the cells of its inputs, or as a fixed value if that is not possible."""
+    result = entry.calculation.result
+    if result is None or isinstance(result, str):
+        book.write_text(sheet, entry.row, RESULT_COLUMN, result or "–")
+        return
+    number_format = _number_format(result)
+    formula = _try_cell_formula(entry.calculation.formula, cells)
+    if formula is None:
+        book.write_number(sheet, entry.row, RESULT_COLUMN, result, number_format, bold=True)
+    else:
+        style = {"bold": True, "top": 4, "num_format": number_format}
+        book.write_formula(sheet, entry.row, RESULT_COLUMN, f"={formula}", result, **style)
 
 
 def _try_cell_formula(formula: str, cells: dict[str, str | None]) -> str | None:
@@ -115,14 +123,15 @@ def _write_input(
     """Write an input as a reference or an editable value; return its cell or range if it is numeric."""
     quiet = book.cell_format(indent=3, align="left", font_color=PALETTE["quiet"])
     book.write_text(sheet, row, _TITLE_COLUMN, name, quiet)
-    sheet.set_row(row, None, None, {"level": 1})
+    sheet.set_row(row, options={"level": 1})
     book.write_text(sheet, row, _UNIT_COLUMN, book.source.formatter.unit_label(entry.calculation.units.get(name, "")))
     if isinstance(value, list | tuple):
         return _write_list(sheet, book, row, value)
     if isinstance(value, bool) or not isinstance(value, int | Fraction | Decimal | float):
         book.write_text(sheet, row, RESULT_COLUMN, str(value))
         return None
-    _write_value(sheet, book, row, RESULT_COLUMN, Fraction(value) if isinstance(value, float) else value)
+    number = Fraction(value) if isinstance(value, float) else value
+    _write_value(sheet, book, row, RESULT_COLUMN, number)
     return str(cell_ref(row, RESULT_COLUMN))
 
 
@@ -145,18 +154,17 @@ def _write_list(sheet: Worksheet, book: WorkbookWriter, row: int, values: Sequen
         return None
     area = f"{cell_ref(row, _LIST_COLUMN)}:{cell_ref(row, _LIST_COLUMN + len(numbers) - 1)}"
     count_label = Text("{n:value|values}", n=len(numbers))
-    book.write_text(
-        sheet,
-        row,
-        RESULT_COLUMN,
-        book.render(count_label),
-        book.cell_format(align="right", font_color=PALETTE["quiet"]),
-    )
-    for number, value in enumerate(numbers):
-        _write_value(sheet, book, row, _LIST_COLUMN + number, value)
+    quiet = book.cell_format(align="right", font_color=PALETTE["quiet"])
+    book.write_text(sheet, row, RESULT_COLUMN, book.render(count_label), quiet)
+    for column, number in enumerate(numbers, start=_LIST_COLUMN):
+        _write_value(sheet, book, row, column, number)
     return area
 
 
 def _number_format(value: Any) -> str:
     """Return the number format for a value's type: integer, money or decimal."""
-    return INTEGER_FORMAT if isinstance(value, int) else "#,##0.00" if isinstance(value, Decimal) else NUMBER_FORMAT
+    if isinstance(value, int):
+        return INTEGER_FORMAT
+    if isinstance(value, Decimal):
+        return MONEY_FORMAT
+    return NUMBER_FORMAT

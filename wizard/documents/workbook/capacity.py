@@ -11,7 +11,15 @@ from wizard.documents.offer.design import describe_storage_kinds
 from wizard.documents.offer.graphics_cards import GPU_HEADINGS, gpu_figures
 from wizard.documents.offer.growth import growth_series
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
-from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import (
+    INPUT_STYLE,
+    INTEGER_FORMAT,
+    WorkbookWriter,
+    Worksheet,
+    absolute_cell,
+    absolute_range,
+    cell_ref,
+)
 from wizard.model.labels.names import POOL_LABELS, STORAGE_LABELS
 from wizard.model.results.loads import growth_parameters, resource_loads
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE, stated_pools
@@ -30,13 +38,13 @@ def write_capacity_sheet(book: WorkbookWriter) -> None:
     if not book.source.offer.design.has_nodes:
         return
     sheet = book.add_sheet(Text("Capacity"), _WIDTHS)
-    write_changed_servers_warning(sheet, book, 1, 0)
+    write_changed_servers_warning(sheet, book, row=1, column=0)
     row = _write_storage(sheet, book, 2)
     row = _write_compute(sheet, book, row + 1)
     row = _write_gpus(sheet, book, row)
     row = _write_growth(sheet, book, row + 1)
     sheet.print_area(0, 0, row, len(_WIDTHS) - 1)
-    sheet.fit_to_pages(1, 1)
+    sheet.fit_to_pages(width=1, height=1)
     book.protect_sheet(sheet)
 
 
@@ -61,20 +69,12 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         usable = Text("Usable: see each pool below")
     titles = (title, Text("Bytes"), Text("TiB"), Text("Share of raw"), Text("TB"), Text("Note"))
     book.write_header_row(sheet, row, [render(title) for title in titles], range(1, 5))
+    nominal_note = f"{describe_storage_kinds(storage, book.source)}; {layout}"
+    usable_note = book.source.format_sentence(storage.limited_by)
     steps = (
         (raw, storage.raw_bytes, "Raw_bytes", ""),
-        (
-            nominal,
-            storage.nominal_bytes,
-            "Nominal_bytes",
-            f"{describe_storage_kinds(storage, book.source)}; {layout}",
-        ),
-        (
-            usable,
-            storage.usable_bytes,
-            "Usable_bytes",
-            book.source.format_sentence(storage.limited_by),
-        ),
+        (nominal, storage.nominal_bytes, "Nominal_bytes", nominal_note),
+        (usable, storage.usable_bytes, "Usable_bytes", usable_note),
         (Text("Required at the end of the planning period"), storage.needed_bytes, "Needed_bytes", ""),
     )
     for data_row, (text, size, name, note) in enumerate(steps, start=row + 1):
@@ -88,8 +88,10 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         )
         book.write_formula(sheet, data_row, 4, f"={name}/10^12", Fraction(size, 10**12), num_format=_SIZE_FORMAT)
         book.write_text(sheet, data_row, 5, note)
-    write_details = _write_pools if len(storage.pools) > 1 else _write_capacity_bar
-    return write_details(sheet, book, row + len(steps) + 2)
+    details_row = row + len(steps) + 2
+    if len(storage.pools) > 1:
+        return _write_pools(sheet, book, details_row)
+    return _write_capacity_bar(sheet, book, details_row)
 
 
 def _write_pools(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
@@ -115,13 +117,9 @@ def _write_pools(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         book.write_formula(
             sheet, data_row, 3, f"=IF({usable}=0,0,{needed}/{usable})", share, num_format=_PERCENT_FORMAT
         )
-        book.write_text(
-            sheet,
-            data_row,
-            5,
-            f"{book.source.formatter.drive_layout(pool.layout)}; {book.source.format_sentence(pool.limited_by)}",
-        )
-    return _write_pool_bars(sheet, book, row + len(pools) + 2, row + 1)
+        layout = book.source.formatter.drive_layout(pool.layout)
+        book.write_text(sheet, data_row, 5, f"{layout}; {book.source.format_sentence(pool.limited_by)}")
+    return _write_pool_bars(sheet, book, row + len(pools) + 2, first_pool_row=row + 1)
 
 
 def _write_pool_bars(sheet: Worksheet, book: WorkbookWriter, row: int, first_pool_row: int) -> int:
@@ -132,7 +130,10 @@ def _write_pool_bars(sheet: Worksheet, book: WorkbookWriter, row: int, first_poo
     book.write_header_row(sheet, row, [render(title) for title in titles], range(1, 5))
     for index, pool in enumerate(pools):
         data_row = row + 1 + index
-        usable, needed, raw = (cell_ref(first_pool_row + index, column) for column in (1, 2, 4))
+        pool_row = first_pool_row + index
+        usable = cell_ref(pool_row, 1)
+        needed = cell_ref(pool_row, 2)
+        raw = cell_ref(pool_row, 4)
         nominal = cell_ref(data_row, 1)
         book.write_text(sheet, data_row, 0, render(POOL_LABELS[pool.medium]))
         book.write_calculated(sheet, data_row, 1, pool.nominal_bytes, _SIZE_FORMAT, TIB)
@@ -143,22 +144,25 @@ def _write_pool_bars(sheet: Worksheet, book: WorkbookWriter, row: int, first_poo
         )
         for column, (formula, size) in enumerate(differences, start=2):
             book.write_formula(sheet, data_row, column, formula, Fraction(size, TIB), num_format=_SIZE_FORMAT)
-
-    def cells(first: int, column: int, count: int = len(pools)) -> str:
-        start, end = (cell_ref(number, column, True, True) for number in (first, first + count - 1))
-        return f"={book.quoted_sheet_name(sheet)}!{start}:{end}"
-
-    segments = ((first_pool_row, 1, PALETTE["accent"]), (row + 1, 2, PALETTE["reserve"]), (row + 1, 3, _COPIES_COLOUR))
-    series = [
-        {
-            "name": cells(first - 1, column, 1),
-            "categories": cells(first, 0),
-            "values": cells(first, column),
-            "fill": {"color": colour},
-        }
-        for first, column, colour in segments
-    ]
-    return _add_capacity_chart(sheet, book, row + len(pools) + 1, series, {})
+    sheet_name = book.quoted_sheet_name(sheet)
+    segments = (
+        (first_pool_row, 1, PALETTE["accent"]),  # Usable, from the table above.
+        (row + 1, 2, PALETTE["reserve"]),
+        (row + 1, 3, _COPIES_COLOUR),
+    )
+    series = []
+    for first_row, column, colour in segments:
+        title_row = first_row - 1
+        last_row = first_row + len(pools) - 1
+        series.append(
+            {
+                "name": f"={sheet_name}!{absolute_range(title_row, title_row, column)}",
+                "categories": f"={sheet_name}!{absolute_range(first_row, last_row, 0)}",
+                "values": f"={sheet_name}!{absolute_range(first_row, last_row, column)}",
+                "fill": {"color": colour},
+            }
+        )
+    return _add_capacity_chart(sheet, book, row + len(pools) + 1, series, y_axis={})
 
 
 def _add_capacity_chart(
@@ -199,8 +203,8 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
         book.write_formula(sheet, data_row, 2, formula, Fraction(size, TIB), num_format=_SIZE_FORMAT)
         series.append(
             {
-                "name": f"={name}!{cell_ref(data_row, 0, True, True)}",
-                "values": f"={name}!{cell_ref(data_row, 2, True, True)}",
+                "name": f"={name}!{absolute_cell(data_row, 0)}",
+                "values": f"={name}!{absolute_cell(data_row, 2)}",
                 "fill": {"color": colour},
             }
         )
@@ -214,7 +218,7 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
     book.write_formula(
         sheet, spare_row, 3, "=IF(Usable_bytes=0,0,1-Needed_bytes/Usable_bytes)", share, num_format=_PERCENT_FORMAT
     )
-    return _add_capacity_chart(sheet, book, spare_row + 1, series, {"visible": False})
+    return _add_capacity_chart(sheet, book, spare_row + 1, series, y_axis={"visible": False})
 
 
 def _write_compute(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
@@ -224,50 +228,37 @@ def _write_compute(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     titles = (Text("Compute"), Text("Required"), Text("Available"), Text("Used"), Text("Spare"))
     for column, title in enumerate(titles):
         book.write_text(sheet, row, column, render(title), book.header_format(right=column > 0))
-    plans_failure = book.source.plans_failure
-    failure_labels = (
-        (Text("Cores after the planned failure"), Text("Memory after the planned failure (GiB)"))
-        if plans_failure
-        else (Text("Cores, no failover reserve"), Text("Memory, no failover reserve (GiB)"))
-    )
+    if book.source.plans_failure:
+        cores_label = Text("Cores after the planned failure")
+        memory_label = Text("Memory after the planned failure (GiB)")
+    else:
+        cores_label = Text("Cores, no failover reserve")
+        memory_label = Text("Memory, no failover reserve (GiB)")
     rows = (
         (Text("Cores"), compute.cores_needed, compute.cores_available, INTEGER_FORMAT, 1),
-        (failure_labels[0], compute.cores_needed_after_failure, compute.cores_after_failure, INTEGER_FORMAT, 1),
+        (cores_label, compute.cores_needed_after_failure, compute.cores_after_failure, INTEGER_FORMAT, 1),
         (Text("Memory (GiB)"), compute.memory_needed_bytes, compute.memory_available_bytes, _SIZE_FORMAT, GIB),
         (
-            failure_labels[1],
+            memory_label,
             compute.memory_needed_after_failure_bytes,
             compute.memory_after_failure_bytes,
             _SIZE_FORMAT,
             GIB,
         ),
     )
-    names = {2: "Cores_used_after_failure", 4: "Memory_used_after_failure"}
     for data_row, (text, needed, available, number_format, unit) in enumerate(rows, start=row + 1):
         book.write_text(sheet, data_row, 0, render(text))
-        for column, value in enumerate((needed, available), start=1):
-            book.write_calculated(sheet, data_row, column, value, number_format, unit)
-        used = Fraction(needed, available) if available else Fraction(0)
+        book.write_calculated(sheet, data_row, 1, needed, number_format, unit)
+        book.write_calculated(sheet, data_row, 2, available, number_format, unit)
         needed_cell = cell_ref(data_row, 1)
         available_cell = cell_ref(data_row, 2)
-        book.write_formula(
-            sheet,
-            data_row,
-            3,
-            f"=IF({available_cell}=0,0,{needed_cell}/{available_cell})",
-            used,
-            num_format=_PERCENT_FORMAT,
-        )
-        if name := names.get(data_row - row):
-            book.define_name(sheet, name, data_row, 3)
-        book.write_formula(
-            sheet,
-            data_row,
-            4,
-            f"={available_cell}-{needed_cell}",
-            Fraction(available - needed, unit),
-            num_format=number_format,
-        )
+        used = Fraction(needed, available) if available else Fraction(0)
+        used_formula = f"=IF({available_cell}=0,0,{needed_cell}/{available_cell})"
+        book.write_formula(sheet, data_row, 3, used_formula, used, num_format=_PERCENT_FORMAT)
+        spare = Fraction(available - needed, unit)
+        book.write_formula(sheet, data_row, 4, f"={available_cell}-{needed_cell}", spare, num_format=number_format)
+    book.define_name(sheet, "Cores_used_after_failure", row + 2, 3)
+    book.define_name(sheet, "Memory_used_after_failure", row + 4, 3)
     return row + len(rows) + 1
 
 
@@ -311,24 +302,19 @@ def _write_growth(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     book.cell_index.register_input(rate, "Growth_per_year")
     book.cell_index.register_input(horizon, "Horizon_years")
     header_row = row + 5
-    for column, title in enumerate((Text("Year"), Text("Cores"), Text("Memory"), Text("Storage"))[: len(lines) + 1]):
-        book.write_text(
-            sheet,
-            header_row,
-            column,
-            render(title) if column == 0 else lines[column - 1].name,
-            book.header_format(right=column > 0),
-        )
+    book.write_text(sheet, header_row, 0, render(Text("Year")), book.header_format())
+    for column, line in enumerate(lines, start=1):
+        book.write_text(sheet, header_row, column, line.name, book.header_format(right=True))
     years = len(lines[0].shares)
-    shares = _write_utilisation_inputs(sheet, book, row + 2)
+    final_shares = _write_utilisation_inputs(sheet, book, row + 2)
     for year in range(years):
-        book.write_number(sheet, header_row + 1 + year, 0, year, INTEGER_FORMAT, align="left", indent=1)
+        year_row = header_row + 1 + year
+        book.write_number(sheet, year_row, 0, year, INTEGER_FORMAT, align="left", indent=1)
         for column, line in enumerate(lines, start=1):
             rate_cell = data_cell if line.resource == "storage" else "Growth_per_year"
-            formula = f"={shares[column - 1]}*(1+{rate_cell})^({cell_ref(header_row + 1 + year, 0)}-Horizon_years)"
-            book.write_formula(
-                sheet, header_row + 1 + year, column, formula, line.shares[year], num_format=_PERCENT_FORMAT
-            )
+            # The known share is that at the end of the planning period, so earlier years get a negative exponent.
+            formula = f"={final_shares[column - 1]}*(1+{rate_cell})^({cell_ref(year_row, 0)}-Horizon_years)"
+            book.write_formula(sheet, year_row, column, formula, line.shares[year], num_format=_PERCENT_FORMAT)
     _add_growth_chart(sheet, book, header_row, years, len(lines))
     return header_row + years + 17
 
@@ -340,30 +326,30 @@ def _write_utilisation_inputs(sheet: Worksheet, book: WorkbookWriter, row: int) 
     book.write_text(sheet, row, 0, book.render(Text("Required at the end of the planning period")))
     book.write_text(sheet, row + 1, 0, book.render(Text("Available")))
     formulas: list[str] = []
-    for key, load in usage.items():
-        if load.there:
-            column = len(formulas) + 1
-            (number_format, unit) = units[key]
-            pairs = ((row, load.needed), (row + 1, load.there))
-            for data_row, value in pairs:
-                book.write_calculated(sheet, data_row, column, value, number_format, unit)
-            formulas.append(f"{cell_ref(row, column, True, True)}/{cell_ref(row + 1, column, True, True)}")
+    for resource, load in usage.items():
+        if not load.there:
+            continue
+        column = len(formulas) + 1
+        number_format, unit = units[resource]
+        book.write_calculated(sheet, row, column, load.needed, number_format, unit)
+        book.write_calculated(sheet, row + 1, column, load.there, number_format, unit)
+        formulas.append(f"{absolute_cell(row, column)}/{absolute_cell(row + 1, column)}")
     return formulas
 
 
 def _add_growth_chart(sheet: Worksheet, book: WorkbookWriter, header_row: int, years: int, count: int) -> None:
     chart = book.file.add_chart({"type": "line"})
     name = book.quoted_sheet_name(sheet)
-    for column, colour in zip(range(1, count + 1), ("accent", "blue", "amber"), strict=False):
-        cells = f"{cell_ref(header_row + 1, column, True, True)}:{cell_ref(header_row + years, column, True, True)}"
+    first_row = header_row + 1
+    last_row = header_row + years
+    colours = (PALETTE["accent"], PALETTE["blue"], PALETTE["amber"])
+    for column, colour in enumerate(colours[:count], start=1):
         chart.add_series(
             {
-                "name": f"={name}!{cell_ref(header_row, column, True, True)}",
-                "values": f"={name}!{cells}",
-                "categories": (
-                    f"={name}!{cell_ref(header_row + 1, 0, True, True)}:{cell_ref(header_row + years, 0, True, True)}"
-                ),
-                "line": {"color": PALETTE[colour], "width": 2},  # type: ignore[index]
+                "name": f"={name}!{absolute_cell(header_row, column)}",
+                "values": f"={name}!{absolute_range(first_row, last_row, column)}",
+                "categories": f"={name}!{absolute_range(first_row, last_row, 0)}",
+                "line": {"color": colour, "width": 2},
             }
         )
     chart_title = book.render(growth_title(book.source.plans_failure))
@@ -371,4 +357,4 @@ def _add_growth_chart(sheet: Worksheet, book: WorkbookWriter, header_row: int, y
     chart.set_y_axis({"num_format": "0 %", "major_gridlines": {"visible": True, "line": {"color": PALETTE["line"]}}})
     chart.set_legend({"position": "bottom"})
     chart.set_size({"width": 760, "height": 260})
-    sheet.insert_chart(header_row + years + 1, 0, chart, {**_CHART_OFFSETS, "description": chart_title})
+    sheet.insert_chart(last_row + 1, 0, chart, {**_CHART_OFFSETS, "description": chart_title})

@@ -21,6 +21,7 @@ MAX_CALCULATED_SITES = 30
 
 
 def _is_written(calculation: Calculation) -> bool:
+    # The key of a site's calculation starts with the site's number and a dot.
     site = calculation.key.partition(".")[0]
     return not site.isdecimal() or int(site) <= MAX_CALCULATED_SITES
 
@@ -60,14 +61,16 @@ class CellIndex:
         if not isinstance(figure, TracedNumber):
             return None
         entry = self._first_by_key.get(figure.key)
-        return (
-            self._input_cells.get(figure.key) if entry is None else f"${chr(ord('A') + RESULT_COLUMN)}${entry.row + 1}"
-        )
+        if entry is None:
+            return self._input_cells.get(figure.key)
+        column_letter = chr(ord("A") + RESULT_COLUMN)
+        return f"${column_letter}${entry.row + 1}"
 
     def qualified_reference(self, figure: object) -> str | None:
         """Return the sheet-qualified reference to a calculation's result, if it has one."""
-        is_result = isinstance(figure, TracedNumber) and figure.key in self._first_by_key
-        return f"'{self._sheet}'!{self.local_reference(figure)}" if is_result else None
+        if not isinstance(figure, TracedNumber) or figure.key not in self._first_by_key:
+            return None
+        return f"'{self._sheet}'!{self.local_reference(figure)}"
 
     def is_first(self, entry: CalculationRow) -> bool:
         """Return whether an entry is the first with its calculation key."""

@@ -15,9 +15,9 @@ from wizard.documents.workbook.writer import (
     NUMBER_FORMAT,
     WorkbookWriter,
     Worksheet,
-    cell_ref,
+    absolute_cell,
 )
-from wizard.model.sales.running_costs import CostInput, CostKey, Payment, YearlyCosts
+from wizard.model.sales.running_costs import CostInput, CostKey, CostRow, Payment, YearlyCosts
 from wizard.model.values.text import Text
 
 _EMPTY_CELL: Final = (0, 5)
@@ -96,7 +96,8 @@ def write_unused_case_names(book: WorkbookWriter) -> None:
     for key in get_args(CostKey):
         names += (f"Calc_costs_{key}", f"Calc_costs_today_{key}")
     # Today's energy has the number after the entered rows.
-    names += (f"Calc_costs_today_{number}" for number in range(len(book.source.offer.project.offer.costs.today) + 1))
+    entered_rows = book.source.offer.project.offer.costs.today
+    names += [f"Calc_costs_today_{number}" for number in range(len(entered_rows) + 1)]
     for name in names:
         if name not in book.defined_names:
             book.define_name(sheet, name, *_EMPTY_CELL)
@@ -106,15 +107,23 @@ def case_input_labels(costs: YearlyCosts) -> dict[str, Text]:
     """Return the labels of the inputs that only a business case has."""
     labels = {**_CASE_INPUT_LABELS, **_OLDER_INPUT_LABELS}
     for row in costs.today:
-        for name in (name for payment in row.payments for name in payment.names if name.startswith("item")):
-            item, _, period = name.partition("_")
-            if period == "year":
-                labels[name] = _yearly(row.text)
-                continue
-            title = row.text if row.key == "entered" else _staying(row.text)
-            labels[f"{item}_once"] = Text("{name}, one-off", name=title)
-            labels[f"{item}_due"] = Text("{name}, in year", name=title)
+        for payment in row.payments:
+            for name in payment.names:
+                if name.startswith("item"):
+                    labels |= _item_labels(name, row)
     return labels
+
+
+def _item_labels(name: str, row: CostRow) -> dict[str, Text]:
+    """Return the labels of an entered cost: ``item1_year`` alone, or ``item1_once`` with ``item1_due``."""
+    item, _, period = name.partition("_")
+    if period == "year":
+        return {name: _yearly(row.text)}
+    title = row.text if row.key == "entered" else _staying(row.text)
+    return {
+        f"{item}_once": Text("{name}, one-off", name=title),
+        f"{item}_due": Text("{name}, in year", name=title),
+    }
 
 
 def write_inputs(
@@ -122,16 +131,18 @@ def write_inputs(
 ) -> int:
     """Write the labelled inputs that do not come from the bill as cells named ``Costs_…``; return the next row."""
     for name, label in labels.items():
-        if (one := inputs.get(name)) is None or one.headings or one.positions:
+        cost_input = inputs.get(name)
+        if cost_input is None or cost_input.headings or cost_input.positions:
             continue
         book.write_text(sheet, row, 0, book.render(label.filled(currency=book.source.offer.currency)))
-        number_format = NUMBER_FORMAT if one.value % 1 or name in ("price", "pue", "rise") else INTEGER_FORMAT
+        shows_decimals = cost_input.value % 1 != 0 or name in ("price", "pue", "rise")
+        number_format = NUMBER_FORMAT if shows_decimals else INTEGER_FORMAT
         if name == "watts":
-            book.write_calculated(sheet, row, 1, one.value, number_format, **INPUT_STYLE)
+            book.write_calculated(sheet, row, 1, cost_input.value, number_format, **INPUT_STYLE)
         else:
-            book.write_number(sheet, row, 1, one.value, number_format, **INPUT_STYLE)
-        if one.basis != "quoted":
-            book.write_text(sheet, row, 2, book.render(COST_BASIS_LABELS[one.basis]))
+            book.write_number(sheet, row, 1, cost_input.value, number_format, **INPUT_STYLE)
+        if cost_input.basis != "quoted":
+            book.write_text(sheet, row, 2, book.render(COST_BASIS_LABELS[cost_input.basis]))
         book.define_name(sheet, f"Costs_{name}", row, 1)
         row += 1
     return row
@@ -146,14 +157,18 @@ class PaymentCells:
 
     def cost_formula(self, year: int, sheet: str) -> str:
         """Return the formula for what is due in a year."""
-        amount, first, last = (sheet + cell_ref(self.row, column, True, True) for column in (1, 2, 3))
+        amount = sheet + absolute_cell(self.row, 1)
+        first = sheet + absolute_cell(self.row, 2)
+        last = sheet + absolute_cell(self.row, 3)
+        # The year has the months after ``start``, up to and including ``end``.
         start = 12 * year
         end = 12 * (year + 1)
         if self.payment.per == "life":
             return f"IF(AND({first}<={end},MOD({end}-{first},12*Costs_life)<12),{amount},0)"
         if self.payment.per == "once":
             return f"IF(AND({first}>{start},{first}<={end}),{amount},0)"
-        return f"{amount}*(1+Costs_rise/100)^{year}*MAX(MIN({last},{end})-MAX({first}-1,{start}),0)/12"
+        months_due = f"MAX(MIN({last},{end})-MAX({first}-1,{start}),0)"
+        return f"{amount}*(1+Costs_rise/100)^{year}*{months_due}/12"
 
 
 def cost_formula(payments: Iterable[PaymentCells], year: int, sheet: str = "") -> str:
@@ -170,24 +185,25 @@ def write_payments(
     periods = {"once": Text("one-off"), "year": Text("per year"), "life": Text("per service life")}
     intervals = {"once": ("0", 0), "year": ("1", 1), "life": ("12 * life", 12 * costs.life_years)}
     if costs.inputs:
-        write_titles(
-            book,
-            sheet,
-            row,
-            (Text("Payments"), Text("Amount"), Text("First month"), Text("Last month"), Text("Interval in months")),
-        )
+        titles = (Text("Payments"), Text("Amount"), Text("First month"), Text("Last month"), Text("Interval in months"))
+        write_titles(book, sheet, row, titles)
+    labelled_costs = [(cost, cost.text) for cost in costs.rows]
+    labelled_costs += [(cost, _staying(cost.text)) for cost in costs.today]
     written: list[list[PaymentCells]] = []
-    for cost, text in (*((one, one.text) for one in costs.rows), *((one, _staying(one.text)) for one in costs.today)):
-        written.append([])
+    for cost, label in labelled_costs:
+        payment_cells = []
         for payment in cost.payments:
             row += 1
-            book.write_text(sheet, row, 0, f"{book.render(text)} ({book.render(periods[payment.per])})")
-            interval, months = intervals[payment.per]
-            values = (*payment.values, months)
-            for column, formula in enumerate((payment.amount, payment.first, payment.last, interval)):
-                style = {"num_format": INTEGER_FORMAT} if column else {}
-                book.write_formula(sheet, row, column + 1, f"={cell_formula(formula, cells)}", values[column], **style)
-            written[-1].append(PaymentCells(payment, row))
+            book.write_text(sheet, row, 0, f"{book.render(label)} ({book.render(periods[payment.per])})")
+            amount, first_month, last_month = payment.values
+            book.write_formula(sheet, row, 1, f"={cell_formula(payment.amount, cells)}", amount)
+            month_columns = ((payment.first, first_month), (payment.last, last_month), intervals[payment.per])
+            for column, (formula, months) in enumerate(month_columns, start=2):
+                book.write_formula(
+                    sheet, row, column, f"={cell_formula(formula, cells)}", months, num_format=INTEGER_FORMAT
+                )
+            payment_cells.append(PaymentCells(payment, row))
+        written.append(payment_cells)
     return written
 
 

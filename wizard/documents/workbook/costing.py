@@ -7,7 +7,14 @@ from decimal import Decimal
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.workbook.bill import BillReferences
 from wizard.documents.workbook.bill_columns import BillColumn
-from wizard.documents.workbook.writer import INPUT_STYLE, NUMBER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import (
+    INPUT_STYLE,
+    MONEY_FORMAT,
+    NUMBER_FORMAT,
+    WorkbookWriter,
+    Worksheet,
+    cell_ref,
+)
 from wizard.model.sales.offer import Costing, LineCost
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -54,44 +61,43 @@ def write_costing_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> None
     for row, line in enumerate(costing.lines, start=_HEADER_ROW + 1):
         _write_line(sheet, book, line, row, bill_refs)
     row = _HEADER_ROW + len(costing.lines) + 2
-    strong = {"bold": True, "top": 1, "bg_color": PALETTE["accent-soft"]}
-    book.write_text(
-        sheet,
-        row,
-        _DESCRIPTION,
-        book.render(Text("after all discounts")),
-        book.cell_format(bold=True, indent=1, align="left"),
-    )
-    term_factors = [f"*{bill_refs.years}" if line.per == "year" else "" for line in costing.lines]
-    counted = [(line, _HEADER_ROW + 1 + n, term_factors[n]) for n, line in enumerate(costing.lines) if line.counted]
-    cost = (
-        "+".join(
-            f"{cell_ref(line_row, _COST)}{factor}" for line, line_row, factor in counted if line.cost_net is not None
-        )
-        or "0"
-    )
-    groups = {line.position: line.group for line in book.source.offer.lines}
-    revenues = [
-        (line, f"{cell_ref(line_row, _NET)}{factor}{_group_discount_factor(groups[line.position], bill_refs)}")
-        for line, line_row, factor in counted
-    ]
-    costed_revenue = "+".join(amount for line, amount in revenues if line.cost_net is not None) or "0"
-    total_revenue = "+".join(amount for _, amount in revenues) or "0"
-    book.write_formula(sheet, row, _COST, f"={cost}", costing.cost_net, **strong)
-    net = f"=IF(({total_revenue})=0,0,ROUND(({costed_revenue})*{bill_refs.total}/({total_revenue}),2))"
-    book.write_formula(sheet, row, _NET, net, costing.net, **strong)
-    book.write_formula(
-        sheet, row, _MARGIN, f"={cell_ref(row, _NET)}-{cell_ref(row, _COST)}", costing.margin_net, **strong
-    )
-    if costing.margin_percent is not None:
-        book.write_formula(
-            sheet,
-            row,
-            _MARGIN_PERCENT,
-            _percent_formula(cell_ref(row, _MARGIN), cell_ref(row, _NET)),
-            costing.margin_percent,
-        )
+    _write_totals(sheet, book, costing, row, bill_refs)
     _write_remarks(sheet, book, costing, row + 2)
+
+
+def _write_totals(
+    sheet: Worksheet, book: WorkbookWriter, costing: Costing, row: int, bill_refs: BillReferences
+) -> None:
+    """Write the cost, revenue and margin over the term, for the lines whose cost is known."""
+    label_format = book.cell_format(bold=True, indent=1, align="left")
+    book.write_text(sheet, row, _DESCRIPTION, book.render(Text("after all discounts")), label_format)
+    groups = {line.position: line.group for line in book.source.offer.lines}
+    costs = []
+    costed_revenues = []
+    all_revenues = []
+    for line_row, line in enumerate(costing.lines, start=_HEADER_ROW + 1):
+        if not line.counted:
+            continue
+        term_factor = f"*{bill_refs.years}" if line.per == "year" else ""
+        discount_factor = _group_discount_factor(groups[line.position], bill_refs)
+        revenue = f"{cell_ref(line_row, _NET)}{term_factor}{discount_factor}"
+        all_revenues.append(revenue)
+        if line.cost_net is not None:
+            costs.append(f"{cell_ref(line_row, _COST)}{term_factor}")
+            costed_revenues.append(revenue)
+    cost = "+".join(costs) or "0"
+    costed_revenue = "+".join(costed_revenues) or "0"
+    total_revenue = "+".join(all_revenues) or "0"
+    # The bill's total is after the offer discount, so a share of it includes that discount.
+    net = f"=IF(({total_revenue})=0,0,ROUND(({costed_revenue})*{bill_refs.total}/({total_revenue}),2))"
+    margin = f"={cell_ref(row, _NET)}-{cell_ref(row, _COST)}"
+    strong = {"bold": True, "top": 1, "bg_color": PALETTE["accent-soft"]}
+    book.write_formula(sheet, row, _COST, f"={cost}", costing.cost_net, **strong)
+    book.write_formula(sheet, row, _NET, net, costing.net, **strong)
+    book.write_formula(sheet, row, _MARGIN, margin, costing.margin_net, **strong)
+    if costing.margin_percent is not None:
+        formula = _percent_formula(cell_ref(row, _MARGIN), cell_ref(row, _NET))
+        book.write_formula(sheet, row, _MARGIN_PERCENT, formula, costing.margin_percent)
 
 
 def _group_discount_factor(group: str, bill_refs: BillReferences) -> str:
@@ -104,11 +110,11 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: LineCost, row: int
     render = book.source.formatter.render
     book.write_text(sheet, row, _POSITION, line.position)
     book.write_text(sheet, row, _DESCRIPTION, render(line.text))
-    book.write_number(sheet, row, _LIST_PRICE, line.list_net, "#,##0.00")
-    book.write_number(sheet, row, _PURCHASE_PRICE, line.purchase_net, "#,##0.00", **INPUT_STYLE)
+    book.write_number(sheet, row, _LIST_PRICE, line.list_net, MONEY_FORMAT)
+    book.write_number(sheet, row, _PURCHASE_PRICE, line.purchase_net, MONEY_FORMAT, **INPUT_STYLE)
     linked_columns: tuple[tuple[int, int, Decimal, str], ...] = (
         (_QUANTITY, BillColumn.QUANTITY, line.quantity, NUMBER_FORMAT),
-        (_SELLING_PRICE, BillColumn.UNIT_PRICE, line.unit_net, "#,##0.00"),
+        (_SELLING_PRICE, BillColumn.UNIT_PRICE, line.unit_net, MONEY_FORMAT),
     )
     for column, bill_column, value, number_format in linked_columns:
         cell = bill_refs.line_cell(line.position, bill_column) if line.counted else None
@@ -121,18 +127,16 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: LineCost, row: int
     book.write_text(sheet, row, _PERIOD, render(Text("year") if line.per == "year" else Text("one-off")))
     if line.cost_net is None:
         return
-    book.write_formula(
-        sheet, row, _COST, f"=ROUND({cell_ref(row, _QUANTITY)}*{cell_ref(row, _PURCHASE_PRICE)},2)", line.cost_net
-    )
+    cost = f"=ROUND({cell_ref(row, _QUANTITY)}*{cell_ref(row, _PURCHASE_PRICE)},2)"
+    book.write_formula(sheet, row, _COST, cost, line.cost_net)
     book.write_formula(sheet, row, _MARGIN, f"={cell_ref(row, _NET)}-{cell_ref(row, _COST)}", line.margin_net or ZERO)
     for column, base, percent in (
         (_MARGIN_PERCENT, _NET, line.margin_percent),
         (_MARKUP_PERCENT, _COST, line.markup_percent),
     ):
         if percent is not None:
-            book.write_formula(
-                sheet, row, column, _percent_formula(cell_ref(row, _MARGIN), cell_ref(row, base)), percent
-            )
+            formula = _percent_formula(cell_ref(row, _MARGIN), cell_ref(row, base))
+            book.write_formula(sheet, row, column, formula, percent)
 
 
 def _percent_formula(part: str, whole: str) -> str:

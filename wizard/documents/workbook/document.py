@@ -58,6 +58,8 @@ _WORKBOOK_OPTIONS = {
 
 
 _BILL_SHEETS = 4
+_OFFER_SHEETS = 12
+"""Estimates for the progress report, in which each sheet and each calculation is one step."""
 _MAX_VISIBLE_SHEETS = 5
 _WRITING_SHARE = 0.5
 """Share of the total time spent before the file is compressed."""
@@ -112,8 +114,10 @@ def workbook(
     """
     target = io.BytesIO()
     book = create_workbook(target, offer, language, edition, chapters, palette)
-    book.progress = progress = StagedProgress(tell)
-    progress.begin_stage(_WRITING_SHARE, _BILL_SHEETS if book.source.is_bill else 12 + len(book.cell_index.entries))
+    progress = StagedProgress(tell)
+    book.progress = progress
+    steps = _BILL_SHEETS if book.source.is_bill else _OFFER_SHEETS + len(book.cell_index.entries)
+    progress.begin_stage(_WRITING_SHARE, steps)
     if not book.source.shows_prices:
         write_request_sheet(book)
         write_sizing_sheet(book)
@@ -133,21 +137,26 @@ def workbook(
 def price_sheet(offer: Offer, language: Language) -> bytes:
     """Return the bill alone, as a bid encloses it. Only items outside the total get a second sheet."""
     target = io.BytesIO()
-    book = create_workbook(target, offer, language, "offer", frozenset(), PALETTE)
+    book = create_workbook(target, offer, language)
     bill_refs = _write_bill(book)
-    if any(line.priced and not line.counted for line in offer.lines):
+    if _has_items_outside_total(offer):
         write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
     book.file.close()
     return target.getvalue()
 
 
+def _has_items_outside_total(offer: Offer) -> bool:
+    return any(line.priced and not line.counted for line in offer.lines)
+
+
 def _write_bill(book: WorkbookWriter) -> BillReferences:
-    return write_bill_sheet(book.add_sheet(Text("Bill"), tuple(column.width for column in BillColumn)), book)
+    sheet = book.add_sheet(Text("Bill"), tuple(column.width for column in BillColumn))
+    return write_bill_sheet(sheet, book)
 
 
 def _write_bill_sheets(book: WorkbookWriter) -> BillReferences:
     bill_refs = _write_bill(book)
-    if not book.source.is_bill or any(line.priced and not line.counted for line in book.source.offer.lines):
+    if not book.source.is_bill or _has_items_outside_total(book.source.offer):
         write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
     write_order_list_sheet(book, bill_refs)
     return bill_refs
@@ -184,11 +193,12 @@ def _hide_technical_sheets(book: WorkbookWriter) -> None:
     """Leave the first few commercial sheets visible. The others stay in the file, for its names and formulas."""
     offer = book.source.offer
     titles = [Text("Summary"), Text("Bill"), Text("Internal costing")]
-    if offer.remedies or any(line.priced and not line.counted for line in offer.lines):
+    if offer.remedies or _has_items_outside_total(offer):
         titles.append(Text("Options"))
     titles += (COMPARISON_TITLE, CASE_TITLE, Text("Sizing"), Text("Order list"))
     sheets = {sheet.get_name(): sheet for sheet in book.file.worksheets()}
     names = [name for name in map(book.sheet_name, titles) if name in sheets]
+    visible_names = names[:_MAX_VISIBLE_SHEETS]
     for name, sheet in sheets.items():
-        if name not in names[:_MAX_VISIBLE_SHEETS]:
+        if name not in visible_names:
             sheet.hide()

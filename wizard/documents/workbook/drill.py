@@ -39,34 +39,26 @@ def write_drill_sheets(book: WorkbookWriter) -> None:
 
 def _write_failures(book: WorkbookWriter, failures: tuple[Failure, ...]) -> None:
     text_headings = (FAILURE_HEADING, *DRILL_QUESTIONS, REMEDY_HEADING, Text("In detail"))
-    sheet = book.add_sheet(Text("Failures"), (24, 17, 17, 19, 22, 22, 64, *[13] * len(_NUMERIC_HEADINGS)))
-    if notices := " ".join(map(book.render, drill_notices(book.source.offer.design))):
+    number_widths = [13] * len(_NUMERIC_HEADINGS)
+    sheet = book.add_sheet(Text("Failures"), (24, 17, 17, 19, 22, 22, 64, *number_widths))
+    notices = " ".join(book.render(notice) for notice in drill_notices(book.source.offer.design))
+    if notices:
         book.write_text(sheet, 1, 0, notices, book.cell_format())
-    end = len(text_headings) + len(_NUMERIC_HEADINGS)
-    book.write_header_row(
-        sheet,
-        HEADER_ROW,
-        [book.render(title) for title in (*text_headings, *_NUMERIC_HEADINGS)],
-        range(len(text_headings), end),
-    )
+    titles = [book.render(title) for title in (*text_headings, *_NUMERIC_HEADINGS)]
+    book.write_header_row(sheet, HEADER_ROW, titles, numeric_columns=range(len(text_headings), len(titles)))
+    text_format = book.cell_format(text_wrap=True, indent=1, align="left", bottom=4)
     for row, failure in enumerate(failures, start=HEADER_ROW + 1):
-        for column, text in enumerate(
-            (failure.title, *(answer.short for answer in drill_answers(failure)), failure.remedy, failure.text)
-        ):
-            book.write_text(
-                sheet,
-                row,
-                column,
-                book.render(text),
-                book.cell_format(text_wrap=True, indent=1, align="left", bottom=4),
-            )
+        answers = [answer.short for answer in drill_answers(failure)]
+        for column, text in enumerate((failure.title, *answers, failure.remedy, failure.text)):
+            book.write_text(sheet, row, column, book.render(text), text_format)
         guests = failure.guests
         memory = Fraction(failure.memory_left_bytes, GIB)
         figures: tuple[int | Fraction, ...] = (guests.run, guests.restart, guests.down, failure.cores_left, memory)
         for column, figure in enumerate(figures, start=len(text_headings)):
             book.write_number(sheet, row, column, figure, INTEGER_FORMAT, bottom=4)
-    sheet.autofilter(HEADER_ROW, 0, HEADER_ROW + len(failures), end - 1)
-    sheet.print_area(0, 0, HEADER_ROW + len(failures), end - 1)
+    last_row = HEADER_ROW + len(failures)
+    sheet.autofilter(HEADER_ROW, 0, last_row, len(titles) - 1)
+    sheet.print_area(0, 0, last_row, len(titles) - 1)
     book.protect_sheet(sheet)
 
 
@@ -87,7 +79,8 @@ def _write_downtime(book: WorkbookWriter, downtime: Downtime) -> None:
         book.write_text(sheet, row, 0, book.render(title), book.cell_format(bold=is_total, indent=1, align="left"))
         book.write_calculated(sheet, row, 1, figure, INTEGER_FORMAT if is_total else "#,##0.00", bold=is_total)
     exclusions_row = HEADER_ROW + len(rows) + 2
-    for row, text in enumerate((EXCLUDED_HEADING, *downtime.left_out), start=exclusions_row):
-        book.write_text(sheet, row, 0, book.render(text), book.header_format() if text is EXCLUDED_HEADING else None)
+    book.write_text(sheet, exclusions_row, 0, book.render(EXCLUDED_HEADING), book.header_format())
+    for row, text in enumerate(downtime.left_out, start=exclusions_row + 1):
+        book.write_text(sheet, row, 0, book.render(text))
     sheet.print_area(0, 0, exclusions_row + len(downtime.left_out), 1)
     book.protect_sheet(sheet)

@@ -28,7 +28,8 @@ _UNITS = {
 
 def write_existing_server_sheets(book: WorkbookWriter) -> None:
     """Write the sheets that only a design with retained servers has."""
-    if (verdict := book.source.existing_verdict) is not None and verdict.lasting:
+    verdict = book.source.existing_verdict
+    if verdict is not None and verdict.lasting:
         _write_outlook(book, verdict.lasting)
     if not book.source.offer.check_only and book.source.has_chapter("topologies"):
         _write_extension_options(book)
@@ -39,9 +40,10 @@ def _write_outlook(book: WorkbookWriter, runways: tuple[ResourceRunway, ...]) ->
     row = _HEADER_ROW
     book.write_text(sheet, 1, 0, book.render(Text("Capacity outlook without changes")), book.cell_format())
     book.write_header_row(sheet, row, [book.render(title) for title in RUNWAY_HEADINGS], (1, 2, 3))
-    for runway in (pool for total in runways for pool in total.stated_pools):
-        row += 1
-        _write_runway(sheet, book, row, runway)
+    for runway in runways:
+        for pool in runway.stated_pools:
+            row += 1
+            _write_runway(sheet, book, row, pool)
     sheet.print_area(0, 0, row, len(RUNWAY_HEADINGS) - 1)
     book.protect_sheet(sheet)
 
@@ -55,6 +57,7 @@ def _write_runway(sheet: Worksheet, book: WorkbookWriter, row: int, runway: Reso
 
 
 def _write_extension_options(book: WorkbookWriter) -> None:
+    # The sheet shows the introduction and the table of the offer's chapter, if there is such a chapter.
     match list(extension_options_chapter(book.source)):
         case [_, Paragraph(intro), Table(columns, rows)]:
             sheet = book.add_sheet(Text("The ways compared"), (46, 60, 26, 20))

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 _OPERATORS: dict[type[ast.AST], str] = {ast.Add: "+", ast.Sub: "-", ast.Mult: "*", ast.Div: "/", ast.Pow: "^"}
 _FUNCTIONS: dict[str, str] = {
-    "ceil": "-INT(-ROUND({},6))",
+    "ceil": "-INT(-ROUND({},6))",  # INT rounds down, so negating twice rounds up.
     "floor": "INT(ROUND({},6))",
     "round": "INT(ROUND({}+0.5,6))",
     "min": "MIN({})",
@@ -54,5 +54,7 @@ def _translate_node(node: ast.expr, cells: Mapping[str, str]) -> str:
         case ast.UnaryOp(op=ast.USub(), operand=operand):
             return f"(-{_translate_node(operand, cells)})"
         case ast.Call(func=ast.Name(id=name), args=arguments):
-            return _FUNCTIONS[name].format(",".join(_translate_node(argument, cells) for argument in arguments))
+            template = _FUNCTIONS[name]
+            translated = [_translate_node(argument, cells) for argument in arguments]
+            return template.format(",".join(translated))
     raise KeyError(ast.unparse(node))

@@ -10,7 +10,8 @@ from typing import Literal
 from wizard.documents.offer.bill import group_title
 from wizard.documents.workbook.bill import BillReferences
 from wizard.documents.workbook.bill_columns import BillColumn
-from wizard.documents.workbook.writer import WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import WorkbookWriter, Worksheet, absolute_cell
+from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 
@@ -27,12 +28,13 @@ class GroupTotalCells:
 
     def subscriptions_formula(self, positions: Iterable[str]) -> str | None:
         """Return the formula for some subscriptions after all discounts; None if the bill has no row for one."""
-        own = [self.subscription_cells.get(position, "") for position in positions]
-        if not own or "" in own:
+        selected_cells = [self.subscription_cells.get(position, "") for position in positions]
+        if not selected_cells or "" in selected_cells:
             return None
+        selected = "+".join(selected_cells)
         whole = "+".join(self.subscription_cells.values())
-        total = self.sum_formula(["subscriptions"], "year")
-        return f"IF({whole}=0,0,ROUND({total}*({'+'.join(own)})/({whole}),2))"
+        discounted = self.sum_formula(["subscriptions"], "year")
+        return f"IF({whole}=0,0,ROUND({discounted}*({selected})/({whole}),2))"
 
     def sum_formula(self, keys: Iterable[str], per: PaymentPeriod) -> str:
         """Return the formula that adds the given groups' totals; empty if there are none."""
@@ -47,36 +49,52 @@ def write_group_totals(
     for number, title in enumerate(titles):
         book.write_text(sheet, row, column + number, book.render(title), book.header_format(right=number > 0))
     cells: dict[tuple[str, PaymentPeriod], str] = {}
-    for number, (group, *_) in enumerate(bill_refs.group_totals, start=row + 1):
-        book.write_text(sheet, number, column, group_title(book.source, group))
+    for group_row, subtotals in enumerate(bill_refs.group_totals, start=row + 1):
+        book.write_text(sheet, group_row, column, group_title(book.source, subtotals.group))
+        cells[subtotals.group.key, "once"] = absolute_cell(group_row, column + 1)
+        cells[subtotals.group.key, "year"] = absolute_cell(group_row, column + 2)
+    _write_period_totals(sheet, book, bill_refs, "once", row + 1, column + 1)
+    _write_period_totals(sheet, book, bill_refs, "year", row + 1, column + 2)
+    return GroupTotalCells(cells, _subscription_cells(book.source.offer, bill_refs))
+
+
+def _write_period_totals(
+    sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, per: PaymentPeriod, first_row: int, column: int
+) -> None:
+    """Write the groups' one-off or yearly totals below each other."""
     offer = book.source.offer
-    periods: tuple[tuple[PaymentPeriod, int, str, Decimal], ...] = (
-        ("once", 1, bill_refs.once, offer.once_net),
-        ("year", 2, bill_refs.per_year, offer.per_year_net),
-    )
-    for per, offset, target, total in periods:
-        sums = [(group.once_net if per == "once" else group.per_year_net) for group, *_ in bill_refs.group_totals]
-        own_cells = [cell_ref(row + 1 + number, column + offset, True, True) for number in range(len(sums))]
-        values, largest = _allocate_discount(sums, total)
-        bill_cells = [once if per == "once" else year for _, once, year in bill_refs.group_totals]
-        undiscounted = "+".join(bill_cells)
-        for number, ((group, *_), formula) in enumerate(zip(bill_refs.group_totals, bill_cells, strict=True)):
-            if offer.discounts:
-                others = "-".join([target, *(cell for n, cell in enumerate(own_cells) if n != largest)])
-                formula = (
-                    others
-                    if number == largest
-                    else f"IF(({undiscounted})=0,0,ROUND({formula}*{target}/({undiscounted}),2))"
-                )
-            book.write_formula(sheet, row + 1 + number, column + offset, f"={formula}", values[number])
-            cells[group.key, per] = own_cells[number]
-    subscriptions = {
-        line.position: cell
-        for line in offer.lines
-        if line.group == "subscriptions" and line.counted and line.per == "year"
-        if (cell := bill_refs.line_cell(line.position, BillColumn.YEAR)) is not None
-    }
-    return GroupTotalCells(cells, subscriptions)
+    if per == "once":
+        total = offer.once_net
+        total_cell = bill_refs.once
+        amounts = [subtotals.group.once_net for subtotals in bill_refs.group_totals]
+        bill_formulas = [subtotals.once for subtotals in bill_refs.group_totals]
+    else:
+        total = offer.per_year_net
+        total_cell = bill_refs.per_year
+        amounts = [subtotals.group.per_year_net for subtotals in bill_refs.group_totals]
+        bill_formulas = [subtotals.per_year for subtotals in bill_refs.group_totals]
+    discounted_amounts, largest = _allocate_discount(amounts, total)
+    undiscounted = "+".join(bill_formulas)
+    for index, bill_formula in enumerate(bill_formulas):
+        if not offer.discounts:
+            formula = bill_formula
+        elif index == largest:
+            # The largest group gets the rest, so that the rounded amounts add up to the total.
+            other_cells = [absolute_cell(first_row + other, column) for other in range(len(amounts)) if other != index]
+            formula = "-".join([total_cell, *other_cells])
+        else:
+            formula = f"IF(({undiscounted})=0,0,ROUND({bill_formula}*{total_cell}/({undiscounted}),2))"
+        book.write_formula(sheet, first_row + index, column, f"={formula}", discounted_amounts[index])
+
+
+def _subscription_cells(offer: Offer, bill_refs: BillReferences) -> dict[str, str]:
+    cells = {}
+    for line in offer.lines:
+        if line.group == "subscriptions" and line.counted and line.per == "year":
+            cell = bill_refs.line_cell(line.position, BillColumn.YEAR)
+            if cell is not None:
+                cells[line.position] = cell
+    return cells
 
 
 def _allocate_discount(sums: list[Decimal], total: Decimal) -> tuple[list[Decimal], int]:

@@ -23,13 +23,8 @@ def write_locations_sheet(book: WorkbookWriter) -> None:
     if not design.has_several_locations:
         return
     sheet = book.add_sheet(Text("Locations"), (26, 10, 10, 12, 12, 12, 40, 26, 56))
-    book.write_text(
-        sheet,
-        1,
-        0,
-        book.render(Text("Purchased equipment only. The figures for identical sites are those of one site.")),
-        book.cell_format(),
-    )
+    note = Text("Purchased equipment only. The figures for identical sites are those of one site.")
+    book.write_text(sheet, 1, 0, book.render(note), book.cell_format())
     titles = (
         LOCATION_TITLE,
         *_NUMBER_TITLES,
@@ -37,15 +32,20 @@ def write_locations_sheet(book: WorkbookWriter) -> None:
         Text("Free ports on the existing storage"),
         Text("Links"),
     )
-    book.write_header_row(sheet, _HEADER_ROW, list(map(book.render, titles)), range(1, 1 + len(_NUMBER_TITLES)))
+    numeric_columns = range(1, 1 + len(_NUMBER_TITLES))
+    book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], numeric_columns)
     for row, location in enumerate(design.locations, start=_HEADER_ROW + 1):
         power = location.power
         book.write_text(sheet, row, 0, location_title(location, design, formatter))
         numbers = (location.count, power.rack_units, power.typical_watts, power.maximum_watts, power.heat_btu_per_hour)
         for column, number in enumerate(numbers, start=1):
             book.write_calculated(sheet, row, column, number, INTEGER_FORMAT)
-        ports = (describe_ports(free, formatter) for free in (location.switch_ports, location.storage_ports))
-        for column, text in enumerate((*ports, describe_links(location, formatter)), start=1 + len(numbers)):
+        texts = (
+            describe_ports(location.switch_ports, formatter),
+            describe_ports(location.storage_ports, formatter),
+            describe_links(location, formatter),
+        )
+        for column, text in enumerate(texts, start=1 + len(numbers)):
             book.write_text(sheet, row, column, text)
     last = _HEADER_ROW + len(design.locations)
     sheet.autofilter(_HEADER_ROW, 0, last, len(titles) - 1)

@@ -29,7 +29,8 @@ def write_option_comparison_sheet(book: WorkbookWriter) -> None:
     comparison = book.source.offer.comparison
     if comparison is None:
         return
-    sheet = book.add_sheet(COMPARISON_TITLE, (_LABEL_WIDTH, *(_DESIGN_WIDTH for _ in comparison.columns)))
+    design_widths = [_DESIGN_WIDTH] * len(comparison.columns)
+    sheet = book.add_sheet(COMPARISON_TITLE, (_LABEL_WIDTH, *design_widths))
     book.write_header_row(sheet, _HEADER_ROW, [comparison.currency, *column_titles(comparison, book.source.formatter)])
     rows = printed_rows(comparison, book.source)
     for number, row in enumerate(rows, start=_HEADER_ROW + 1):

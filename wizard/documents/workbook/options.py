@@ -16,7 +16,14 @@ from wizard.documents.workbook.bill import (
     write_line_prices,
 )
 from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
-from wizard.documents.workbook.writer import INPUT_STYLE, NUMBER_FORMAT, WorkbookWriter, Worksheet, cell_ref
+from wizard.documents.workbook.writer import (
+    INPUT_STYLE,
+    MONEY_FORMAT,
+    NUMBER_FORMAT,
+    WorkbookWriter,
+    Worksheet,
+    cell_ref,
+)
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
 
@@ -52,35 +59,35 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     excluded = [line for line in offer.lines if line.priced and not line.counted]
     row = BILL_HEADER_ROW + 1
     for line in excluded:
-        book.write_text(sheet, row, BillColumn.POSITION, line.position)
-        book.write_text(sheet, row, BillColumn.KIND, line_kind_label(source, line))
-        book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(source, line, columns=True))
-        write_line_prices(sheet, book, line, row)
-        book.write_text(sheet, row, BillColumn.HEADING, line.group)
-        if not line.in_package:
-            quantity = f"={bill_refs.line_cell(line.position, BillColumn.QUANTITY)}"
-            book.write_formula(
-                sheet, row, BillColumn.QUANTITY, quantity, line.quantity, num_format=NUMBER_FORMAT, **INPUT_STYLE
-            )
-            book.write_formula(
-                sheet,
-                row,
-                amount_column(line),
-                f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)",
-                line.net,
-            )
-        if line.kind == "optional":
-            book.write_number(sheet, row, BillColumn.VAT, line.vat_percent, NUMBER_FORMAT)
-        _write_change(sheet, book, line, row, bill_refs)
+        _write_line(sheet, book, line, row, bill_refs)
         row += 1
     extras = [choice for choice in list_choices(source) if choice.remedy and not choice.remedy.positions]
     if not excluded and not extras:
         book.write_text(sheet, row, BillColumn.DESCRIPTION, render(Text("This offer has no options.")))
         row += 1
     _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
-    sheet.print_area(0, 0, _write_extras(sheet, book, extras, row + 5), _OPTION_CHANGE)
-    sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, None, None, {"hidden": True})
+    last_row = _write_extras(sheet, book, extras, row + 5)
+    sheet.print_area(0, 0, last_row, _OPTION_CHANGE)
+    sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, options={"hidden": True})
     sheet.protect("", PROTECTION_OPTIONS)
+
+
+def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, bill_refs: BillReferences) -> None:
+    book.write_text(sheet, row, BillColumn.POSITION, line.position)
+    book.write_text(sheet, row, BillColumn.KIND, line_kind_label(book.source, line))
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, describe_line(book.source, line, columns=True))
+    write_line_prices(sheet, book, line, row)
+    book.write_text(sheet, row, BillColumn.HEADING, line.group)
+    if not line.in_package:
+        quantity = f"={bill_refs.line_cell(line.position, BillColumn.QUANTITY)}"
+        book.write_formula(
+            sheet, row, BillColumn.QUANTITY, quantity, line.quantity, num_format=NUMBER_FORMAT, **INPUT_STYLE
+        )
+        amount = f"=ROUND({cell_ref(row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.UNIT_PRICE)},2)"
+        book.write_formula(sheet, row, amount_column(line), amount, line.net)
+    if line.kind == "optional":
+        book.write_number(sheet, row, BillColumn.VAT, line.vat_percent, NUMBER_FORMAT)
+    _write_change(sheet, book, line, row, bill_refs)
 
 
 def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
@@ -136,20 +143,27 @@ def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: 
     amount = cell_ref(row, column)
     rate = cell_ref(row, BillColumn.VAT)
     base = next((other for other in book.source.offer.lines if other.position == line.base), None)
-    same_terms = base is None or (
-        base.counted and (base.group, base.vat_percent, base.per) == (line.group, line.vat_percent, line.per)
-    )
+    same_terms = base is None or _has_same_terms(line, base)
     if book.source.offer.packaged or line.further_bases or not same_terms:
-        book.write_number(sheet, row, _OPTION_CHANGE, line.difference_net, "#,##0.00")
+        book.write_number(sheet, row, _OPTION_CHANGE, line.difference_net, MONEY_FORMAT)
         return
     if base is not None:
         amount = f"({amount}-{bill_refs.line_cell(base.position, column)})"
         rate = bill_refs.line_cell(base.position, BillColumn.VAT) or ""
-    change = _discounted_formula(
-        bill_refs, "", column, rate, _discounted_formula(bill_refs, line.group, column, rate, amount)
-    )
+    after_group_discount = _discounted_formula(bill_refs, line.group, column, rate, amount)
+    after_offer_discount = _discounted_formula(bill_refs, "", column, rate, after_group_discount)
     term_factor = f"*{bill_refs.years}" if line.per == "year" else ""
-    book.write_formula(sheet, row, _OPTION_CHANGE, f"={change}{term_factor}", line.difference_net)
+    book.write_formula(sheet, row, _OPTION_CHANGE, f"={after_offer_discount}{term_factor}", line.difference_net)
+
+
+def _has_same_terms(alternative: OfferLine, base: OfferLine) -> bool:
+    """Return whether an alternative replaces a counted line of the same group, VAT rate and period."""
+    return (
+        base.counted
+        and base.group == alternative.group
+        and base.vat_percent == alternative.vat_percent
+        and base.per == alternative.per
+    )
 
 
 def _discounted_formula(bill_refs: BillReferences, group: str, column: BillColumn, rate: str, amount: str) -> str:
@@ -167,20 +181,26 @@ def _total_with_options_label(years: int | Decimal) -> Text:
 
 def _option_sum_formula(bill_refs: BillReferences, lines: Sequence[OfferLine], column: BillColumn) -> str:
     """Return the formula for all options after discounts, rounded by VAT rate and group as on the bill."""
-    rows = {BILL_HEADER_ROW + 1 + number: line for number, line in enumerate(lines)}
-    first_rows = {
-        (line.vat_percent, line.group): row for row, line in reversed(rows.items()) if line.kind == "optional"
-    }
-
-    def group_sum(group: str, rate: str) -> str:
-        amount = SummedRows(min(rows), max(rows), group).sum_formula(column, rate)
-        return _discounted_formula(bill_refs, group, column, rate, amount)
-
+    first_row = BILL_HEADER_ROW + 1
+    last_row = first_row + len(lines) - 1
+    groups_by_percent: dict[Decimal, list[str]] = {}
+    rate_cells: dict[Decimal, str] = {}
+    # From the bottom up, so that the cell of each rate ends as that of its first option.
+    for row, line in reversed(list(enumerate(lines, start=first_row))):
+        if line.kind != "optional":
+            continue
+        rate_cells[line.vat_percent] = cell_ref(row, BillColumn.VAT)
+        groups = groups_by_percent.setdefault(line.vat_percent, [])
+        if line.group not in groups:
+            groups.append(line.group)
     sums = []
-    for percent in sorted({percent for percent, _ in first_rows}):
-        groups = {group: row for (group_percent, group), row in first_rows.items() if group_percent == percent}
-        rate = cell_ref(min(groups.values()), BillColumn.VAT)
-        amount = "+".join(group_sum(group, rate) for group in groups)
+    for percent in sorted(groups_by_percent):
+        rate = rate_cells[percent]
+        group_sums = []
+        for group in groups_by_percent[percent]:
+            undiscounted = SummedRows(first_row, last_row, group).sum_formula(column, rate)
+            group_sums.append(_discounted_formula(bill_refs, group, column, rate, undiscounted))
+        amount = "+".join(group_sums)
         sums.append(_discounted_formula(bill_refs, "", column, rate, f"({amount})"))
     return "+".join(sums) or "0"
 
@@ -191,18 +211,20 @@ def _write_option_sums(
     offer = book.source.offer
     render = book.render
     label = book.cell_format(bold=True, indent=1, align="left")
-    cells = []
-    titles = Text("Optional items, one-off, net"), Text("Optional items, per year, net")
-    values = offer.optional_once_net, offer.optional_per_year_net
-    for text, value, column in zip(titles, values, (BillColumn.ONCE, BillColumn.YEAR), strict=True):
+    once_cell = cell_ref(row, BillColumn.ONCE)
+    year_cell = cell_ref(row + 1, BillColumn.ONCE)
+    sums = (
+        (Text("Optional items, one-off, net"), offer.optional_once_net, BillColumn.ONCE),
+        (Text("Optional items, per year, net"), offer.optional_per_year_net, BillColumn.YEAR),
+    )
+    for text, value, column in sums:
         book.write_text(sheet, row, BillColumn.DESCRIPTION, render(text), label)
         sum_formula = value if offer.packaged else _option_sum_formula(bill_refs, lines, column)
         book.write_formula(sheet, row, BillColumn.ONCE, f"={sum_formula}", value, bold=True)
-        cells.append(cell_ref(row, BillColumn.ONCE))
         row += 1
     book.write_live_text(
         sheet, row, BillColumn.DESCRIPTION, _total_with_options_label, [(bill_refs.years, offer.years)], label
     )
-    formula = f"={bill_refs.total}+{cells[0]}+{cells[1]}*{bill_refs.years}"
+    formula = f"={bill_refs.total}+{once_cell}+{year_cell}*{bill_refs.years}"
     strong = {"bold": True, "top": 1, "bg_color": PALETTE["accent-soft"]}
     book.write_formula(sheet, row, BillColumn.ONCE, formula, offer.with_options_net, **strong)

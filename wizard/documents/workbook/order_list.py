@@ -74,7 +74,8 @@ def _write_item(sheet: Worksheet, book: WorkbookWriter, item: OrderItem, bill_re
         sheet, row, _QUANTITY, bill_sum(BillColumn.QUANTITY), item.quantity, num_format=NUMBER_FORMAT, bold=True
     )
     if not all(other.is_included or other.on_request for other in item.lines):
-        book.write_formula(sheet, row, _YEAR if line.per == "year" else _ONCE, bill_sum(amount_column(line)), item.net)
+        column = _YEAR if line.per == "year" else _ONCE
+        book.write_formula(sheet, row, column, bill_sum(amount_column(line)), item.net)
 
 
 def _write_totals(sheet: Worksheet, book: WorkbookWriter, items: tuple[OrderItem, ...], row: int) -> None:

@@ -36,8 +36,10 @@ _PRESERVED_PARTS = re.compile(
     r"|xl/worksheets/(sheet[^/]*\.xml|_rels/.*)|xl/theme/.*|xl/tables/.*|xl/media/.*|xl/printerSettings/.*"
     r"|xl/drawings/(drawing[^/]*\.xml|_rels/.*)|xl/charts/.*)"
 )
+"""The parts of a workbook that saving keeps: ``xl/worksheets/sheet1.xml``, but not ``xl/vbaProject.bin``."""
 _SHAPE_TAGS = (b"<xdr:sp>", b"<xdr:sp ", b"<xdr:grpSp", b"<xdr:cxnSp")
 _CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
+"""Characters that XML does not allow, such as U+0007."""
 _MAX_FILE_BYTES = 20_000_000
 _MAX_UNPACKED_BYTES = 200_000_000
 _MAX_CELL_LENGTH = 32_000
@@ -59,11 +61,9 @@ def fill_template(content: bytes, source: DocumentSource) -> bytes:
     except Exception as error:
         raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error)[:200])) from error
     filled_count = _fill_names(book, named_values(source))
-    filled_count += sum(
-        _fill_table(sheet, sheet.tables[BILL_TABLE_NAME], source)
-        for sheet in book.worksheets
-        if BILL_TABLE_NAME in sheet.tables
-    )
+    for sheet in book.worksheets:
+        if BILL_TABLE_NAME in sheet.tables:
+            filled_count += _fill_table(sheet, sheet.tables[BILL_TABLE_NAME], source)
     if not filled_count:
         message = Text(
             "has neither a cell with a known name nor a table {table}; known names: {names}",
@@ -82,22 +82,28 @@ def _validate_template(content: bytes) -> None:
     """Reject a file that is not a workbook, is too large packed or unpacked, or would lose content."""
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as package:
-            if (
-                len(content) > _MAX_FILE_BYTES
-                or sum(part.file_size for part in package.infolist()) > _MAX_UNPACKED_BYTES
-            ):
+            unpacked_bytes = sum(part.file_size for part in package.infolist())
+            if len(content) > _MAX_FILE_BYTES or unpacked_bytes > _MAX_UNPACKED_BYTES:
                 raise FileFault.inside(Text("is too large for a template"))
-            lost = [
-                name for name in package.namelist() if not name.endswith("/") and not _PRESERVED_PARTS.fullmatch(name)
-            ]
-            drawings = [name for name in package.namelist() if name.startswith("xl/drawings/drawing")]
-            lost += [name for name in drawings if any(shape in package.read(name) for shape in _SHAPE_TAGS)]
+            lost = _lost_parts(package)
     except zipfile.BadZipFile as error:
         raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error))) from error
     if lost:
         raise FileFault.inside(
             Text("contains content that would be lost when it is filled in: {parts}", parts=", ".join(lost[:5]))
         )
+
+
+def _lost_parts(package: zipfile.ZipFile) -> list[str]:
+    """Return the files in a workbook that saving would drop, and the drawings that would lose their shapes."""
+    names = [name for name in package.namelist() if not name.endswith("/")]
+    lost = [name for name in names if not _PRESERVED_PARTS.fullmatch(name)]
+    for name in package.namelist():
+        if name.startswith("xl/drawings/drawing"):
+            drawing = package.read(name)
+            if any(tag in drawing for tag in _SHAPE_TAGS):
+                lost.append(name)
+    return lost
 
 
 def named_values(source: DocumentSource) -> Mapping[str, CellValue]:
@@ -131,20 +137,18 @@ def named_values(source: DocumentSource) -> Mapping[str, CellValue]:
 def _fill_names(book: openpyxl.Workbook, values: Mapping[str, CellValue]) -> int:
     by_name = {name.casefold(): value for name, value in values.items()}
     filled_count = 0
-    defined_names = [
-        *book.defined_names.values(),
-        *(defined for sheet in book.worksheets for defined in sheet.defined_names.values()),
-    ]
-    for name in defined_names:
-        if str(name.name).casefold() not in by_name:
+    defined_names = list(book.defined_names.values())
+    for sheet in book.worksheets:
+        defined_names += sheet.defined_names.values()
+    for defined_name in defined_names:
+        name = str(defined_name.name)
+        if name.casefold() not in by_name:
             continue
-        for sheet, reference in name.destinations:
-            if sheet not in book.sheetnames or ":" in reference:
-                raise FileFault.inside(
-                    Text("the name {name} does not refer to a single cell", name=str(name.name)[:60])
-                )
-            cell = book[sheet][reference.replace("$", "")]
-            filled_count += _write_cell(cell, by_name[str(name.name).casefold()])
+        for sheet_name, reference in defined_name.destinations:
+            if sheet_name not in book.sheetnames or ":" in reference:
+                raise FileFault.inside(Text("the name {name} does not refer to a single cell", name=name[:60]))
+            cell = book[sheet_name][reference.replace("$", "")]
+            filled_count += _write_cell(cell, by_name[name.casefold()])
     return filled_count
 
 
@@ -185,41 +189,46 @@ _LEGACY_HEADINGS = {"position": Text("Item"), "because": Text("Reason"), "weil":
 """Headings used by older templates."""
 
 
+def _check_room(sheet: Worksheet, columns: range, top: int, bottom: int, needed: int) -> None:
+    """Reject a table that would overwrite other content when it grows to ``needed`` rows below its header."""
+    for row in range(bottom + 1, top + needed + 1):
+        if any(sheet.cell(row, column).value is not None for column in columns):
+            message = Text(
+                "the table {table} has room for {room:item|items}, but {needed:is|are} needed: leave the rows below it "
+                "empty",
+                table=BILL_TABLE_NAME,
+                room=row - top - 1,
+                needed=needed,
+            )
+            raise FileFault.inside(message)
+
+
 def _fill_table(sheet: Worksheet, table: Table, source: DocumentSource) -> int:
     """Fill and resize the table of bill lines, extending the template's own columns and formulas."""
-    left, top, right, bottom = (int(edge or 1) for edge in range_boundaries(str(table.ref)))
+    edges = [int(edge or 1) for edge in range_boundaries(str(table.ref))]
+    left, top, right, bottom = edges
     lines = [line for line in source.offer.lines if line.priced]
     needed = max(len(lines), 1)
     table_columns = range(left, right + 1)
-    extra_rows = range(bottom + 1, top + needed + 1)
-    occupied = [row for row in extra_rows if any(sheet.cell(row, column).value is not None for column in table_columns)]
-    if occupied:
-        free_rows = occupied[0] - top - 1
-        message = Text(
-            "the table {table} has room for {room:item|items}, but {needed:is|are} needed: leave the rows below it "
-            "empty",
-            table=BILL_TABLE_NAME,
-            room=free_rows,
-            needed=needed,
-        )
-        raise FileFault.inside(message)
+    _check_room(sheet, table_columns, top, bottom, needed)
     headings = [str(sheet.cell(top, column).value or "").strip().casefold() for column in table_columns]
-    columns = _match_columns(source, headings)
-    if not columns:
+    getters = _match_columns(source, headings)
+    if not getters:
         raise FileFault.inside(Text("the table {table} has no column with a known heading", table=BILL_TABLE_NAME))
-    for offset, line in enumerate(lines):
-        row = top + 1 + offset
-        for column in table_columns:
+    first_row = top + 1
+    last_row = top + needed
+    for row, line in enumerate(lines, start=first_row):
+        for index, column in enumerate(table_columns):
             cell = sheet.cell(row, column)
-            if offset:
-                _copy_style_and_formula(sheet.cell(top + 1, column), cell)
-            if column - left in columns:
-                _write_cell(cell, columns[column - left](source, line))
-    for row in range(top + 1 + needed, bottom + 1):
+            if row > first_row:
+                _copy_style_and_formula(sheet.cell(first_row, column), cell)
+            if index in getters:
+                _write_cell(cell, getters[index](source, line))
+    # Empty the rows of the template's table that are left over.
+    for row in range(last_row + 1, bottom + 1):
         for column in table_columns:
             sheet.cell(row, column).value = None
-    last = sheet.cell(top + needed, right).coordinate
-    table.ref = f"{sheet.cell(top, left).coordinate}:{last}"
+    table.ref = f"{sheet.cell(top, left).coordinate}:{sheet.cell(last_row, right).coordinate}"
     if table.autoFilter is not None:
         table.autoFilter.ref = table.ref
     return len(lines)

@@ -7,7 +7,9 @@ from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, Workbo
 from wizard.model.values.text import Text
 
 _WIDTHS = (9, 26, 26, 44, 18, 40, 8, 8, 9, 10)
-_SERVERS, _PER_SERVER, _QUANTITY = map(RequestRow._fields.index, ("servers", "per_server", "quantity"))
+_SERVERS = RequestRow._fields.index("servers")
+_PER_SERVER = RequestRow._fields.index("per_server")
+_QUANTITY = RequestRow._fields.index("quantity")
 _HEADER_ROW = 2
 
 
@@ -17,21 +19,20 @@ def write_request_sheet(book: WorkbookWriter) -> None:
     titles = [book.render(title) for title in REQUEST_TITLES]
     book.write_header_row(sheet, _HEADER_ROW, titles, (_SERVERS, _PER_SERVER, _QUANTITY))
     server_cells: dict[str, str] = {}
-    for row, entry in enumerate(request_rows(book.source), start=_HEADER_ROW + 1):
-        for column, value in enumerate(entry):
+    for row, part in enumerate(request_rows(book.source), start=_HEADER_ROW + 1):
+        for column, value in enumerate(part):
             if isinstance(value, str):
                 book.write_text(sheet, row, column, value)
-        if entry.servers is None:
-            book.write_number(sheet, row, _QUANTITY, entry.quantity, "General", **INPUT_STYLE)
+        if part.servers is None:
+            book.write_number(sheet, row, _QUANTITY, part.quantity, "General", **INPUT_STYLE)
             continue
-        block = f"{entry.block} {entry.servers}"
+        # The number of servers is an input in the first row of a block, and the other rows refer to it.
+        block = f"{part.block} {part.servers}"
         if block in server_cells:
-            book.write_formula(
-                sheet, row, _SERVERS, f"={server_cells[block]}", entry.servers, num_format=INTEGER_FORMAT
-            )
+            book.write_formula(sheet, row, _SERVERS, f"={server_cells[block]}", part.servers, num_format=INTEGER_FORMAT)
         else:
             server_cells[block] = cell_ref(row, _SERVERS)
-            book.write_number(sheet, row, _SERVERS, entry.servers, INTEGER_FORMAT, **INPUT_STYLE)
-        book.write_number(sheet, row, _PER_SERVER, entry.per_server, INTEGER_FORMAT, **INPUT_STYLE)
+            book.write_number(sheet, row, _SERVERS, part.servers, INTEGER_FORMAT, **INPUT_STYLE)
+        book.write_number(sheet, row, _PER_SERVER, part.per_server, INTEGER_FORMAT, **INPUT_STYLE)
         formula = f"={cell_ref(row, _SERVERS)}*{cell_ref(row, _PER_SERVER)}"
-        book.write_formula(sheet, row, _QUANTITY, formula, entry.quantity, num_format=INTEGER_FORMAT, bold=True)
+        book.write_formula(sheet, row, _QUANTITY, formula, part.quantity, num_format=INTEGER_FORMAT, bold=True)

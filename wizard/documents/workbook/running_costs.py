@@ -20,12 +20,7 @@ from wizard.documents.workbook.cost_inputs import (
     write_titles,
 )
 from wizard.documents.workbook.group_totals import write_group_totals
-from wizard.documents.workbook.writer import (
-    MONEY_FORMAT,
-    WorkbookWriter,
-    Worksheet,
-    cell_ref,
-)
+from wizard.documents.workbook.writer import MONEY_FORMAT, WorkbookWriter, Worksheet, absolute_cell, cell_ref
 from wizard.model.sales.running_costs import CostInput, CostRow, YearlyCosts
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -56,7 +51,7 @@ class _CostSheet:
         inputs = cost.calculation.inputs
         index = self.book.cell_index
         for year, amount in enumerate(inputs.get("years", ())):
-            index.register_input(amount, f"{name}!{cell_ref(row, _FIRST_YEAR_COLUMN + year, True, True)}")
+            index.register_input(amount, f"{name}!{absolute_cell(row, _FIRST_YEAR_COLUMN + year)}")
         if "watts" in inputs and cost.payments:
             index.register_input(inputs["rise"], "1+Costs_rise/100")
             for input_name in ("pue", "price", "watts"):
@@ -68,40 +63,36 @@ def write_running_costs_sheet(book: WorkbookWriter, bill_refs: BillReferences) -
     costs = book.source.offer.costs
     if costs is None or not costs.rows:
         return
-    sheet = book.add_sheet(Text("Cost over the years"), (44, *[14] * (costs.years + 2), 16, 16, 16))
+    amount_widths = [14] * (costs.years + 2)
+    sheet = book.add_sheet(Text("Cost over the years"), (44, *amount_widths, 16, 16, 16))
     cost_sheet = _CostSheet(sheet, book, costs)
     header = write_inputs(book, sheet, _inputs(costs), OFFER_INPUT_LABELS, _FIRST_INPUT_ROW) + 1
-    years = (Text("Year {n}", n=year + 1) for year in range(costs.years))
-    write_titles(
-        book,
-        sheet,
-        header,
-        (Text("Cost, net ({currency})", currency=book.source.offer.currency), *years, Text("Total")),
-    )
+    cost_title = Text("Cost, net ({currency})", currency=book.source.offer.currency)
+    year_titles = [Text("Year {n}", n=year + 1) for year in range(costs.years)]
+    write_titles(book, sheet, header, (cost_title, *year_titles, Text("Total")))
     total_row = header + 1 + len(costs.rows)
     today_row = total_row + 3
     notes_row = today_row + len(costs.today) + 3 if costs.today else total_row + 2
-    notes = (
-        costs.assumptions if costs.inputs else (*costs.assumptions, Text("These amounts are fixed as they were sent."))
-    )
+    notes = list(costs.assumptions)
+    if not costs.inputs:
+        notes.append(Text("These amounts are fixed as they were sent."))
     for row, note in enumerate(notes, start=notes_row):
         book.write_text(sheet, row, _LABEL_COLUMN, book.render(note), book.cell_format(font_color=PALETTE["quiet"]))
     end = notes_row + len(notes) + 1
     if costs.case is None:
         _write_chart(cost_sheet, header, header + 1, end)
         end += _CHART_ROWS
-    payments = write_payments(
-        book, sheet, costs, write_group_totals(sheet, book, bill_refs, header, costs.years + 3), end
-    )
-    moving = _write_side(cost_sheet, Text("Total"), costs.rows, payments[: len(costs.rows)], header + 1)
+    group_totals = write_group_totals(sheet, book, bill_refs, row=header, column=costs.years + 3)
+    payments = write_payments(book, sheet, costs, group_totals, end)
+    moving_payments = payments[: len(costs.rows)]
+    staying_payments = payments[len(costs.rows) :]
+    moving = _write_side(cost_sheet, Text("Total"), costs.rows, moving_payments, header + 1)
     if costs.today:
-        staying = _write_side(
-            cost_sheet, Text("Total, status quo"), costs.today, payments[len(costs.rows) :], today_row
-        )
+        staying = _write_side(cost_sheet, Text("Total, status quo"), costs.today, staying_payments, today_row)
         _write_savings(cost_sheet, today_row, total_row)
         write_business_case_sheet(book, costs, staying, moving)
     sheet.print_area(0, 0, end - 1, costs.years + 5)
-    sheet.fit_to_pages(1, 1)
+    sheet.fit_to_pages(width=1, height=1)
     sheet.freeze_panes(header + 1, 1)
     sheet.protect("", _PROTECTION_OPTIONS)
 
@@ -109,8 +100,9 @@ def write_running_costs_sheet(book: WorkbookWriter, bill_refs: BillReferences) -
 def _inputs(costs: YearlyCosts) -> Mapping[str, CostInput]:
     """Return the inputs that have an effect; for an older stored result, those that it states."""
     if costs.inputs:
-        has_growth = any(row.key == "expansion" for row in costs.rows)
-        return {name: one for name, one in costs.inputs.items() if has_growth or not name.startswith("growth")}
+        if any(row.key == "expansion" for row in costs.rows):
+            return costs.inputs
+        return {name: cost_input for name, cost_input in costs.inputs.items() if not name.startswith("growth")}
     stated: dict[str, Decimal | int | None] = {
         "watts": costs.watts,
         "price": costs.kwh_price,
@@ -132,12 +124,11 @@ def _write_side(
         book.write_text(sheet, row, _LABEL_COLUMN, book.render(cost.text))
         cost_sheet.register_inputs(cost, row)
         for year, amount in enumerate(cost.amounts):
+            column = _FIRST_YEAR_COLUMN + year
             if cost_sheet.costs.inputs:
-                book.write_formula(
-                    sheet, row, _FIRST_YEAR_COLUMN + year, f"=ROUND({cost_formula(cells, year)},2)", amount
-                )
+                book.write_formula(sheet, row, column, f"=ROUND({cost_formula(cells, year)},2)", amount)
             else:
-                book.write_number(sheet, row, _FIRST_YEAR_COLUMN + year, amount, MONEY_FORMAT)
+                book.write_number(sheet, row, column, amount, MONEY_FORMAT)
         cost_sheet.write_row_total(row, cost.total)
         if cost.basis == "missing":
             book.write_text(sheet, row, cost_sheet.costs.years + 2, book.render(Text("missing")))
@@ -164,15 +155,15 @@ def _write_savings(cost_sheet: _CostSheet, today_row: int, total_row: int) -> No
     sheet = cost_sheet.sheet
     costs = cost_sheet.costs
     strong = book.cell_format(bold=True, indent=1, align="left")
-    row = today_row + len(costs.today)
+    today_total_row = today_row + len(costs.today)
+    savings_row = today_total_row + 1
     book.write_text(sheet, today_row - 1, _LABEL_COLUMN, book.render(Text("Status quo")), strong)
-    book.write_text(sheet, row + 1, _LABEL_COLUMN, book.render(Text("Savings")), strong)
+    book.write_text(sheet, savings_row, _LABEL_COLUMN, book.render(Text("Savings")), strong)
     saved = [costs.in_year(costs.today, year) - costs.in_year(costs.rows, year) for year in range(costs.years)]
-    for year, amount in enumerate([*saved, sum(saved, ZERO)]):
-        column = _FIRST_YEAR_COLUMN + year
-        book.write_formula(
-            sheet, row + 1, column, f"={cell_ref(row, column)}-{cell_ref(total_row, column)}", amount, bold=True
-        )
+    total_saved = sum(saved, ZERO)
+    for column, amount in enumerate([*saved, total_saved], start=_FIRST_YEAR_COLUMN):
+        formula = f"={cell_ref(today_total_row, column)}-{cell_ref(total_row, column)}"
+        book.write_formula(sheet, savings_row, column, formula, amount, bold=True)
 
 
 def _write_chart(cost_sheet: _CostSheet, header_row: int, first: int, row: int) -> None:

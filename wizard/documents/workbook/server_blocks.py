@@ -15,6 +15,7 @@ from wizard.documents.workbook.writer import (
     PLACEHOLDER_NUMBER,
     WorkbookWriter,
     Worksheet,
+    absolute_cell,
     cell_ref,
 )
 from wizard.model.inputs.offer_terms import KEPT_HEADING
@@ -51,19 +52,21 @@ def write_block_title(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, 
     style = book.cell_format(**BLOCK_STYLE, text_wrap=True, indent=1, align="left")
     title = block_title(book.source, block)
     book.write_text(sheet, row, BillColumn.DESCRIPTION, title, style)
-    if (server := block.server) is None or not has_editable_count(book, block):
+    server = block.server
+    if server is None or not has_editable_count(book, block):
         return
     book.write_number(sheet, row, BillColumn.QUANTITY, server.count, **BLOCK_STYLE | INPUT_STYLE)
     book.write_number(sheet, row, BillColumn.OFFERED_QUANTITY, server.count)
     book.write_text(sheet, row, BillColumn.UNIT_LABEL, book.render(SALES_UNIT_LABELS["piece"]), style)
+    # Hidden cells hold the title in the singular and the plural; the formula picks one and fills in the number.
     for column, number in ((BillColumn.TITLE_OF_ONE, 1), (BillColumn.TITLE_OF_SEVERAL, PLACEHOLDER_NUMBER)):
         resized = replace(block, server=replace(server, count=number))
         book.write_text(sheet, row, column, block_title(book.source, resized), book.cell_format())
-    count, one, several = (
-        cell_ref(row, column) for column in (BillColumn.QUANTITY, BillColumn.TITLE_OF_ONE, BillColumn.TITLE_OF_SEVERAL)
-    )
+    count = cell_ref(row, BillColumn.QUANTITY)
+    singular = cell_ref(row, BillColumn.TITLE_OF_ONE)
+    plural = cell_ref(row, BillColumn.TITLE_OF_SEVERAL)
     placeholder = book.source.formatter.language.number(PLACEHOLDER_NUMBER)
-    formula = f'=IF({count}=1,{one},SUBSTITUTE({several},"{placeholder}",{count}))'
+    formula = f'=IF({count}=1,{singular},SUBSTITUTE({plural},"{placeholder}",{count}))'
     sheet.write_formula(row, BillColumn.DESCRIPTION, formula, style, title)
 
 
@@ -71,7 +74,8 @@ def write_price_per_server(
     sheet: Worksheet, book: WorkbookWriter, block: BillBlock, row: int, line_rows: Mapping[str, int]
 ) -> None:
     """Write the price of one server. It is derived from the amounts, so it also follows a typed quantity."""
-    if not (price := block.net_per_server) or not has_editable_count(book, block):
+    price = block.net_per_server
+    if not price or not has_editable_count(book, block):
         return
     count = cell_ref(row, BillColumn.QUANTITY)
     amounts = "+".join(cell_ref(line_rows[line.position], BillColumn.ONCE) for line in block.lines_per_server)
@@ -93,7 +97,7 @@ def write_server_share(
     style = {} if count_row is None or line.in_server_price else INPUT_STYLE
     book.write_number(sheet, row, BillColumn.PER_SERVER, line.per_server, NUMBER_FORMAT, **style)
     if count_row is not None:
-        formula = f"={cell_ref(count_row, BillColumn.QUANTITY, True, True)}*{cell_ref(row, BillColumn.PER_SERVER)}"
+        formula = f"={absolute_cell(count_row, BillColumn.QUANTITY)}*{cell_ref(row, BillColumn.PER_SERVER)}"
         book.write_formula(sheet, row, BillColumn.QUANTITY, formula, line.quantity, num_format=NUMBER_FORMAT, **style)
 
 
@@ -102,15 +106,22 @@ def watch_server_quantities(sheet: Worksheet, book: WorkbookWriter, server_rows:
     if not any(map(_is_editable, book.source.offer.lines)):
         return
     first_row = BILL_HEADER_ROW + 1
-    current, offered = (one.cells(first_row, last_row) for one in (BillColumn.QUANTITY, BillColumn.OFFERED_QUANTITY))
+    current = BillColumn.QUANTITY.cells(first_row, last_row)
+    offered = BillColumn.OFFERED_QUANTITY.cells(first_row, last_row)
     formula = f"=SUMPRODUCT(ISNUMBER({offered})*({current}<>{offered}))"
     book.write_formula(sheet, 0, BillColumn.OFFERED_QUANTITY, formula, 0, num_format=NUMBER_FORMAT)
     book.define_name(sheet, _CHANGES_NAME, 0, BillColumn.OFFERED_QUANTITY)
     if not server_rows:
         return
     cells = [cell_ref(row, BillColumn.QUANTITY) for row in server_rows]
-    whole_number = {"validate": "integer", "criteria": ">=", "value": 0, "multi_range": " ".join(cells)}
-    sheet.data_validation(cells[0], whole_number | {"error_message": book.render(Text("Enter a whole number."))})
+    whole_number = {
+        "validate": "integer",
+        "criteria": ">=",
+        "value": 0,
+        "multi_range": " ".join(cells),
+        "error_message": book.render(Text("Enter a whole number.")),
+    }
+    sheet.data_validation(cells[0], whole_number)
     quantity = cell_ref(first_row, BillColumn.QUANTITY, col_abs=True)
     typed_over = {
         "type": "formula",

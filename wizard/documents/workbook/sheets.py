@@ -17,50 +17,68 @@ from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
-from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, Worksheet
+from wizard.documents.workbook.writer import (
+    INPUT_STYLE,
+    INTEGER_FORMAT,
+    MONEY_FORMAT,
+    WorkbookWriter,
+    Worksheet,
+    cell_ref,
+)
 from wizard.model.labels.names import LEVEL_LABELS, TOPOLOGY_LABELS, VERDICT_LABELS
-from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.text import TAX, Text
 
 
 def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences) -> None:
     """Write the cover's information, with totals that refer to the bill."""
-    offer = book.source.offer
-    render = book.render
+    facts = _summary_facts(book)
+    write_changed_servers_warning(sheet, book, row=1, column=0)
+    quiet = book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left")
+    row = 2
+    for label, value in facts:
+        book.write_text(sheet, row, 0, book.render(label), quiet)
+        sheet.merge_range(row, 1, row, 2, "", book.wrapped_format)
+        book.write_text(sheet, row, 1, value)
+        line_count = len(value) // 80 + 1
+        sheet.set_row(row, min(12.5 * line_count + 4, 200))
+        row += 1
+    row = _write_summary_totals(sheet, book, bill_refs, row + 1)
+    for note in validity_notes(book.source):
+        sheet.merge_range(row, 0, row, 2, "", book.wrapped_format)
+        book.write_text(sheet, row, 0, note, quiet)
+        row += 1
+    row = _write_licences(sheet, book, row)
+    sheet.print_area(0, 0, row, 2)
+
+
+def _summary_facts(book: WorkbookWriter) -> list[tuple[Text, str]]:
+    """Return the labels and values above the totals."""
     source = book.source
-    facts = (
-        *((LEVEL_LABELS[blocker.level], render(blocker.text)) for blocker in offer.design.blockers),
+    offer = source.offer
+    facts = [(LEVEL_LABELS[blocker.level], book.render(blocker.text)) for blocker in offer.design.blockers]
+    facts += [
         (Text("Project"), offer.project.title),
         (Text("Customer"), offer.project.customer.name),
         (Text("Offered by"), offer.vendor),
-        *(((Text("Your contact"), format_contact(source)),) if offer.contact.said else ()),
+    ]
+    if offer.contact.said:
+        facts.append((Text("Your contact"), format_contact(source)))
+    validity_label = Text("Binding until") if source.is_bid else Text("Valid until")
+    topology_label = Text("Offered solution") if offer.design.keeps_servers else Text("Topology")
+    facts += [
         (Text("Offer number"), offer.number),
-        (Text("Revision"), render(offer.revision_label)),
+        (Text("Revision"), book.render(offer.revision_label)),
         (Text("Date"), source.format_date(offer.date)),
-        (Text("Binding until") if source.is_bid else Text("Valid until"), source.format_date(offer.valid_until)),
-        (Text("Offered solution") if offer.design.keeps_servers else Text("Topology"), source.topology_title()),
-        *((Text("Existing servers"), verdict) for verdict in describe_existing_verdict(source)),
-        *((title, text) for title, text in _reference_and_terms(offer) if text),
-        (Text("Fingerprint"), offer.assessment.fingerprint),
-        (Text("Prices"), " ".join(example_price_notes(source))),
-        *((Text("Licences"), note) for note in licence_notes(source)),
-    )
-    write_changed_servers_warning(sheet, book, 1, 0)
-    row = 2
-    for label, value in facts:
-        book.write_text(
-            sheet, row, 0, render(label), book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left")
-        )
-        sheet.merge_range(row, 1, row, 2, "", book.wrapped_format)
-        book.write_text(sheet, row, 1, value)
-        sheet.set_row(row, min(12.5 * (len(value) // 80 + 1) + 4, 200))
-        row += 1
-    row = _write_summary_totals(sheet, book, bill_refs, row + 1)
-    for note in validity_notes(source):
-        sheet.merge_range(row, 0, row, 2, "", book.wrapped_format)
-        book.write_text(sheet, row, 0, note, book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left"))
-        row += 1
-    sheet.print_area(0, 0, _write_licences(sheet, book, row), 2)
+        (validity_label, source.format_date(offer.valid_until)),
+        (topology_label, source.topology_title()),
+    ]
+    facts += [(Text("Existing servers"), verdict) for verdict in describe_existing_verdict(source)]
+    facts += [(title, text) for title, text in _reference_and_terms(offer) if text]
+    facts.append((Text("Fingerprint"), offer.assessment.fingerprint))
+    facts.append((Text("Prices"), " ".join(example_price_notes(source))))
+    facts += [(Text("Licences"), note) for note in licence_notes(source)]
+    return facts
 
 
 def _write_licences(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
@@ -79,9 +97,10 @@ def _write_licences(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         label = Text("{group}, per year") if line.per == "year" else Text("{group}, one-off")
         item = Text("{n} × {part}", n=line.quantity, part=line.text)
         book.write_text(sheet, row, 0, book.render(label.filled(group=item)))
-        book.write_number(sheet, row, 1, line.net, "#,##0.00")
+        book.write_number(sheet, row, 1, line.net, MONEY_FORMAT)
         book.write_text(sheet, row, 2, book.render(line.because))
-        terms.append(f"{design.price.years}*B{row + 1}" if line.per == "year" else f"B{row + 1}")
+        amount_cell = cell_ref(row, 1)
+        terms.append(f"{design.price.years}*{amount_cell}" if line.per == "year" else amount_cell)
     book.write_text(sheet, row + 1, 0, book.render(licence_total_label(design)))
     book.write_formula(sheet, row + 1, 1, f"={'+'.join(terms)}", design.licences_to_buy_net, bold=True, top=1)
     return row + 2
@@ -99,42 +118,48 @@ def _reference_and_terms(offer: Offer) -> tuple[tuple[Text, str], ...]:
 
 
 def _write_summary_totals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
-    render = book.render
-    book.write_text(sheet, row, 0, render(Text("Total")), book.header_format())
-    book.write_text(
-        sheet,
-        row,
-        1,
-        render(Text("Amount ({currency})", currency=book.source.formatter.currency)),
-        book.header_format(right=True),
-    )
-    row += 1
-    for group, once, year in bill_refs.group_totals:
+    amount_title = Text("Amount ({currency})", currency=book.source.formatter.currency)
+    book.write_text(sheet, row, 0, book.render(Text("Total")), book.header_format())
+    book.write_text(sheet, row, 1, book.render(amount_title), book.header_format(right=True))
+    row = _write_group_subtotals(sheet, book, bill_refs, row + 1)
+    row = _write_discounts(sheet, book, bill_refs, row)
+    return _write_grand_totals(sheet, book, bill_refs, row)
+
+
+def _write_group_subtotals(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
+    for group, once_formula, year_formula in bill_refs.group_totals:
         title = group_title(book.source, group)
-        for template, cell, value in (
-            (Text("{group}, one-off", group=title), once, group.once_net),
-            (Text("{group}, per year", group=title), year, group.per_year_net),
-        ):
-            if value:
-                book.write_text(sheet, row, 0, render(template))
-                book.write_formula(sheet, row, 1, f"={cell}", value)
+        subtotals = (
+            (Text("{group}, one-off", group=title), once_formula, group.once_net),
+            (Text("{group}, per year", group=title), year_formula, group.per_year_net),
+        )
+        for label, formula, amount in subtotals:
+            if amount:
+                book.write_text(sheet, row, 0, book.render(label))
+                book.write_formula(sheet, row, 1, f"={formula}", amount)
                 row += 1
+    return row
+
+
+def _write_discounts(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, row: int) -> int:
     for discount, bill_row in bill_refs.discounts:
-        for column, value, build_label in (
+        linked_cells = [(bill_refs.absolute_ref(bill_row, BillColumn.DISCOUNT), discount.percent)]
+        if book.source.has_mixed_vat_rates:
+            linked_cells.append((bill_refs.absolute_ref(bill_row, BillColumn.VAT), discount.vat_percent))
+        amounts = (
             (BillColumn.ONCE, discount.once_net, _one_off_discount_label),
             (BillColumn.YEAR, discount.per_year_net, _yearly_discount_label),
-        ):
-            if value:
-                linked_cells = [(bill_refs.absolute_ref(bill_row, BillColumn.DISCOUNT), discount.percent)]
-                if book.source.has_mixed_vat_rates:
-                    linked_cells.append((bill_refs.absolute_ref(bill_row, BillColumn.VAT), discount.vat_percent))
-                if discount.rest_net and column == BillColumn.ONCE:
-                    book.write_text(sheet, row, 0, render(Text("{group}, one-off", group=discount.label)))
-                else:
-                    book.write_live_text(sheet, row, 0, build_label, linked_cells)
-                book.write_formula(sheet, row, 1, f"={bill_refs.absolute_ref(bill_row, column)}", -value)
-                row += 1
-    return _write_grand_totals(sheet, book, bill_refs, row)
+        )
+        for column, amount, build_label in amounts:
+            if not amount:
+                continue
+            if discount.rest_net and column == BillColumn.ONCE:
+                book.write_text(sheet, row, 0, book.render(Text("{group}, one-off", group=discount.label)))
+            else:
+                book.write_live_text(sheet, row, 0, build_label, linked_cells)
+            book.write_formula(sheet, row, 1, f"={bill_refs.absolute_ref(bill_row, column)}", -amount)
+            row += 1
+    return row
 
 
 def _one_off_discount_label(percent: Decimal, vat: Decimal | None = None) -> Text:
@@ -178,7 +203,7 @@ def _write_budget(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferen
     if budget is None:
         return row
     book.write_text(sheet, row, 0, book.render(Text("Budget, net")))
-    book.write_number(sheet, row, 1, budget, "#,##0.00")
+    book.write_number(sheet, row, 1, budget, MONEY_FORMAT)
     book.file.define_name("Budget_net", f"='{sheet.get_name()}'!$B${row + 1}")
     book.write_text(sheet, row + 1, 0, book.render(Text("Budget minus total, net")))
     remaining = budget - book.source.offer.total_net
@@ -195,9 +220,8 @@ def write_table(
     input_column: int | None = None,
 ) -> None:
     """Write a table with filters. The sheet is protected, unless a column of numbers is meant to be edited."""
-    numeric_columns = {
-        column for cells in rows[:1] for column, cell in enumerate(cells) if not isinstance(cell, str | date)
-    }
+    first_cells = rows[0] if rows else ()
+    numeric_columns = {column for column, cell in enumerate(first_cells) if not isinstance(cell, str | date)}
     book.write_header_row(sheet, 2, [book.render(title) for title in titles], numeric_columns)
     for row, cells in enumerate(rows, start=3):
         for column, cell in enumerate(cells):
@@ -207,10 +231,10 @@ def write_table(
                 book.write_number(sheet, row, column, cell, number_format, **INPUT_STYLE)
             elif isinstance(cell, date):
                 book.write_date(sheet, row, column, cell)
+            elif isinstance(cell, Decimal):
+                book.write_number(sheet, row, column, cell, MONEY_FORMAT)
             else:
-                book.write_number(
-                    sheet, row, column, cell, number_format if not isinstance(cell, Decimal) else "#,##0.00"
-                )
+                book.write_number(sheet, row, column, cell, number_format)
     if rows:
         sheet.autofilter(2, 0, len(rows) + 2, len(titles) - 1)
     sheet.print_area(0, 0, max(len(rows) + 2, 3), len(titles) - 1)
@@ -223,43 +247,53 @@ def write_assumptions_sheet(book: WorkbookWriter) -> None:
     assessment = book.source.offer.assessment
     render = book.render
     sheet = book.add_sheet(Text("Assumptions"), (18, 70, 24, 44))
-    rows = [
-        (render(kind), render(entry.text), book.source.format_assumed_value(entry.value), entry.key)
-        for kind, group in (
-            (Text("Assumption"), book.source.assumptions),
-            (Text("Changed rule"), assessment.rules_changed),
-        )
-        for entry in group
-    ]
-    rows += [
-        (render(Text("Deviation")), render(deviation.text), "", "preferences.standard")
-        for deviation in book.source.offer.sized.deviations
-    ]
+    groups = ((Text("Assumption"), book.source.assumptions), (Text("Changed rule"), assessment.rules_changed))
+    rows = []
+    for kind, assumptions in groups:
+        for assumption in assumptions:
+            value = book.source.format_assumed_value(assumption.value)
+            rows.append((render(kind), render(assumption.text), value, assumption.key))
+    for deviation in book.source.offer.sized.deviations:
+        rows.append((render(Text("Deviation")), render(deviation.text), "", "preferences.standard"))
     write_table(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Project file field")), rows)
 
 
 def write_prices_sheet(book: WorkbookWriter) -> None:
     """Write each price's date and validity; its source appears only in the internal view."""
     source = book.source
-    render = book.render
-    internal = source.is_internal
     # A bid is binding until its own date, whatever the suppliers promise.
-    shows_validity = internal or not source.is_bid
-    sheet = book.add_sheet(Text("Price sources") if internal else Text("Price dates"), (12, 56, 18, 24, 18, 50, 12))
-    rows = []
-    for line in (line for line in source.offer.lines if line.quoted):
-        kind = Text("estimated") if line.price_estimated else Text("quoted or listed")
-        cells: list[Cell | date] = [line.position, render(line.text), line.price_date]
-        if shows_validity and source.offer.has_example_price(line):
+    shows_validity = source.is_internal or not source.is_bid
+    sheet_title = Text("Price sources") if source.is_internal else Text("Price dates")
+    sheet = book.add_sheet(sheet_title, (12, 56, 18, 24, 18, 50, 12))
+    titles = _price_titles(book, shows_validity=shows_validity)
+    rows = [_price_cells(book, line, shows_validity=shows_validity) for line in source.offer.lines if line.quoted]
+    write_table(book, sheet, titles, rows)
+
+
+def _price_cells(book: WorkbookWriter, line: OfferLine, *, shows_validity: bool) -> list[Cell | date]:
+    kind = Text("estimated") if line.price_estimated else Text("quoted or listed")
+    cells: list[Cell | date] = [line.position, book.render(line.text), line.price_date]
+    if shows_validity:
+        if book.source.offer.has_example_price(line):
             cells.append("")
-        elif shows_validity:
+        else:
             cells.append(line.price_valid_until)
-            kind = Text("{kind}, expired", kind=kind) if line.price_stale else kind
-        cells.append(render(kind))
-        rows.append([*cells, line.price_source, line.price_confidence] if internal else cells)
-    validity = [Text("Valid until")] if shows_validity else []
-    titles = [Text("Item"), Text("Part"), Text("Price date"), *validity, Text("Price type")]
-    write_table(book, sheet, [*titles, Text("Source"), Text("Confidence")] if internal else titles, rows)
+            if line.price_stale:
+                kind = Text("{kind}, expired", kind=kind)
+    cells.append(book.render(kind))
+    if book.source.is_internal:
+        cells += [line.price_source, line.price_confidence]
+    return cells
+
+
+def _price_titles(book: WorkbookWriter, *, shows_validity: bool) -> list[Text]:
+    titles = [Text("Item"), Text("Part"), Text("Price date")]
+    if shows_validity:
+        titles.append(Text("Valid until"))
+    titles.append(Text("Price type"))
+    if book.source.is_internal:
+        titles += [Text("Source"), Text("Confidence")]
+    return titles
 
 
 def write_search_sheet(book: WorkbookWriter) -> None:

@@ -29,16 +29,17 @@ def write_sizing_sheet(book: WorkbookWriter) -> None:
     source = replace(book.source, merge_identical_sites=True)
     offer = source.offer
     sheet = book.add_sheet(Text("Sizing"), _WIDTHS)
-    write_changed_servers_warning(sheet, book, 1, 0)
+    write_changed_servers_warning(sheet, book, row=1, column=0)
     row = 2
     for fact in sizing_basis(offer.project, offer.assessment, offer.design):
         book.write_text(sheet, row, 0, book.render(fact.label), _quiet(book))
         _write_across(sheet, book, row, 1, book.render(fact.text))
         row += 1
-    for sites, cluster in cluster_types(source, with_standby=True) if offer.design.has_nodes else ():
-        for table in sizing_tables(cluster, offer.assessment):
-            row = _write_table(sheet, book, table, sites, row + 1)
-        row = _write_ports(sheet, book, cluster, row + 1)
+    if offer.design.has_nodes:
+        for sites, cluster in cluster_types(source, with_standby=True):
+            for table in sizing_tables(cluster, offer.assessment):
+                row = _write_table(sheet, book, table, sites, row + 1)
+            row = _write_ports(sheet, book, cluster, row + 1)
     _write_across(sheet, book, row + 1, 0, book.render(SIZING_LEGEND))
     sheet.print_area(0, 0, row + 1, _LAST_COLUMN)
     sheet.set_portrait()
@@ -52,28 +53,34 @@ def _quiet(book: WorkbookWriter) -> Any:
 def _write_across(sheet: Worksheet, book: WorkbookWriter, row: int, column: int, text: str) -> None:
     sheet.merge_range(row, column, row, _LAST_COLUMN, "", book.wrapped_format)
     book.write_text(sheet, row, column, text, book.wrapped_format)
-    sheet.set_row(row, 12.5 * (len(text) // sum(_WIDTHS[column:]) + 1) + 4)
+    line_count = len(text) // sum(_WIDTHS[column:]) + 1
+    sheet.set_row(row, 12.5 * line_count + 4)
 
 
 def _write_table(sheet: Worksheet, book: WorkbookWriter, table: SizingTable, sites: str, top: int) -> int:
     """Write a table and return the next free row."""
     book.write_text(sheet, top, 0, sites or book.render(SIZING_TITLE), book.header_format())
-    for number, column in enumerate(table.columns):
-        header = book.header_format(right=True)
-        sheet.merge_range(top, 2 * number + 1, top, 2 * number + 2, "", header)
-        book.write_text(sheet, top, 2 * number + 1, book.render(column.title), header)
+    # After the label, each resource has two columns on the sheet: the operand and the result.
+    sheet_columns = 1 + 2 * len(table.columns)
+    operand_columns = range(1, sheet_columns, 2)
+    header = book.header_format(right=True)
+    for left, column in zip(operand_columns, table.columns, strict=True):
+        sheet.merge_range(top, left, top, left + 1, "", header)
+        book.write_text(sheet, top, left, book.render(column.title), header)
     sheet.set_row(top, 18)
-    cells: list[dict[str, str]] = [{} for _ in table.columns]
-    rows = list(table.rows)
-    for row, entry in enumerate(rows, start=top + 1):
-        style = {"bold": True, "bg_color": PALETTE["accent-soft"]} if entry.is_result else {}
-        for position in range(2 * len(table.columns) + 1):
+    result_cells: list[dict[str, str]] = [{} for _ in table.columns]
+    table_rows = list(table.rows)
+    for row, table_row in enumerate(table_rows, start=top + 1):
+        style = {"bold": True, "bg_color": PALETTE["accent-soft"]} if table_row.is_result else {}
+        for position in range(sheet_columns):
             sheet.write_blank(row, position, None, book.cell_format(**style))
-        book.write_text(sheet, row, 0, book.render(entry.label), book.cell_format(indent=1, align="left", **style))
-        for number, (column, step) in enumerate(zip(table.columns, entry.steps, strict=True)):
+        book.write_text(sheet, row, 0, book.render(table_row.label), book.cell_format(indent=1, align="left", **style))
+        for left, column, step, cells in zip(
+            operand_columns, table.columns, table_row.steps, result_cells, strict=True
+        ):
             if step is not None:
-                _write_step(sheet, book, (row, 2 * number + 1), column, step, cells[number], style)
-    return top + len(rows) + 1
+                _write_step(sheet, book, (row, left), column, step, cells, style)
+    return top + len(table_rows) + 1
 
 
 def _write_step(
@@ -97,14 +104,17 @@ def _write_step(
     style = {"num_format": _VALUE_FORMATS[column.resource], **style}
     if step.operator in _OPERATORS:
         operand = step.operand if step.is_factor else step.operand / unit
-        number_format = f'"{step.operator} "{_FACTOR_FORMAT if step.is_factor else _AMOUNT_FORMAT}'
+        operand_format = _FACTOR_FORMAT if step.is_factor else _AMOUNT_FORMAT
+        # The operator is part of the number format, so that the cell stays a number that can be edited.
+        number_format = f'"{step.operator} "{operand_format}'
         book.write_number(sheet, row, left, operand, number_format, **INPUT_STYLE)
         formula = f"={above}{_OPERATORS[step.operator]}{cell_ref(row, left)}"
         book.write_formula(sheet, row, left + 1, formula, step.value / unit, **style)
         return
     operation = column.format_operation(step, book.source.formatter.language)
-    look = {name: value for name, value in style.items() if name == "bg_color"}
-    book.write_text(sheet, row, left, operation, book.cell_format(font_color=PALETTE["quiet"], align="right", **look))
+    background = {"bg_color": style["bg_color"]} if "bg_color" in style else {}
+    operation_format = book.cell_format(font_color=PALETTE["quiet"], align="right", **background)
+    book.write_text(sheet, row, left, operation, operation_format)
     if step.operator == "=":
         book.write_number(sheet, row, left + 1, Fraction(step.value) / unit, **{**style, **INPUT_STYLE})
     else:
@@ -119,8 +129,8 @@ def _write_ports(sheet: Worksheet, book: WorkbookWriter, cluster: Design, top: i
         sheet.write_blank(top, position, None, book.header_format())
     for position, title in zip((0, 1, 3), titles, strict=False):
         book.write_text(sheet, top, position, title, book.cell_format(bold=True, bottom=1, indent=1, align="left"))
-    for row, entry in enumerate(table.rows, start=top + 1):
-        name, ports, reason, *_ = map(str, entry.cells)
+    for row, table_row in enumerate(table.rows, start=top + 1):
+        name, ports, reason, *_ = map(str, table_row.cells)
         book.write_text(sheet, row, 0, name)
         book.write_text(sheet, row, 1, ports, book.cell_format(indent=1, align="left"))
         _write_across(sheet, book, row, 3, reason)

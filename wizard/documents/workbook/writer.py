@@ -31,6 +31,8 @@ __all__ = [
     "Workbook",
     "WorkbookWriter",
     "Worksheet",
+    "absolute_cell",
+    "absolute_range",
     "cell_ref",
     "to_cell_number",
 ]
@@ -45,6 +47,7 @@ _LOCALISED_FORMATS = (MONEY_FORMAT, INTEGER_FORMAT, NUMBER_FORMAT, "#,##0.##", "
 _PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
 """Actions allowed on a protected sheet."""
 _UNWRITABLE_CHARACTERS = re.compile("[\x00-\x08\x0b-\x1f\ud800-\udfff]")
+"""Control characters other than tab and line feed, such as U+0007, and lone surrogates."""
 _MAX_CELL_LENGTH = 32_000
 """A cell holds 32,767 characters."""
 _PAPER_CODES = {"letter": 1, "a4": 9}
@@ -87,11 +90,12 @@ class WorkbookWriter:
             properties["num_format"] = self.source.formatter.language.usage.sheet_number + str(properties["num_format"])
         key = tuple(sorted(properties.items()))
         if key not in self._formats:
-            for name in properties.keys() & {"font_color", "bg_color"}:
-                properties[name] = self._brand_colours.get(properties[name], properties[name])
-            self._formats[key] = self.file.add_format(
-                {"font_name": "Inter", "font_size": 9, "valign": "vcenter", "font_color": PALETTE["ink"], **properties}
-            )
+            for name in ("font_color", "bg_color"):
+                if name in properties:
+                    colour = properties[name]
+                    properties[name] = self._brand_colours.get(colour, colour)
+            defaults = {"font_name": "Inter", "font_size": 9, "valign": "vcenter", "font_color": PALETTE["ink"]}
+            self._formats[key] = self.file.add_format({**defaults, **properties})
         return self._formats[key]
 
     @property
@@ -123,26 +127,31 @@ class WorkbookWriter:
             sheet.set_column(column, column, width, self.wrapped_format)
         sheet.set_landscape()
         sheet.set_paper(_PAPER_CODES[self.source.offer.paper_size])
-        sheet.fit_to_pages(1, 0)
+        sheet.fit_to_pages(width=1, height=0)
         sheet.set_margins(left=0.4, right=0.4, top=0.7, bottom=0.7)
-        sheet.hide_gridlines(2)
-        number = self.source.offer.number[:_MAX_FOOTER_NUMBER_LENGTH].replace("&", "&&")
-        fingerprint = self.source.offer.assessment.fingerprint[:16]
-        revision = self.render(self.source.offer.revision_label)
-        sheet.set_footer(f"&L&8{self.escape_footer_text(number)} {revision} · {fingerprint}&R&8&P / &N")
+        sheet.hide_gridlines(2)  # On screen and in print.
+        sheet.set_footer(self._footer())
         self.write_text(sheet, 0, 0, name, self.title_format)
         sheet.set_row(0, 24)
         self._widths[sheet.get_name()] = widths
         return sheet
+
+    def _footer(self) -> str:
+        """Return the footer in Excel's codes: &L left, &R right, &8 font size, &P page, &N pages, && an ampersand."""
+        offer = self.source.offer
+        number = offer.number[:_MAX_FOOTER_NUMBER_LENGTH].replace("&", "&&")
+        fingerprint = offer.assessment.fingerprint[:16]
+        revision = self.render(offer.revision_label)
+        return f"&L&8{self.escape_footer_text(number)} {revision} · {fingerprint}&R&8&P / &N"
 
     @staticmethod
     def escape_footer_text(text: str) -> str:
         """Prefix a space to a leading digit, which would otherwise extend the preceding font size code."""
         return f" {text}" if text[:1].isdigit() else text
 
-    def write_text(self, sheet: Worksheet, row: int, column: int, write_text: str, style: Format | None = None) -> None:
+    def write_text(self, sheet: Worksheet, row: int, column: int, text: str, style: Format | None = None) -> None:
         """Write a string cell, never interpreting it as a formula."""
-        clean = _UNWRITABLE_CHARACTERS.sub("", write_text)
+        clean = _UNWRITABLE_CHARACTERS.sub("", text)
         sheet.write_string(row, column, clean[:_MAX_CELL_LENGTH], style or self.wrapped_format)
         if style is None or style.text_wrap:
             self._fit_row_height(sheet, row, column, len(clean))
@@ -153,7 +162,9 @@ class WorkbookWriter:
         if widths is None or column >= len(widths):
             return
         key = (sheet.get_name(), row)
-        lines = max(1, min(ceil(20 * length / (23 * widths[column])), _MAX_ROW_LINES))
+        # A line is taken to hold 23 characters for every 20 units of column width.
+        wrapped_lines = ceil(20 * length / (23 * widths[column]))
+        lines = max(1, min(wrapped_lines, _MAX_ROW_LINES))
         if lines > self._row_line_counts.get(key, 0):
             self._row_line_counts[key] = lines
             sheet.set_row(row, 12.5 * lines + 4)
@@ -179,20 +190,19 @@ class WorkbookWriter:
         name = str(sheet.get_name()).replace("'", "''")
         return f"'{name}'"
 
-    def define_name(self, sheet: Worksheet, define_name: str, row: int, column: int) -> None:
+    def define_name(self, sheet: Worksheet, name: str, row: int, column: int) -> None:
         """Give a cell a name that formulas and other programs can use."""
-        self.defined_names.add(define_name)
-        self.file.define_name(define_name, f"={self.quoted_sheet_name(sheet)}!{cell_ref(row, column, True, True)}")
+        self.defined_names.add(name)
+        self.file.define_name(name, f"={self.quoted_sheet_name(sheet)}!{absolute_cell(row, column)}")
 
     def write_date(self, sheet: Worksheet, row: int, column: int, day: date | None, **style: Any) -> None:
         """Write a real date value, so that it can be sorted and compared."""
         if day is None:
             self.write_text(sheet, row, column, "–")
             return
-        date_format = self.cell_format(
-            **{"num_format": self.source.formatter.language.usage.sheet_date, "align": "left", "indent": 1, **style}
-        )
-        sheet.write_datetime(row, column, datetime.combine(day, time()), date_format)
+        number_format = self.source.formatter.language.usage.sheet_date
+        style = {"num_format": number_format, "align": "left", "indent": 1, **style}
+        sheet.write_datetime(row, column, datetime.combine(day, time()), self.cell_format(**style))
 
     def write_number(
         self,
@@ -230,20 +240,26 @@ class WorkbookWriter:
 
         ``build_text`` builds the sentence from its numbers; ``linked_cells`` has each number's cell and current value.
         """
-        language = self.source.formatter.language
-        placeholders = [PLACEHOLDER_NUMBER + number for number in range(len(linked_cells))]
-        rest = self.render(build_text(*placeholders))
-        parts = []
-        decimal_mark = language.number(Decimal("0.5"))[1]
-        for (cell, _), placeholder in zip(linked_cells, placeholders, strict=True):
-            before, rest = rest.split(language.number(placeholder), 1)
-            parts += [
-                _string_literal(before),
-                f'SUBSTITUTE({cell},"{"." if decimal_mark == "," else ","}","{decimal_mark}")',
-            ]
-        formula = f"=CONCATENATE({','.join([*parts, _string_literal(rest)])})"
-        current_text = self.render(build_text(*(value for _, value in linked_cells)))
+        formula = self._sentence_formula(build_text, [cell for cell, _ in linked_cells])
+        current_values = [value for _, value in linked_cells]
+        current_text = self.render(build_text(*current_values))
         sheet.write_formula(row, column, formula, style or self.wrapped_format, current_text)
+
+    def _sentence_formula(self, build_text: Callable[..., Text], cells: Sequence[str]) -> str:
+        """Render a sentence with placeholders for its numbers, and put a cell in the place of each."""
+        language = self.source.formatter.language
+        placeholders = [PLACEHOLDER_NUMBER + number for number in range(len(cells))]
+        rest = self.render(build_text(*placeholders))
+        # The spreadsheet program writes a number with its own decimal mark, which may not be the document's.
+        decimal_mark = language.number(Decimal("0.5"))[1]
+        other_mark = "." if decimal_mark == "," else ","
+        parts = []
+        for cell, placeholder in zip(cells, placeholders, strict=True):
+            before, rest = rest.split(language.number(placeholder), 1)
+            parts.append(_string_literal(before))
+            parts.append(f'SUBSTITUTE({cell},"{other_mark}","{decimal_mark}")')
+        parts.append(_string_literal(rest))
+        return f"=CONCATENATE({','.join(parts)})"
 
     def write_warning(self, sheet: Worksheet, row: int, column: int, condition: str, warning: Text) -> None:
         """Write a warning that appears once ``condition``, which is false in the file as written, becomes true."""
@@ -265,21 +281,26 @@ class WorkbookWriter:
 
         The result is divided by ``unit``.
         """
+        value_in_unit = Fraction(value) / unit
         cell = self.cell_index.qualified_reference(value)
         if cell is None:
-            self.write_number(sheet, row, column, Fraction(value) / unit, number_format, **style)
+            self.write_number(sheet, row, column, value_in_unit, number_format, **style)
             return
         sheet.write_url(row, column, f"internal:{cell}", self.cell_format())
+        formula = f"={cell}" if unit == 1 else f"={cell}/{unit}"
         self.write_formula(
-            sheet,
-            row,
-            column,
-            f"={cell}" if unit == 1 else f"={cell}/{unit}",
-            Fraction(value) / unit,
-            num_format=number_format,
-            font_color=PALETTE["accent"],
-            **style,
+            sheet, row, column, formula, value_in_unit, num_format=number_format, font_color=PALETTE["accent"], **style
         )
+
+
+def absolute_cell(row: int, column: int) -> str:
+    """Return a reference such as ``$B$4``; row and column count from 0."""
+    return str(cell_ref(row, column, row_abs=True, col_abs=True))
+
+
+def absolute_range(first_row: int, last_row: int, column: int) -> str:
+    """Return a reference to some rows of a column, such as ``$B$4:$B$9``."""
+    return f"{absolute_cell(first_row, column)}:{absolute_cell(last_row, column)}"
 
 
 def _string_literal(text: str) -> str:
