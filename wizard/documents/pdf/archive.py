@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import re
+import struct
 import unicodedata
 from datetime import UTC, datetime, time
 from functools import cache
@@ -20,6 +21,9 @@ from wizard.documents.pdf.tags import StructElement
 from wizard.documents.progress import StagedProgress, silent_progress
 
 _CMAP_ENTRY = re.compile(rb"<([0-9A-Fa-f]{2})> <([0-9A-Fa-f]{4,6})>")
+"""A character code of a font and its Unicode code point, such as ``<41> <0041>``."""
+_INVALID_XML = re.compile("[\x00-\x1f\ud800-\udfff\ufffe\uffff]")
+"""Control characters such as U+0007, lone surrogates and two non-characters."""
 _TAGGING_SHARE = 0.12
 _SAVING_SHARE = 0.13
 """Shares of the total time spent on building the structure tree and on saving the file."""
@@ -113,14 +117,15 @@ def _fix_unicode_map(mapping: bytes) -> bytes:
         if "\ufb1d" <= character <= "\ufdff" or "\ufe70" <= character <= "\ufefc":
             # A ligature is drawn right to left and extracted in drawing order.
             character = unicodedata.normalize("NFKC", character)
-        return b"<%s> <%s>" % (match[1], character.encode("utf-16-be").hex().upper().encode())
+        utf16_hex = character.encode("utf-16-be").hex().upper()
+        return b"<%s> <%s>" % (match[1], utf16_hex.encode())
 
     return _CMAP_ENTRY.sub(fix_entry, mapping)
 
 
 def _strip_invalid_xml(text: str) -> str:
     """Remove characters that XML does not allow."""
-    return "".join(c for c in text if c >= " " and not "\ud800" <= c <= "\udfff" and c not in "\ufffe\uffff")
+    return _INVALID_XML.sub("", text)
 
 
 @cache
@@ -131,7 +136,8 @@ def _srgb_profile() -> bytes:
 def _add_output_intent(file: pikepdf.Pdf) -> None:
     """Declare sRGB as the output colour space."""
     content = bytearray(_srgb_profile())
-    content[24:36] = (2026).to_bytes(2, "big") + (1).to_bytes(2, "big") + (1).to_bytes(2, "big") + bytes(6)
+    # The profile's header has its time of creation, from year to second. A fixed one keeps the file reproducible.
+    content[24:36] = struct.pack(">6H", 2026, 1, 1, 0, 0, 0)
     profile = file.make_stream(bytes(content), N=3)
     intent = pikepdf.Dictionary(
         Type=pikepdf.Name.OutputIntent,

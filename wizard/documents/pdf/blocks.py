@@ -102,7 +102,8 @@ class StoryBuilder:
         self.root = StructElement("Document")
         self.letterhead = self.root.add("Sect")
         """The sender's element: drawn with the first page's header and read out first."""
-        self._chapter = self._section = self.root
+        self._chapter = self.root
+        self._section = self.root
         self._links = LinkResolver()
         self.contents_lines: list[ContentsLine] = []
         """The table of contents' lines, whose page numbers are known only after layout."""
@@ -116,9 +117,12 @@ class StoryBuilder:
         for index, block in enumerate(blocks):
             flowables.append(self._build_flowables(block, headings))
             if is_closing_note(blocks, flowables, index):
-                flowables[-2][0].append_closing_note(flowables[-1].pop())  # type: ignore[attr-defined]
+                note = flowables[index].pop()
+                preceding_rows = flowables[index - 1][0]
+                preceding_rows.append_closing_note(note)  # type: ignore[attr-defined]
             self.progress.advance(_progress_steps(block))
-        if not (closing := closing_section(blocks, flowables)):
+        closing = closing_section(blocks, flowables)
+        if not closing:
             keep_last_rows_together(flowables)
         story: list[Flowable] = []
         for index, block in enumerate(blocks):
@@ -181,14 +185,17 @@ class StoryBuilder:
         return self._paragraph(truncate_line(block.text, _MAX_TEXT_LENGTH), style, width, self._section.add("P"))
 
     def _build_panels(self, block: SideBySide) -> Flowable:
-        unit = (TEXT_WIDTH - GUTTER * (len(block.panels) - 1)) / sum(panel.weight for panel in block.panels)
+        free_width = TEXT_WIDTH - GUTTER * (len(block.panels) - 1)
+        width_per_weight = free_width / sum(panel.weight for panel in block.panels)
         columns = []
         x = 0.0
         for panel in block.panels:
-            columns.append(FlowableColumn(x, panel.weight * unit, list(self._build_panel(panel, panel.weight * unit))))
-            x += panel.weight * unit + GUTTER
+            width = panel.weight * width_per_weight
+            columns.append(FlowableColumn(x, width, list(self._build_panel(panel, width))))
+            x += width + GUTTER
         is_titled = any(panel.title for panel in block.panels)
-        return ColumnsFlowable(columns, self.look.style("front-2").spaceBefore * is_titled, 4)
+        space_before = self.look.style("front-2").spaceBefore if is_titled else 0
+        return ColumnsFlowable(columns, space_before, space_after=4)
 
     def _build_panel(self, panel: Panel, width: float) -> Iterator[Flowable]:
         if panel.title:
@@ -216,28 +223,36 @@ class StoryBuilder:
         label = self._paragraph(
             truncate_line(block.label, _MAX_TEXT_LENGTH), "note-label", inner_width, parent.add("P"), "slate"
         )
-        rows = [LayoutRow([LayoutCell(CELL_PADDING, inner_width, (label,))], 4, 2, fill)]
-        for number, line in enumerate(block.lines, 1):
-            indent = 12 * line.startswith(" ")
+        rows = [LayoutRow([LayoutCell(CELL_PADDING, inner_width, (label,))], space_above=4, space_below=2, fill=fill)]
+        for number, line in enumerate(block.lines, start=1):
+            is_continuation = line.startswith(" ")
+            indent = 12 if is_continuation else 0
             text = self._paragraph(line.strip(), "cell", inner_width - indent, parent.add("P"))
+            cell = LayoutCell(CELL_PADDING + indent, inner_width - indent, (text,))
             space_below = 5 if number == len(block.lines) else 1
+            follows_label = number == 1
+            may_start_page = not is_continuation or number % _MAX_KEPT_CODE_LINES == 0
             rows.append(
                 LayoutRow(
-                    [LayoutCell(CELL_PADDING + indent, inner_width - indent, (text,))],
-                    0,
-                    space_below,
-                    fill,
-                    keep_with_previous=number == 1 or (indent > 0 and number % _MAX_KEPT_CODE_LINES > 0),
+                    [cell],
+                    space_above=0,
+                    space_below=space_below,
+                    fill=fill,
+                    keep_with_previous=follows_label or not may_start_page,
                 )
             )
         return RowsFlowable(
             rows, TEXT_WIDTH, keep_together=True, page_height=MIN_TEXT_HEIGHT, space_before=0, space_after=5
         )
 
+    def _open_chapter(self) -> None:
+        self._chapter = self.root.add("Sect")
+        self._section = self._chapter
+
     def _build_heading(self, block: Heading) -> Flowable:
         """Build a heading and open a structure section: top-level for a chapter, nested otherwise."""
         if block.level == 1:
-            self._chapter = self._section = self.root.add("Sect")
+            self._open_chapter()
         else:
             self._section = self._chapter.add("Sect")
         element = self._section.add(f"H{block.level}")
@@ -258,9 +273,9 @@ class StoryBuilder:
     def _build_figure(self, block: Figure) -> Flowable:
         parent = self._section.add("Div") if block.caption else self._section
         figure = parent.add("Figure", alternative=block.alternative)
-        caption = (
-            self._paragraph(block.caption, "caption", TEXT_WIDTH, parent.add("Caption")) if block.caption else None
-        )
+        caption = None
+        if block.caption:
+            caption = self._paragraph(block.caption, "caption", TEXT_WIDTH, parent.add("Caption"))
         return SceneFigure(block.scene, self.look, figure, caption)
 
     def _build_key_figures(self, block: KeyFigures) -> Flowable:
@@ -284,11 +299,13 @@ class StoryBuilder:
         label_heights = [cell.paragraphs[0].wrap(width, TEXT_HEIGHT)[1] for cell in cells]
         for cell, height in zip(cells, label_heights, strict=True):
             cell.y_offset = max(label_heights) - height  # Align the values on one line.
+        edge_colour = self.look.colour("accent-mid")
         edges = [
-            RuleLine("left", self.look.colour("accent-mid"), 1.6, n * column_width + 0.8)
-            for n in range(len(block.figures))
+            RuleLine("left", edge_colour, width=1.6, x=number * column_width + 0.8) for number in range(len(cells))
         ]
-        return RowsFlowable([LayoutRow(cells, 2, 2, rules=edges)], TEXT_WIDTH, space_before=4, space_after=10)
+        return RowsFlowable(
+            [LayoutRow(cells, space_above=2, space_below=2, rules=edges)], TEXT_WIDTH, space_before=4, space_after=10
+        )
 
     def _key_figure_style(self, value: str, width: float) -> str:
         """Return the larger style if the figure fits on one line in it."""
@@ -307,12 +324,11 @@ class StoryBuilder:
         if block.source:
             parts.append(self._paragraph(truncate_line(block.source, 300), "key-note", inner_width, parent.add("P")))
         background = self.look.colour(fill)
-        rules = (RuleLine("left", self.look.colour(edge), 2.2, 1.1),)
-        return RowsFlowable(
-            [LayoutRow([LayoutCell(12, inner_width, parts)], 5, 6, fill=background, rules=rules)],
-            TEXT_WIDTH,
-            space_after=6,
+        rules = (RuleLine("left", self.look.colour(edge), width=2.2, x=1.1),)
+        row = LayoutRow(
+            [LayoutCell(12, inner_width, parts)], space_above=5, space_below=6, fill=background, rules=rules
         )
+        return RowsFlowable([row], TEXT_WIDTH, space_after=6)
 
     def _build_derivation(self, block: Derivation) -> Flowable:
         """Build a calculation: title and result, then inputs, formula and the linked rules."""
@@ -325,33 +341,21 @@ class StoryBuilder:
         lines = ((truncate_line(inputs, 2_400), "inputs"), (truncate_line(block.formula, 600), "key-note"))
         details = [self._paragraph(text, style, left_width, parent.add("P")) for text, style in lines if text]
         style = self.look.style("note-right")
-        rules = [
-            build_paragraph(
-                truncate_line(rule, 120),
-                style,
-                right_width,
-                element=parent.add("P"),
-                link=self._links.resolve(rule_anchor(rule)),
-            )
-            for rule in block.rules[:12]
-        ]
-        line = RuleLine("below", self.look.colour("line"), 0.35)
+        rules = []
+        for rule in block.rules[:12]:
+            link = self._links.resolve(rule_anchor(rule))
+            text = truncate_line(rule, 120)
+            rules.append(build_paragraph(text, style, right_width, element=parent.add("P"), link=link))
+        line = RuleLine("below", self.look.colour("line"), width=0.35)
         right_x = TEXT_WIDTH - right_width - CELL_PADDING
+        title_cells = [
+            LayoutCell(CELL_PADDING, left_width, (title,), block.anchor),
+            LayoutCell(right_x, right_width, (result,)),
+        ]
+        detail_cells = [LayoutCell(CELL_PADDING, left_width, details), LayoutCell(right_x, right_width, rules)]
         rows = [
-            LayoutRow(
-                [
-                    LayoutCell(CELL_PADDING, left_width, (title,), block.anchor),
-                    LayoutCell(right_x, right_width, (result,)),
-                ],
-                1.5,
-                0.5,
-            ),
-            LayoutRow(
-                [LayoutCell(CELL_PADDING, left_width, details), LayoutCell(right_x, right_width, rules)],
-                1.5,
-                5,
-                rules=(line,),
-            ),
+            LayoutRow(title_cells, space_above=1.5, space_below=0.5),
+            LayoutRow(detail_cells, space_above=1.5, space_below=5, rules=(line,)),
         ]
         return RowsFlowable(
             rows, TEXT_WIDTH, keep_together=True, page_height=MIN_TEXT_HEIGHT, space_before=0, space_after=3
@@ -362,14 +366,13 @@ class StoryBuilder:
         title = self._paragraph(block.title, "contents-title", TEXT_WIDTH, section.add("H1"))
         contents = section.add("TOC")
         self.contents_lines = [ContentsLine(heading, self.look, contents.add("TOCI")) for heading in headings]
-        tighten_to_fit(
-            self.contents_lines,
-            self.look.page.text_height - title.wrap(TEXT_WIDTH, TEXT_HEIGHT)[1] - title.getSpaceAfter() - 1,
-        )
+        _, title_height = title.wrap(TEXT_WIDTH, TEXT_HEIGHT)
+        free_height = self.look.page.text_height - title_height - title.getSpaceAfter() - 1
+        tighten_to_fit(self.contents_lines, free_height)
         return [title, *self.contents_lines]
 
     def _build_cover(self, cover: CoverBlock) -> list[Flowable]:
-        self._chapter = self._section = self.root.add("Sect")
+        self._open_chapter()
         parent = self._section
         flowables: list[Flowable] = [
             Spacer(1, 30),

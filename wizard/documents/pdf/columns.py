@@ -20,10 +20,17 @@ class FlowableColumn(NamedTuple):
         placed = []
         depth = 0.0
         for number, flowable in enumerate(self.flowables):
-            depth += flowable.getSpaceBefore() * bool(number) + flowable.wrap(self.width, page_height)[1]
+            space_before = flowable.getSpaceBefore() if number > 0 else 0
+            _, height = flowable.wrap(self.width, page_height)
+            depth += space_before + height
             placed.append((flowable, depth))
             depth += flowable.getSpaceAfter()
         return placed
+
+    def height(self, page_height: float) -> float:
+        """Return the distance from the top of the column to the bottom edge of its last flowable."""
+        _, depth = self.placed(page_height)[-1]
+        return depth
 
 
 class ColumnsFlowable(Flowable):
@@ -37,7 +44,8 @@ class ColumnsFlowable(Flowable):
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Return the full width and the height of the longest column."""
-        self.width, self.height = width, max(column.placed(height)[-1][1] for column in self.columns)
+        self.width = width
+        self.height = max(column.height(height) for column in self.columns)
         return self.width, self.height
 
     def draw(self) -> None:

@@ -24,7 +24,10 @@ _MIN_SPACING_FACTOR = 0.8
 
 def tighten_to_fit(lines: Sequence[ContentsLine], height: float) -> None:
     """Reduce the line spacing if that is enough to fit the lines on one page."""
-    factor = height / sum(line.getSpaceBefore() + line.style.leading for line in lines) if lines else 1.0
+    if not lines:
+        return
+    normal_height = sum(line.getSpaceBefore() + line.style.leading for line in lines)
+    factor = height / normal_height
     if _MIN_SPACING_FACTOR <= factor < 1:
         for line in lines:
             line.spacing_factor = factor
@@ -53,7 +56,8 @@ class ContentsLine(Flowable):
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Return the size of one line."""
-        self.width, self.height = width, float(self.style.leading) * self.spacing_factor
+        self.width = width
+        self.height = float(self.style.leading) * self.spacing_factor
         return self.width, self.height
 
     def draw(self) -> None:
@@ -74,25 +78,35 @@ class ContentsLine(Flowable):
 
     def draw_page_number(self, canvas: TaggedCanvas, page: int) -> None:
         """Draw the page number into the reserved slot."""
-        if self._slot is not None:
-            style = self.look.style(f"page-{self.heading.level}")
-            role: ColourRole = "ink" if self.heading.level == 1 else "quiet"
-            with canvas.fill_slot(self._slot):
-                number = str(page)
-                draw_text(
-                    canvas, number, TEXT_WIDTH, self._baseline, style.fontName, style.fontSize, self.look, role, "end"
-                )
+        if self._slot is None:
+            return
+        style = self.look.style(f"page-{self.heading.level}")
+        role: ColourRole = "ink" if self.heading.level == 1 else "quiet"
+        with canvas.fill_slot(self._slot):
+            draw_text(
+                canvas,
+                str(page),
+                TEXT_WIDTH,
+                self._baseline,
+                style.fontName,
+                style.fontSize,
+                self.look,
+                role,
+                anchor="end",
+            )
 
     def _draw_title(self, canvas: Any) -> None:
         level = self.heading.level
         weight: Weight = "semibold" if level == 1 else "regular"
         role: ColourRole = "ink" if level == 1 else "quiet"
+        # An en space separates the number of a numbered heading from its title.
         number, _, title = self.heading.text.partition("\u2002")
-        indent = 0.0
         if title:
             draw_text(canvas, number, 0, self._baseline, self.style.fontName, self.style.fontSize, self.look, role)
             indent = _TITLE_INDENT
-        title = elide_text(
-            title or number, TEXT_WIDTH - indent - _PAGE_NUMBER_WIDTH, self.style.fontSize, weight, self.look.measure
-        )
+        else:
+            title = number
+            indent = 0.0
+        title_width = TEXT_WIDTH - indent - _PAGE_NUMBER_WIDTH
+        title = elide_text(title, title_width, self.style.fontSize, weight, self.look.measure)
         draw_text(canvas, title, indent, self._baseline, self.style.fontName, self.style.fontSize, self.look, role)

@@ -87,13 +87,14 @@ def render_pdf(
 def _first_page_text_area(brand_style: BrandStyle) -> tuple[float, float]:
     """Return the bottom edge and height of the text area between logo and letterhead."""
     letterhead_height = max(_LETTERHEAD_LINE_HEIGHT * len(brand_style.letterhead) - 6, 0)
-    return BOTTOM_MARGIN + letterhead_height, brand_style.look.page.text_height - letterhead_height + (
-        _NO_LOGO_EXTRA_HEIGHT if brand_style.logo is None else 0
-    )
+    height = brand_style.look.page.text_height - letterhead_height
+    if brand_style.logo is None:
+        height += _NO_LOGO_EXTRA_HEIGHT
+    return BOTTOM_MARGIN + letterhead_height, height
 
 
 def _text_frame(page: PageSize, bottom: float, height: float) -> Frame:
-    return Frame(page.margin, bottom, TEXT_WIDTH, height, 0, 0, 0, 0)
+    return Frame(page.margin, bottom, TEXT_WIDTH, height, leftPadding=0, bottomPadding=0, rightPadding=0, topPadding=0)
 
 
 class _DocTemplate(BaseDocTemplate):
@@ -107,7 +108,8 @@ class _DocTemplate(BaseDocTemplate):
         builder: StoryBuilder,
         story: list[Flowable],
     ) -> None:
-        self.paper = paper = brand_style.look.page
+        paper = brand_style.look.page
+        self.paper = paper
         super().__init__(
             target,
             pagesize=(paper.width, paper.height),
@@ -120,30 +122,24 @@ class _DocTemplate(BaseDocTemplate):
         self.look = brand_style.look
         self.builder = builder
         self._pending = story
-        self._total = len(story)
         """The flowables still to be drawn; reportlab consumes this list from the front."""
+        self._total = len(story)
         self.page_number_slots: list[int] = []
         """The slot reserved for each page's number."""
         self.anchor_pages: dict[str, int] = {}
-        self.addPageTemplates(
-            [
-                PageTemplate(
-                    "first",
-                    [_text_frame(paper, *_first_page_text_area(brand_style))],
-                    onPage=self._decorate_page,
-                    autoNextPageTemplate="page",
-                ),
-                PageTemplate(
-                    "page", [_text_frame(paper, BOTTOM_MARGIN, paper.text_height)], onPage=self._decorate_page
-                ),
-            ]
-        )
+        first_frame = _text_frame(paper, *_first_page_text_area(brand_style))
+        later_frame = _text_frame(paper, BOTTOM_MARGIN, paper.text_height)
+        first_page = PageTemplate("first", [first_frame], onPage=self._decorate_page, autoNextPageTemplate="page")
+        later_page = PageTemplate("page", [later_frame], onPage=self._decorate_page)
+        self.addPageTemplates([first_page, later_page])
 
     def afterFlowable(self, flowable: Any) -> None:  # noqa: N802 - reportlab calls it by this name
         """Add a heading to the outline and record its page for the table of contents."""
         if isinstance(flowable, HeadingFlowable):
             heading = flowable.heading
-            self.canv.bookmarkHorizontal(heading.anchor, 0, getattr(self.frame, "_y", 0.0) + flowable.height + 14)
+            # The heading has just been drawn, so the frame's position is below it.
+            heading_top = getattr(self.frame, "_y", 0.0) + flowable.height
+            self.canv.bookmarkHorizontal(heading.anchor, 0, heading_top + 14)
             title = truncate_line(heading.text, 120)
             self.canv.addOutlineEntry(title, heading.anchor, heading.level - 1, closed=heading.level == 1)
             self.anchor_pages[heading.anchor] = self.page
@@ -155,7 +151,7 @@ class _DocTemplate(BaseDocTemplate):
 
     def _endBuild(self) -> None:  # noqa: N802 - reportlab calls it by this name
         """Fill in the page numbers and save the file."""
-        self._doSave = 0
+        self._doSave = 0  # Otherwise reportlab would save the file before the slots are filled.
         super()._endBuild()  # type: ignore[misc]  # the published types lack it
         canvas: Any = self.canv
         pages = len(self.page_number_slots)
@@ -184,19 +180,15 @@ class _DocTemplate(BaseDocTemplate):
         canvas.restoreState()
 
     def _draw_header(self, canvas: TaggedCanvas) -> None:
+        header_y = self.paper.height - 42
         if canvas.page_index == 0:
             canvas.setFillColor(self.look.colour("accent"))
             canvas.rect(0, self.paper.height - 10, self.paper.width, 10, stroke=0, fill=1)
-            leading_texts = (
-                block.eyebrow if isinstance(block, CoverBlock) else getattr(block, "text", "")
-                for block in self.document.blocks[:2]
-            )
-            if self.document.stamp not in leading_texts:
-                self._draw_stamp(canvas, self.paper.height - 42)
+            if not self._opens_with_stamp():
+                self._draw_stamp(canvas, header_y)
             return
         canvas.setStrokeColor(self.look.colour("line"))
         canvas.setLineWidth(0.5)
-        header_y = self.paper.height - 42
         stamp_width = self._draw_stamp(canvas, header_y)
         title = elide_text(
             self.document.running_title, TEXT_WIDTH - stamp_width, SMALL_SIZE, "regular", self.look.measure
@@ -206,14 +198,23 @@ class _DocTemplate(BaseDocTemplate):
         )
         canvas.line(self.paper.margin, header_y - 7, self.paper.margin + TEXT_WIDTH, header_y - 7)
 
+    def _opens_with_stamp(self) -> bool:
+        """Return whether one of the first two blocks already has the text of the stamp."""
+        for block in self.document.blocks[:2]:
+            text = block.eyebrow if isinstance(block, CoverBlock) else getattr(block, "text", "")
+            if text == self.document.stamp:
+                return True
+        return False
+
     def _draw_letterhead(self, canvas: TaggedCanvas) -> None:
         """Draw the partner's logo at the top of the first page and the letterhead lines above the footer."""
         if self.brand_style.logo is not None:
             width, height = self.brand_style.logo.getSize()
-            factor = min(_MAX_LOGO_SIZE[0] / width, _MAX_LOGO_SIZE[1] / height)
-            size = width * factor, height * factor
+            max_width, max_height = _MAX_LOGO_SIZE
+            factor = min(max_width / width, max_height / height)
+            bottom = self.paper.height - 26 - height * factor
             with canvas.artifact("header"):  # The partner's name is on the page as text and is read out there.
-                canvas.drawImage(self.brand_style.logo, self.paper.margin, self.paper.height - 26 - size[1], *size)
+                canvas.drawImage(self.brand_style.logo, self.paper.margin, bottom, width * factor, height * factor)
         y = BOTTOM_MARGIN - 10 + _LETTERHEAD_LINE_HEIGHT * len(self.brand_style.letterhead)
         for line in self.brand_style.letterhead:
             y -= _LETTERHEAD_LINE_HEIGHT

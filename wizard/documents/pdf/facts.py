@@ -49,11 +49,10 @@ class _FactsLayout:
             return _rows_flowable(list(self._full_width_rows(self.block.facts, body, _LABEL_WIDTH)))
         rows: list[LayoutRow] = []
         for is_short, facts in runs:
-            rows += (
-                self._two_column_rows(facts, body)
-                if is_short
-                else self._full_width_rows(facts, body, _HALF_LABEL_WIDTH)
-            )
+            if is_short:
+                rows += self._two_column_rows(facts, body)
+            else:
+                rows += self._full_width_rows(facts, body, _HALF_LABEL_WIDTH)
         return _rows_flowable(rows)
 
     def _compact_rows(self, body: StructElement) -> Iterator[LayoutRow]:
@@ -68,21 +67,22 @@ class _FactsLayout:
                 )
                 value = build_paragraph(fact.value, self.look.style("cell-strong"), width, element=row.add("TD"))
                 cells.append(LayoutCell(number * step, width, (label, value)))
-            yield LayoutRow(cells, 2, 3)
+            yield LayoutRow(cells, space_above=2, space_below=3)
 
     def _is_short(self, fact: Fact) -> bool:
-        label = fact.label
-        value = fact.value
-        style = self.look.style("value")
+        """Return whether a fact fits in half the width: its value on one line, and its label on about two."""
+        value_style = self.look.style("value")
+        value_width = fonts.text_width(fact.value, value_style.fontName, value_style.fontSize)
+        if value_width > _HALF_WIDTH - _HALF_LABEL_WIDTH - CELL_PADDING:
+            return False
         label_style = self.look.style("label")
-        fits = fonts.text_width(value, style.fontName, style.fontSize) <= _HALF_WIDTH - _HALF_LABEL_WIDTH - CELL_PADDING
-        return fits and fonts.text_width(label, label_style.fontName, label_style.fontSize) <= 1.8 * (
-            _HALF_LABEL_WIDTH - CELL_PADDING
-        )
+        label_width = fonts.text_width(fact.label, label_style.fontName, label_style.fontSize)
+        return label_width <= 1.8 * (_HALF_LABEL_WIDTH - CELL_PADDING)
 
     def _full_width_rows(self, facts: Sequence[Fact], body: StructElement, label_width: float) -> Iterator[LayoutRow]:
         for fact in facts:
-            yield self._ruled_row(self._fact_cells(fact, body, 0, label_width, TEXT_WIDTH), (0.0, TEXT_WIDTH))
+            cells = self._fact_cells(fact, body, x=0, label_width=label_width, width=TEXT_WIDTH)
+            yield self._ruled_row(cells, (0.0, TEXT_WIDTH))
 
     def _two_column_rows(self, facts: Sequence[Fact], body: StructElement) -> Iterator[LayoutRow]:
         """Yield two facts per row, in the order in which they are read out."""
@@ -114,7 +114,8 @@ class _FactsLayout:
 
     def _ruled_row(self, cells: Sequence[LayoutCell], *rule_spans: tuple[float, float]) -> LayoutRow:
         line = self.look.colour("line")
-        return LayoutRow(cells, 3, 3.6, rules=[RuleLine("below", line, 0.35, x, length) for x, length in rule_spans])
+        rules = [RuleLine("below", line, width=0.35, x=x, length=length) for x, length in rule_spans]
+        return LayoutRow(cells, space_above=3, space_below=3.6, rules=rules)
 
 
 def _rows_flowable(rows: Sequence[LayoutRow]) -> RowsFlowable:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import takewhile
+from dataclasses import dataclass
+from itertools import chain, takewhile
 from typing import Any
 
 from reportlab.platypus import Flowable
@@ -48,41 +49,69 @@ def heading_level(block: Block) -> int | None:
 
 def required_height(blocks: Sequence[Block], block_flowables: Sequence[Sequence[Flowable]]) -> float:
     """Return the height that the heading ``blocks[0]`` needs: all of a short section, the start of a long one."""
-    if isinstance(blocks[0], Heading) and blocks[0].kept_blocks:
-        kept = [flowable for flowables in block_flowables[: blocks[0].kept_blocks + 1] for flowable in flowables]
-        return _occupied_height(kept)
-    total = start_height = figure_and_table = 0.0
+    heading = blocks[0]
+    if isinstance(heading, Heading) and heading.kept_blocks:
+        return _occupied_height(list(chain(*block_flowables[: heading.kept_blocks + 1])))
+    section = _measure_section(blocks, block_flowables)
+    short_height = _SHORT_FIGURE_SECTION_HEIGHT if _section_has_figure(blocks) else _SHORT_SECTION_HEIGHT
+    if section.total <= short_height:
+        return section.total
+    height = max(section.start, _MIN_KEPT_HEIGHT)
+    if section.figure_and_table <= _MAX_KEPT_HEIGHT:
+        height = max(height, section.figure_and_table)
+    return min(height, TEXT_HEIGHT - 20)
+
+
+@dataclass
+class _SectionHeights:
+    """Heights from the top of a section."""
+
+    total: float = 0.0
+    """To its end, or to the first block that exceeds the height that can be kept together."""
+    start: float = 0.0
+    """To the end of the first rows or the first figure."""
+    figure_and_table: float = 0.0
+    """To where it has had both a figure and a table; 0 if it never has."""
+
+
+def _measure_section(blocks: Sequence[Block], block_flowables: Sequence[Sequence[Flowable]]) -> _SectionHeights:
+    heights = _SectionHeights()
     has_content = False
-    kinds = set()
+    has_figure = False
+    has_table = False
     for index, (block, flowables) in enumerate(zip(blocks, block_flowables, strict=True)):
-        if isinstance(block, PageBreak):
+        if _ends_section(blocks, index, has_content=has_content):
             break
-        level = heading_level(block)
-        if level is not None:
-            repeats_strong = level == _STRONG_LEVEL and any(
-                heading_level(earlier) == _STRONG_LEVEL for earlier in blocks[:index]
-            )
-            if index and (has_content or repeats_strong or level <= (heading_level(blocks[0]) or 1)):
-                break
-            total += sum(flowable.getSpaceBefore() for flowable in flowables)
+        if heading_level(block) is not None:
+            heights.total += sum(flowable.getSpaceBefore() for flowable in flowables)
         height = _total_height(flowables)
         if not has_content and not isinstance(block, Heading | Paragraph):
-            start_height = total + _first_block_height(block, flowables, height)
+            heights.start = heights.total + _first_block_height(block, flowables, height)
             has_content = True
-        total += height
+        heights.total += height
         if not has_content:  # Headings and introductory paragraphs stay with the content that follows.
-            start_height = total
-        kinds |= {type(block)} & {Figure, Table}
-        if len(kinds) == 2 and not figure_and_table:
-            figure_and_table = total
-        if total > _MAX_KEPT_HEIGHT:
+            heights.start = heights.total
+        has_figure = has_figure or isinstance(block, Figure)
+        has_table = has_table or isinstance(block, Table)
+        if has_figure and has_table and not heights.figure_and_table:
+            heights.figure_and_table = heights.total
+        if heights.total > _MAX_KEPT_HEIGHT:
             break
-    if total <= (_SHORT_FIGURE_SECTION_HEIGHT if _section_has_figure(blocks) else _SHORT_SECTION_HEIGHT):
-        return total
-    return min(
-        max(start_height, figure_and_table if figure_and_table <= _MAX_KEPT_HEIGHT else 0.0, _MIN_KEPT_HEIGHT),
-        TEXT_HEIGHT - 20,
-    )
+    return heights
+
+
+def _ends_section(blocks: Sequence[Block], index: int, *, has_content: bool) -> bool:
+    """Return whether a block is no longer part of the section that starts at ``blocks[0]``."""
+    if isinstance(blocks[index], PageBreak):
+        return True
+    level = heading_level(blocks[index])
+    if level is None or index == 0:
+        return False
+    section_level = heading_level(blocks[0]) or 1
+    if has_content or level <= section_level:
+        return True
+    # A subheading before any content belongs to the section, but only one strong paragraph does.
+    return level == _STRONG_LEVEL and any(heading_level(earlier) == _STRONG_LEVEL for earlier in blocks[:index])
 
 
 def closing_section(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]]) -> dict[int, float]:
@@ -104,7 +133,7 @@ def closing_section(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowab
 def keep_last_rows_together(flowables: Sequence[Sequence[Flowable]]) -> None:
     """Prevent the document's last table from leaving only a few rows on the last page."""
     height = 0.0
-    for flowable in reversed([flowable for group in flowables for flowable in group]):
+    for flowable in reversed(list(chain(*flowables))):
         if isinstance(flowable, RowsFlowable):
             for row in reversed(flowable.rows[1:]):
                 height += row.height
@@ -120,10 +149,10 @@ def keep_last_rows_together(flowables: Sequence[Sequence[Flowable]]) -> None:
 def is_closing_note(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]], index: int) -> bool:
     """Return whether a block is a short note, such as a table footnote, that belongs with the preceding rows."""
     block = blocks[index]
-    previous = flowables[index - 1] if index else ()
-    if not isinstance(block, Paragraph) or len(previous) != 1 or not isinstance(previous[0], RowsFlowable):
+    if index == 0 or not isinstance(block, Paragraph) or isinstance(blocks[index - 1], LetterOpening):
         return False
-    if isinstance(blocks[index - 1], LetterOpening):
+    previous = flowables[index - 1]
+    if len(previous) != 1 or not isinstance(previous[0], RowsFlowable):
         return False
     ends_section = index + 1 == len(blocks) or isinstance(blocks[index + 1], Heading | PageBreak)
     return (ends_section or block.style == "small") and _total_height(flowables[index]) <= _MAX_CLOSING_HEIGHT
@@ -140,8 +169,9 @@ def _first_block_height(block: Block, flowables: Sequence[Any], height: float) -
     if not flowables or not isinstance(flowables[0], RowsFlowable):
         return height if isinstance(block, Figure) else min(height, TEXT_HEIGHT / 2)
     rows = flowables[0]
-    start = max(rows.first_part_height(1), min(rows.first_part_height(_KEPT_ROWS), _MAX_KEPT_ROWS_HEIGHT))
-    return start + float(rows.getSpaceBefore())
+    one_row = rows.first_part_height(1)
+    several_rows = min(rows.first_part_height(_KEPT_ROWS), _MAX_KEPT_ROWS_HEIGHT)
+    return max(one_row, several_rows) + float(rows.getSpaceBefore())
 
 
 def _total_height(flowables: Sequence[Any]) -> float:

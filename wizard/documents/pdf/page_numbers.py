@@ -14,12 +14,13 @@ from wizard.documents.formatting import truncate_line
 
 def chapter_pages(document: Document, content: bytes) -> dict[str, tuple[str, int]]:
     """Return each chapter's title and page number, by anchor."""
-    titles = {truncate_line(block.text, 120): block.anchor for block in document.blocks if isinstance(block, Heading)}
+    # Shortened like the entries of the outline, with which they are compared.
+    anchors = {truncate_line(block.text, 120): block.anchor for block in document.blocks if isinstance(block, Heading)}
     pages: dict[str, tuple[str, int]] = {}
     with pikepdf.open(io.BytesIO(content)) as file, file.open_outline() as outline:
         numbers = {page.objgen: number for number, page in enumerate(file.pages, start=1)}
         for entry in _walk_outline(outline.root):
-            anchor = titles.get(entry.title)
+            anchor = anchors.get(entry.title)
             destination = entry.destination
             if anchor is None or destination is None or isinstance(destination, str | pikepdf.String):
                 continue

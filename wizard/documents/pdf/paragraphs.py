@@ -19,7 +19,7 @@ from wizard.documents.pdf.tags import StructElement, TaggedCanvas, tag_content
 _LINK_PADDING = 2.0
 """Vertical padding of a link's clickable area."""
 _UNIT_SPACE = re.compile(r"(?<=\d) (?=%|[GT]i?B\b|[GM]bit/s)")
-"""No line breaks between a number and its unit."""
+"""No line breaks between a number and its unit: matches the space in "80 %", "4 TiB" and "25 Gbit/s"."""
 
 
 class LinkTarget(NamedTuple):
@@ -50,7 +50,8 @@ class _WordBoundaryTracker:
         self.advance(line)
         if self._word_ends is None:  # Count only non-space characters, because line breaking changes the spaces.
             self._word_ends = frozenset(accumulate(len(word) for word in self.text.split()[:-1]))
-        return " " if self._drawn_count in self._word_ends and not line.endswith(" ") else ""
+        ends_at_word_end = self._drawn_count in self._word_ends
+        return " " if ends_at_word_end and not line.endswith(" ") else ""
 
     def advance(self, text: str) -> None:
         """Count the non-space characters of drawn text."""
@@ -65,11 +66,16 @@ class _SpacedTextObject(PDFTextObject):
         self._tracker = tracker
 
     def _textOut(self, text: str, TStar: int = 0) -> None:  # noqa: N802, N803 - reportlab's names
-        if TStar:
+        if TStar:  # The PDF operator T* starts the next line.
             text += self._tracker.end_line(text)
         else:
             self._tracker.advance(text)
         super()._textOut(text, TStar)  # type: ignore[misc]  # the published types lack it
+
+
+class _WrappedSize(NamedTuple):
+    available_width: float
+    size: tuple[float, float]
 
 
 class TaggedParagraph(Paragraph):
@@ -87,14 +93,14 @@ class TaggedParagraph(Paragraph):
     """Text to read out if the glyphs are not drawn in reading order."""
     _continued: bool = False
     _origin: tuple[float, float] = (0.0, 0.0)
-    _wrapped: tuple[float, tuple[float, float]] | None = None
+    _wrapped: _WrappedSize | None = None
 
     def wrap(self, availWidth: float, availHeight: float) -> tuple[float, float]:  # noqa: N803 - reportlab's names
         """Break the text into lines, caching the result for the last width."""
-        if self._wrapped is None or self._wrapped[0] != availWidth:
+        if self._wrapped is None or self._wrapped.available_width != availWidth:
             width, height = super().wrap(availWidth, availHeight)
-            self._wrapped = (availWidth, (float(width), float(height)))
-        return self._wrapped[1]
+            self._wrapped = _WrappedSize(availWidth, (float(width), float(height)))
+        return self._wrapped.size
 
     def split(self, availWidth: float, availHeight: float) -> list[Flowable]:  # noqa: N803 - reportlab's names
         """Split between lines; both parts keep the element and the link."""
@@ -154,12 +160,14 @@ def build_paragraph(
 ) -> TaggedParagraph:
     """Return a tagged paragraph of ``content`` for a line width of ``width``."""
     frags = _build_fragments(content, style, colour, width)
-    paragraph = TaggedParagraph(
-        "", style, frags=frags or [_build_fragment("", style.fontName, style, colour, broken=False)]
-    )
+    if not frags:
+        frags = [_build_fragment("", style.fontName, style, colour, broken=False)]
+    paragraph = TaggedParagraph("", style, frags=frags)
     paragraph.tracker = _WordBoundaryTracker("".join(frag.text for frag in frags))
     paragraph.actual_text = content if fonts.has_right_to_left(content) else ""
-    paragraph.element = element.add("Link") if link is not None and element is not None else element
+    if link is not None and element is not None:
+        element = element.add("Link")
+    paragraph.element = element
     paragraph.link = link
     paragraph.repeated = repeated
     return paragraph

@@ -65,14 +65,15 @@ class LayoutRow:
     def height(self) -> float:
         """Height including the padding."""
         if self._height is None:
-            self._height = (
-                max((cell.height() for cell in self.cells), default=0.0) + self.space_above + self.space_below
-            )
+            tallest_cell = max((cell.height() for cell in self.cells), default=0.0)
+            self._height = tallest_cell + self.space_above + self.space_below
         return self._height
 
     def add_padding(self, padding: float) -> None:
         """Add space above and below the cells."""
-        self.space_above, self.space_below, self._height = self.space_above + padding, self.space_below + padding, None
+        self.space_above += padding
+        self.space_below += padding
+        self._height = None
 
     def draw_background(self, canvas: Any, x: float, y: float, width: float) -> None:
         """Draw the background and rules; ``y`` is the bottom edge."""
@@ -89,12 +90,16 @@ class LayoutRow:
                 if rule.side == "within":
                     rule_y -= self.space_above + rule.y_offset
                 start = x + rule.x
-                canvas.line(start, rule_y, x + width if rule.length is None else start + rule.length, rule_y)
+                end = x + width if rule.length is None else start + rule.length
+                canvas.line(start, rule_y, end, rule_y)
 
     def draw_cells(self, canvas: Any, x: float, y: float) -> None:
         """Draw the cells from left to right."""
         for cell in self.cells:
-            top = y + self.space_below + cell.height() if self.align_bottom else y + self.height - self.space_above
+            if self.align_bottom:
+                top = y + self.space_below + cell.height()
+            else:
+                top = y + self.height - self.space_above
             top -= cell.y_offset
             if cell.anchor is not None:
                 canvas.bookmarkHorizontal(cell.anchor, 0, top + 12)
@@ -155,7 +160,8 @@ class RowsFlowable(Flowable):
 
     def wrap(self, width: float, height: float) -> tuple[float, float]:
         """Return the width and the total height of the rows."""
-        self.width, self.height = self.settings.width, sum(row.height for row in self.visible_rows)
+        self.width = self.settings.width
+        self.height = sum(row.height for row in self.visible_rows)
         return self.width, self.height
 
     def split(self, width: float, height: float) -> list[Flowable]:
@@ -183,10 +189,15 @@ class RowsFlowable(Flowable):
     def append_closing_note(self, paragraph: TaggedParagraph) -> None:
         """Attach a closing paragraph to the last row so that it cannot start a page on its own."""
         ending = LayoutCell(0, self.settings.width, (paragraph,))
+        # The table's own space below becomes the space above the note.
+        space_below = float(paragraph.getSpaceAfter())
         self.rows.append(
-            LayoutRow((ending,), self.settings.space_after, float(paragraph.getSpaceAfter()), keep_with_previous=True)
+            LayoutRow(
+                (ending,), space_above=self.settings.space_after, space_below=space_below, keep_with_previous=True
+            )
         )
-        self.spaceAfter = self.settings.space_after = 0.0
+        self.spaceAfter = 0.0
+        self.settings.space_after = 0.0
 
     def _count_fitting_rows(self, height: float) -> int:
         """Return how many rows fit without separating rows that must stay together."""

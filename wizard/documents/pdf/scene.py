@@ -38,15 +38,15 @@ class SceneFigure(Flowable):
         if self.caption is not None:
             space = self.caption.getSpaceBefore() + self.caption.getSpaceAfter()
             self.caption_height = self.caption.wrap(width, height)[1] + space
-        self.width, self.height = width, self.scene.height * self.scale + self.caption_height
+        self.width = width
+        self.height = self.scene.height * self.scale + self.caption_height
         return self.width, self.height
 
     def draw(self) -> None:
         """Draw every shape; the page's origin is at the bottom."""
         canvas: Any = self.canv
         x, y = canvas.absolutePosition(0, self.caption_height)
-        size = self.scene.width * self.scale, self.scene.height * self.scale
-        self.element.box = (x, y, x + size[0], y + size[1])
+        self.element.box = (x, y, x + self.scene.width * self.scale, y + self.scene.height * self.scale)
         with tag_content(canvas, self.element):
             canvas.saveState()
             canvas.translate(0, self.caption_height)
@@ -61,10 +61,9 @@ def draw_scene(canvas: Any, scene: Scene, look: PageTheme) -> None:
     """Draw the shapes of a scene, its lower left corner at the origin."""
     for shape in scene.shapes:
         if isinstance(shape, Label):
-            position = shape.x, scene.height - shape.y
-            draw_text(
-                canvas, shape.text, *position, look.face(shape.weight), shape.size, look, shape.role, shape.anchor
-            )
+            y = scene.height - shape.y
+            font = look.face(shape.weight)
+            draw_text(canvas, shape.text, shape.x, y, font, shape.size, look, shape.role, shape.anchor)
         elif isinstance(shape, Line):
             _draw_line(canvas, shape, scene.height, look)
         else:
@@ -72,7 +71,7 @@ def draw_scene(canvas: Any, scene: Scene, look: PageTheme) -> None:
 
 
 def _draw_rect(canvas: Any, shape: Rect, height: float, look: PageTheme) -> None:
-    canvas.setDash(*([list(shape.dash)] if shape.dash else []))
+    canvas.setDash(list(shape.dash))
     canvas.setLineWidth(shape.stroke_width)
     if shape.fill is not None:
         canvas.setFillColor(look.colour(shape.fill))
@@ -85,8 +84,8 @@ def _draw_rect(canvas: Any, shape: Rect, height: float, look: PageTheme) -> None
 def _draw_line(canvas: Any, line: Line, height: float, look: PageTheme) -> None:
     canvas.setStrokeColor(look.colour(line.role))
     canvas.setLineWidth(line.width)
-    canvas.setDash(*([list(line.dash)] if line.dash else []))
-    canvas.setLineJoin(1)
+    canvas.setDash(list(line.dash))
+    canvas.setLineJoin(1)  # Round corners.
     path = canvas.beginPath()
     (x, y), *rest = line.points
     path.moveTo(x, height - y)
@@ -111,8 +110,10 @@ def draw_text(
     An invisible trailing space separates it from the next text for screen readers.
     """
     text = fonts.to_visual_order(text)
-    if anchor != "start":
-        x -= fonts.text_width(text, font, size) / (2 if anchor == "middle" else 1)
+    if anchor == "middle":
+        x -= fonts.text_width(text, font, size) / 2
+    elif anchor != "start":
+        x -= fonts.text_width(text, font, size)
     canvas.setFillColor(look.colour(role))
     for name, part in fonts.split_font_runs(f"{text} ", font):
         canvas.setFont(name, size)

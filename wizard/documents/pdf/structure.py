@@ -44,22 +44,22 @@ class _StructureWriter:
         )
         if element.alternative:
             node.Alt = element.alternative
-        if (attributes := _element_attributes(element)) is not None:
+        attributes = _element_attributes(element)
+        if attributes is not None:
             node.A = attributes
-        if (
-            len(element.content) == 1
-            and not element.children
-            and isinstance(mark := element.content[0], MarkedContentRef)
-        ):
+        mark = _only_mark(element)
+        if mark is not None:
             # Short form for the common case of one marked-content sequence on one page.
             self.parents[mark.page][mark.number] = node
             node.Pg = self.pages[mark.page]
             node.K = mark.number
             return node
-        kids = [
-            self._write_mark(item, node) if isinstance(item, MarkedContentRef) else self._write_link(item, node)
-            for item in element.content
-        ]
+        kids = []
+        for reference in element.content:
+            if isinstance(reference, MarkedContentRef):
+                kids.append(self._write_mark(reference, node))
+            else:
+                kids.append(self._write_link(reference, node))
         kids += [self._write_element(child, node) for child in element.children if not _is_empty(child)]
         node.K = pikepdf.Array(kids)
         return node
@@ -77,6 +77,7 @@ class _StructureWriter:
         return pikepdf.Dictionary(Type=pikepdf.Name.OBJR, Pg=page, Obj=link)
 
     def _parent_tree_entries(self) -> pikepdf.Array:
+        """Return keys and values in turn: each page's elements by marked-content id, then each link's element."""
         entries = pikepdf.Array()
         for number, page in enumerate(self.pages):
             page.StructParents = number
@@ -88,6 +89,14 @@ class _StructureWriter:
             entries.append(number)
             entries.append(element)
         return entries
+
+
+def _only_mark(element: StructElement) -> MarkedContentRef | None:
+    """Return an element's marked content, if it has a single sequence and nothing else."""
+    if element.children or len(element.content) != 1:
+        return None
+    reference = element.content[0]
+    return reference if isinstance(reference, MarkedContentRef) else None
 
 
 def _is_empty(element: StructElement) -> bool:

@@ -5,12 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
-from itertools import takewhile
 
 from reportlab.lib.colors import Color
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, Column, Derivation, Heading, Row, Table, format_cell
+from wizard.documents.blocks import Block, Column, ColumnKind, Derivation, Heading, Row, Table, format_cell
 from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import LinkTarget, build_paragraph
@@ -46,9 +45,13 @@ class LinkResolver:
 
     def resolve(self, anchor: str | None) -> LinkTarget | None:
         """Return the target for an existing anchor or an external URL, otherwise ``None``."""
-        if anchor is not None and anchor.startswith("https://"):
+        if anchor is None:
+            return None
+        if anchor.startswith("https://"):
             return LinkTarget(anchor, anchor)
-        return None if anchor is None or anchor not in self._titles else LinkTarget(anchor, self._titles[anchor])
+        if anchor in self._titles:
+            return LinkTarget(anchor, self._titles[anchor])
+        return None
 
 
 def _link_targets(blocks: Iterable[Block]) -> Iterator[tuple[str, str]]:
@@ -64,16 +67,17 @@ def _link_targets(blocks: Iterable[Block]) -> Iterator[tuple[str, str]]:
 
 def _row_title(row: Row) -> str:
     """Return a row's leading cells, such as item number and part, as its title."""
-    return truncate_line(
-        " ".join(cell for cell in row.cells[: 1 if row.is_heading else 2] if isinstance(cell, str)), 120
-    )
+    leading_cells = row.cells[:1] if row.is_heading else row.cells[:2]
+    title = " ".join(cell for cell in leading_cells if isinstance(cell, str))
+    return truncate_line(title, 120)
 
 
 def build_table(
     block: Table, language: Language, look: PageTheme, element: StructElement, links: LinkResolver
 ) -> RowsFlowable:
     """Lay out a table and add its rows to ``element`` in the structure tree."""
-    return _TableLayout(block, language, look, column_widths(block, language, TEXT_WIDTH, look), links).build(element)
+    widths = column_widths(block, language, TEXT_WIDTH, look)
+    return _TableLayout(block, language, look, widths, links).build(element)
 
 
 @dataclass(frozen=True)
@@ -87,20 +91,20 @@ class _TableLayout:
     links: LinkResolver
 
     def build(self, element: StructElement) -> RowsFlowable:
-        header_rows = (
-            [self._header_row(element.add("THead").add("TR"))] if any(c.title for c in self.block.columns) else []
-        )
+        header_rows = []
+        if any(column.title for column in self.block.columns):
+            header_rows.append(self._header_row(element.add("THead").add("TR")))
         body = element.add("TBody")
         max_row_height = self.look.page.text_height - sum(header.height for header in header_rows) - 40
         rows: list[LayoutRow] = []
-        for row in self.block.rows:
+        for index, row in enumerate(self.block.rows):
             layout_row = self._body_row(row, body, MAX_CELL_LENGTH)
             if layout_row.height > max_row_height:
-                body.children.pop()
+                body.children.pop()  # The first attempt has added the row to the structure tree.
                 layout_row = self._body_row(row, body, _SHORT_CELL_LENGTH)
             if self.block.dense:
                 layout_row.add_padding(-_DENSE_SAVING / 2 if row.is_heading else -_DENSE_SAVING)
-            layout_row.keep_with_previous = bool(rows) and row.stays_with(self.block.rows[len(rows) - 1])
+            layout_row.keep_with_previous = index > 0 and row.stays_with(self.block.rows[index - 1])
             rows.append(layout_row)
         is_short = sum(row.height for row in (*header_rows, *rows)) <= _MAX_UNSPLIT_HEIGHT
         return RowsFlowable(
@@ -117,12 +121,9 @@ class _TableLayout:
             style = self.look.style("head" if column.kind == "text" else "head-right")
             # The empty corner above the row headers is not a header cell.
             cell_element = element.add("TH", scope="Column") if column.title else element.add("TD")
-            cells.append(
-                LayoutCell(
-                    x, width, (build_paragraph(column.title, style, width, element=cell_element, repeated=True),)
-                )
-            )
-        return LayoutRow(cells, rules=(RuleLine("below", self.look.colour("ink"), 0.8),), align_bottom=True)
+            title = build_paragraph(column.title, style, width, element=cell_element, repeated=True)
+            cells.append(LayoutCell(x, width, (title,)))
+        return LayoutRow(cells, rules=(RuleLine("below", self.look.colour("ink"), width=0.8),), align_bottom=True)
 
     def _body_row(self, row: Row, body: StructElement, max_length: int) -> LayoutRow:
         element = body.add("TR")
@@ -145,6 +146,7 @@ class _TableLayout:
                 note = self._note_cell(truncate_line(row.note, max_length), cells[-1], cell_element)
                 cells.append(note)
         if note is not None and note.width > cells[self.block.row_header_column].width:
+            # A note that spans further columns starts below the tallest cell, so that it covers none.
             note.y_offset = max(cell.height() for cell in cells if cell is not note)
         return LayoutRow(cells, rules=(*self._row_rules(row), *self._share_bars(row)), fill=self._row_fill(row))
 
@@ -164,13 +166,19 @@ class _TableLayout:
             if column.kind == "share" and isinstance(share, Fraction):
                 start = x + _BAR_GAP
                 colour = self.look.colour("red" if share > 1 else "accent")
-                yield RuleLine("within", self.look.colour("accent-soft"), _BAR_HEIGHT, start, _BAR_WIDTH, middle)
-                yield RuleLine("within", colour, _BAR_HEIGHT, start, _BAR_WIDTH * min(float(share), 1.0), middle)
+                background = self.look.colour("accent-soft")
+                filled_length = _BAR_WIDTH * min(float(share), 1.0)
+                yield RuleLine("within", background, width=_BAR_HEIGHT, x=start, length=_BAR_WIDTH, y_offset=middle)
+                yield RuleLine("within", colour, width=_BAR_HEIGHT, x=start, length=filled_length, y_offset=middle)
 
     def _free_width(self, row: Row, number: int) -> float:
         """Return the width of the empty cells that follow a cell."""
-        following = zip(row.cells[number + 1 :], self.widths[number + 1 :], strict=True)
-        return sum(width for _, width in takewhile(lambda pair: pair[0] == "", following))
+        free_width = 0.0
+        for cell, width in zip(row.cells[number + 1 :], self.widths[number + 1 :], strict=True):
+            if cell != "":
+                break
+            free_width += width
+        return free_width
 
     def _add_cell_element(self, row: StructElement, number: int) -> StructElement:
         """Add a cell's structure element: a row header for the naming column, otherwise a data cell."""
@@ -182,34 +190,45 @@ class _TableLayout:
         text = format_cell(row.cells[0], "text", self.language)
         look = self.look
         style = look.style("cell-group" if row.role == "group" else "cell-strong")
-        note_style = look.style("figure-strong")
-        note_width = fonts.text_width(row.note, note_style.fontName, note_style.fontSize) + 1 if row.note else 0
-        title_width = width - note_width - 2 * CELL_PADDING * bool(row.note)
-        title = build_paragraph(text, style, title_width, element=cell_element.add("P") if row.note else cell_element)
-        cells = [LayoutCell(CELL_PADDING, title_width, (title,), row.anchor)]
         if row.note:
+            note_style = look.style("figure-strong")
+            note_width = fonts.text_width(row.note, note_style.fontName, note_style.fontSize) + 1
+            title_width = width - note_width - 2 * CELL_PADDING
+            title = build_paragraph(text, style, title_width, element=cell_element.add("P"))
             note = build_paragraph(row.note, note_style, note_width, element=cell_element.add("P"))
-            cells.append(LayoutCell(CELL_PADDING + width - note_width, note_width, (note,)))
-        line = RuleLine("below", look.colour("line"), 0.35)
+            cells = [
+                LayoutCell(CELL_PADDING, title_width, (title,), row.anchor),
+                LayoutCell(CELL_PADDING + width - note_width, note_width, (note,)),
+            ]
+        else:
+            title = build_paragraph(text, style, width, element=cell_element)
+            cells = [LayoutCell(CELL_PADDING, width, (title,), row.anchor)]
+        line = RuleLine("below", look.colour("line"), width=0.35)
         return LayoutRow(cells, fill=look.colour("accent-soft" if row.role == "group" else "surface"), rules=(line,))
 
     def _cell_style(self, row: Row, column: Column, *, linked: bool) -> str:
         strong = row.role != "body" or column.strong
-        if column.kind != "text":
-            if column.muted:
-                return "figure-quiet"
-            return "figure-strong" if strong else "figure-link" if linked else "figure-cell"
-        return "cell-strong" if strong else "cell-link" if linked else "cell-quiet" if column.muted else "cell"
+        if column.kind == "text":
+            if strong:
+                return "cell-strong"
+            if linked:
+                return "cell-link"
+            return "cell-quiet" if column.muted else "cell"
+        if column.muted:
+            return "figure-quiet"
+        if strong:
+            return "figure-strong"
+        return "figure-link" if linked else "figure-cell"
 
     def _row_fill(self, row: Row) -> Color | None:
         return self.look.colour("accent-soft") if row.role == "total" else None
 
     def _row_rules(self, row: Row) -> tuple[RuleLine, ...]:
-        line = RuleLine("below", self.look.colour("line"), 0.35)
+        line = RuleLine("below", self.look.colour("line"), width=0.35)
         if row.role == "total":
-            return line, RuleLine("above", self.look.colour("ink"), 0.8)
+            return line, RuleLine("above", self.look.colour("ink"), width=0.8)
         if row.role == "subtotal":
-            return line, RuleLine("above", self.look.colour("slate"), 0.6)
+            return line, RuleLine("above", self.look.colour("slate"), width=0.6)
         return (line,)
 
     def _column_spans(self) -> Sequence[tuple[Column, float, float]]:
@@ -231,8 +250,9 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
     open_columns = [index for index, column in enumerate(block.columns) if column.kind == "text"]
     free = width - sum(widths)
     while open_columns:
-        weights = sum(block.columns[index].weight for index in open_columns)
-        fitting = [i for i in open_columns if natural[i] <= free * block.columns[i].weight / weights]
+        total_weight = sum(block.columns[index].weight for index in open_columns)
+        shares = {index: free * block.columns[index].weight / total_weight for index in open_columns}
+        fitting = [index for index in open_columns if natural[index] <= shares[index]]
         if len(fitting) == len(open_columns):
             # All columns fit: the one with the largest weight gets the remaining width.
             widest = max(open_columns, key=lambda index: block.columns[index].weight)
@@ -241,12 +261,16 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
             widths[widest] += max(free - sum(natural[index] for index in open_columns), 0.0)
             break
         if not fitting:
+            # All columns wrap: each gets its share, or more if its longest word needs it.
             for index in open_columns:
                 min_width = max(_longest_word_width(block, index, language, look), _MIN_COLUMN_WIDTH)
-                widths[index] = max(free * block.columns[index].weight / weights, min_width)
+                widths[index] = max(shares[index], min_width)
+            # The widest one makes up for that, with at most half of its width.
             widest = max(open_columns, key=lambda index: widths[index])
-            widths[widest] -= min(max(sum(widths) - width, 0.0), widths[widest] / 2)
+            excess = max(sum(widths) - width, 0.0)
+            widths[widest] -= min(excess, widths[widest] / 2)
             break
+        # Some columns fit: the others share what these leave over in the next round.
         for index in fitting:
             widths[index] = max(natural[index], _MIN_COLUMN_WIDTH)
             free -= widths[index]
@@ -259,11 +283,17 @@ def _longest_word_width(block: Table, index: int, language: Language, look: Page
     """Return the width of a column's longest word, up to the limit for an unbroken word."""
     style = look.style("cell")
     font = look.faces["regular"]
-    texts = {
-        truncate_line(format_cell(row.cells[index], "text", language), 200) for row in block.rows if not row.is_heading
-    }
-    lengths = (fonts.text_width(word, font, style.fontSize) for text in texts for word in text.split())
-    return min(max(lengths, default=0.0) + 2 * CELL_PADDING + 1, _MAX_UNBROKEN_WORD_WIDTH)
+    longest = 0.0
+    for text in _column_texts(block, index, "text", language):
+        for word in text.split():
+            longest = max(longest, fonts.text_width(word, font, style.fontSize))
+    return min(longest + 2 * CELL_PADDING + 1, _MAX_UNBROKEN_WORD_WIDTH)
+
+
+def _column_texts(block: Table, index: int, kind: ColumnKind, language: Language) -> set[str]:
+    """Return the distinct texts of a column, without the headings that span all columns."""
+    cells = [row.cells[index] for row in block.rows if not row.is_heading]
+    return {truncate_line(format_cell(cell, kind, language), 200) for cell in cells}
 
 
 def _natural_width(block: Table, index: int, column: Column, language: Language, look: PageTheme) -> float:
@@ -277,13 +307,13 @@ def _natural_width(block: Table, index: int, column: Column, language: Language,
         title_width = fonts.text_width(column.title, header_style.fontName, header_style.fontSize)
         widest = max(widest, min(title_width, _MAX_UNWRAPPED_HEADER_WIDTH))
     font = look.faces["semibold" if column.kind == "text" else "tabular-semibold"]
-    texts = {
-        truncate_line(format_cell(row.cells[index], column.kind, language), 200)
-        for row in block.rows
-        if not row.is_heading
-    }
     size = look.style("cell").fontSize
-    gap = _OPERATION_GAP if column.muted and column.kind != "text" else 0
-    gap += _AMOUNT_GAP if column.kind == "money" else 0
     bar = _BAR_WIDTH + 2 * _BAR_GAP if column.kind == "share" else 0
-    return max([widest, *(fonts.text_width(text, font, size) + bar for text in texts)]) + 2 * CELL_PADDING + 1 + gap
+    for text in _column_texts(block, index, column.kind, language):
+        widest = max(widest, fonts.text_width(text, font, size) + bar)
+    gap = 0.0
+    if column.muted and column.kind != "text":
+        gap += _OPERATION_GAP
+    if column.kind == "money":
+        gap += _AMOUNT_GAP
+    return widest + 2 * CELL_PADDING + 1 + gap

@@ -25,6 +25,7 @@ _ARTIFACT_OPERATORS: dict[ArtifactKind, str] = {
     "repeated": "/Artifact <</Type /Pagination>> BDC",
 }
 _SLOT_PATTERN = re.compile(r"%later-(\d+)%")
+"""The PDF comment that holds the place of a slot in a page's content, such as ``%later-3%``."""
 
 
 @dataclass(frozen=True, slots=True)
