@@ -5,11 +5,13 @@ External text never becomes a formula: in CSV, text that starts like one is pref
 
 from __future__ import annotations
 
+import codecs
 import csv
 import io
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
+from operator import attrgetter
 from typing import Any
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
@@ -72,45 +74,50 @@ def bill_csv(offer: Offer, language: Language) -> bytes:
     source = bill_source(offer, language)
     names = tuple(BillRow.model_fields)
     titles = [source.formatter.render(_COLUMN_TITLES[name]) for name in names]
-    return csv_content(titles, ([getattr(row, name) for name in names] for row in _bill_rows(source)), language)
+    row_values = attrgetter(*names)
+    return csv_content(titles, (row_values(row) for row in _bill_rows(source)), language)
 
 
 def csv_content(titles: Sequence[str], rows: Iterable[Iterable[object]], language: Language) -> bytes:
     """Return a CSV file in which no text can become a formula."""
     target = io.StringIO(newline="")
-    writer = csv.writer(target, delimiter=language.usage.csv[0], lineterminator="\r\n")
+    delimiter = language.usage.csv[0]
+    writer = csv.writer(target, delimiter=delimiter, lineterminator="\r\n")
     writer.writerow(titles)
-    writer.writerows([_format_csv_cell(value, language) for value in row] for row in rows)
-    return b"\xef\xbb\xbf" + target.getvalue().encode("utf-8", "replace")
+    for row in rows:
+        writer.writerow([_format_csv_cell(value, language) for value in row])
+    return codecs.BOM_UTF8 + target.getvalue().encode("utf-8", "replace")
 
 
 def csv_schema(german: Language) -> dict[str, Any]:
     """Return the CSV columns as a Table Schema, with the CSV dialect of each language."""
     properties = BillRow.model_json_schema(schema_generator=DescribedSchema)["properties"]
-    fields = [
-        {
+    fields = []
+    for name, field in BillRow.model_fields.items():
+        title = _COLUMN_TITLES[name]
+        column: dict[str, Any] = {
             "name": name,
             "type": _COLUMN_TYPES.get(field.annotation, "string"),
-            "title": {"en": str(_COLUMN_TITLES[name]), "de": _COLUMN_TITLES[name].render(german)},
-            **{key: properties[name][key] for key in ("description",) if key in properties[name]},
-            "constraints": {"required": field.is_required(), **_enum_constraint(properties[name])},
+            "title": {"en": str(title), "de": title.render(german)},
         }
-        for name, field in BillRow.model_fields.items()
-    ]
-    dialects = {
-        language.code: {
-            "delimiter": language.usage.csv[0],
-            "decimalChar": language.usage.csv[1],
-            "lineTerminator": "\r\n",
-        }
-        for language in (ENGLISH, german)
-    }
+        if "description" in properties[name]:
+            column["description"] = properties[name]["description"]
+        column["constraints"] = {"required": field.is_required(), **_enum_constraint(properties[name])}
+        fields.append(column)
+    dialects = {}
+    for language in (ENGLISH, german):
+        delimiter = language.usage.csv[0]
+        decimal_mark = language.usage.csv[1]
+        dialects[language.code] = {"delimiter": delimiter, "decimalChar": decimal_mark, "lineTerminator": "\r\n"}
     return {"name": BILL_FORMAT, "encoding": "utf-8-sig", "fields": fields, "dialects": dialects, "missingValues": [""]}
 
 
 def _enum_constraint(schema: dict[str, Any]) -> dict[str, list[str]]:
     """Return the ``enum`` constraint of a column, if it has one."""
-    values = [value for option in schema.get("anyOf", [schema]) for value in option.get("enum", ())]
+    values: list[str] = []
+    # The schema of an optional column lists its types under "anyOf".
+    for option in schema.get("anyOf", [schema]):
+        values += option.get("enum", ())
     return {"enum": values} if values else {}
 
 
@@ -131,7 +138,8 @@ def _format_csv_cell(value: object, language: Language) -> str:
     if value is None:
         return ""
     if isinstance(value, Decimal):
-        return f"{value:f}".replace(".", language.usage.csv[1])
+        decimal_mark = language.usage.csv[1]
+        return f"{value:f}".replace(".", decimal_mark)
     return escape_formula(str(value))
 
 
@@ -176,7 +184,8 @@ def _line_row(source: DocumentSource, line: OfferLine, title: str) -> BillRow:
         **_placement_fields(source, line),
     )
     if not line.priced:
-        return row.model_copy(update={"net": line.net if line.kind == "subtotal" and not line.dropped else None})
+        has_amount = line.kind == "subtotal" and not line.dropped
+        return row.model_copy(update={"net": line.net if has_amount else None})
     return row.model_copy(
         update={
             "quantity": line.quantity,
@@ -202,8 +211,8 @@ def _placement_fields(source: DocumentSource, line: OfferLine) -> dict[str, Any]
         "location": line.location,
         "section": line.section,
         "server_type": server_type(source, line) or None,
-        "server_role": line.server and line.server.role,
-        "server_count": line.server and line.server.count,
+        "server_role": line.server.role if line.server else None,
+        "server_count": line.server.count if line.server else None,
         "per_server": line.per_server,
     }
 
@@ -278,7 +287,9 @@ def _party_and_terms_fields(offer: Offer) -> dict[str, Any]:
         "customer_number": customer.number or None,
         "reference": customer.reference or None,
         "delivery_address": customer.delivery_address or None,
-        **{name: getattr(particulars, name) or None for name in ("delivery", "payment", "warranty")},
+        "delivery": particulars.delivery or None,
+        "payment": particulars.payment or None,
+        "warranty": particulars.warranty or None,
     }
 
 

@@ -138,16 +138,17 @@ class Table:
         """The index of the row header column."""
         if self.heading_column is not None:
             return self.heading_column
-        return next((n for n, column in enumerate(self.columns) if column.kind == "text" and column.weight > 1), 0)
+        for index, column in enumerate(self.columns):
+            if column.kind == "text" and column.weight > 1:
+                return index
+        return 0
 
     @property
     def note_column(self) -> int:
         """The column that shows row notes: the row header column, or a plain table's last text column."""
-        return (
-            max(n for n, column in enumerate(self.columns) if column.kind == "text")
-            if self.plain
-            else self.row_header_column
-        )
+        if not self.plain:
+            return self.row_header_column
+        return max(index for index, column in enumerate(self.columns) if column.kind == "text")
 
 
 @dataclass(frozen=True, slots=True)
@@ -310,9 +311,9 @@ def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:
         case "share":
             return f"{language.number(cell * 100, 0)} %"
         case "money":
-            return language.money(
-                cell if isinstance(cell, Decimal | int) else Decimal(cell.numerator) / cell.denominator
-            )
+            if isinstance(cell, Decimal | int):
+                return language.money(cell)
+            return language.money(Decimal(cell.numerator) / cell.denominator)
     return language.number(cell)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -23,6 +23,8 @@ MAX_SENTENCE_LENGTH = 700
 NBSP = "\u00a0"
 _UNIT_SYMBOLS = {"gbps": "Gbit/s", "hours": "h", "iops": "IOPS", "minutes": "min", "percent": "%", "watts": "W"}
 _SPACES = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
+"""A run of spaces, tabs and line breaks. Unlike ``\\s``, it does not match a non-breaking space."""
+_MAX_LISTED_RUNS = 12
 _DIMENSIONLESS = ("", "count", "factor", "ratio")
 """Units that are not printed, because their numbers are dimensionless."""
 _LAYOUT_WITH_COUNT = re.compile(r"(.+) \((\d+)\)")
@@ -170,8 +172,10 @@ class Formatter:
 
     def seconds(self, value: int | Fraction) -> str:
         """Format a duration: 14 min 21 s, 2 h 50 min, or from three days upwards 3.5 days."""
-        if round(value) >= 3 * SECONDS_PER_DAY:
-            return self.quantity(round(Fraction(round(value), SECONDS_PER_DAY), 1), "days")
+        whole_seconds = round(value)
+        if whole_seconds >= 3 * SECONDS_PER_DAY:
+            days = Fraction(whole_seconds, SECONDS_PER_DAY)
+            return self.quantity(round(days, 1), "days")
         return self.language.duration(value).replace(" ", NBSP)
 
     def value_with_unit(self, value: Any, unit: str) -> str:
@@ -179,25 +183,38 @@ class Formatter:
         if value is None:
             return "–"
         if isinstance(value, list | tuple):
-            runs = [(len(list(repeats)), item) for item, repeats in groupby(value)]
-            shown = [
-                ("" if n == 1 else f"{n}{NBSP}×{NBSP}") + self.value_with_unit(item, unit) for n, item in runs[:12]
-            ]
-            return "; ".join([*shown, "…"] if len(runs) > 12 else shown)
+            return self._list_with_unit(value, unit)
         if isinstance(value, bool) or not isinstance(value, int | Fraction | Decimal):
             return str(value)
+        return self._number_with_unit(value, unit)
+
+    def _list_with_unit(self, values: Sequence[Any], unit: str) -> str:
+        """Format a list in which a run of equal values appears once, with its length: 3 × 8 GiB; 16 GiB."""
+        texts: list[str] = []
+        for value, run in groupby(values):
+            if len(texts) == _MAX_LISTED_RUNS:
+                texts.append("…")
+                break
+            count = len(list(run))
+            text = self.value_with_unit(value, unit)
+            texts.append(text if count == 1 else f"{count}{NBSP}×{NBSP}{text}")
+        return "; ".join(texts)
+
+    def _number_with_unit(self, value: int | Fraction | Decimal, unit: str) -> str:
         if unit == "bytes":
             return self.size(int(value))
-        if unit == self.currency or unit == "money":
-            return self.money(
-                Decimal(value.numerator) / value.denominator if isinstance(value, Fraction) else Decimal(value)
-            )
+        if unit in (self.currency, "money"):
+            if isinstance(value, Fraction):
+                return self.money(Decimal(value.numerator) / value.denominator)
+            return self.money(Decimal(value))
         if unit == "share":
             return self.render(Text("{share:percent}", share=value))
         if unit.startswith("bytes/"):
             return f"{self.size(int(value))}{unit.removeprefix('bytes')}"
-        if unit in ("minutes", "hours"):
-            return self.minutes(Fraction(value) * (MINUTES_PER_HOUR if unit == "hours" else 1))
+        if unit == "hours":
+            return self.minutes(Fraction(value) * MINUTES_PER_HOUR)
+        if unit == "minutes":
+            return self.minutes(Fraction(value))
         return self.quantity(value, unit)
 
     def calculation_inputs(self, calculation: Calculation) -> Iterator[tuple[str, str]]:
@@ -214,9 +231,11 @@ class Formatter:
     def labelled_inputs(self, calculation: Calculation, titles: Mapping[str, Text]) -> Iterator[LabelledInput]:
         """Yield the inputs other than conversion factors; ``titles`` has the titles of calculations by key."""
         for name, value in self.calculation_inputs(calculation):
-            if name not in CONVERSION_FACTORS:
-                label = input_label(calculation, name, titles)
-                yield LabelledInput(name, name.replace("_", " ") if label is None else self.render(label), value)
+            if name in CONVERSION_FACTORS:
+                continue
+            label = input_label(calculation, name, titles)
+            label_text = name.replace("_", " ") if label is None else self.render(label)
+            yield LabelledInput(name, label_text, value)
 
     def unit_label(self, unit_label: str) -> str:
         """Return the label of a unit for use in a separate column."""
@@ -224,8 +243,10 @@ class Formatter:
             return ""
         if unit_label == "share":
             return self.render(Text("share"))
-        names = COUNT_UNITS.get(unit_label)
-        return _UNIT_SYMBOLS.get(unit_label, unit_label) if names is None else self.render(names).split("|")[-1]
+        if unit_label in COUNT_UNITS:
+            forms = self.render(COUNT_UNITS[unit_label]).split("|")
+            return forms[-1]  # The plural.
+        return _UNIT_SYMBOLS.get(unit_label, unit_label)
 
     def quantity(self, value: int | Fraction | Decimal, unit: str) -> str:
         """Format a number with its unit in the singular or plural."""
@@ -233,7 +254,9 @@ class Formatter:
         if unit in _DIMENSIONLESS:
             return number
         names = COUNT_UNITS.get(unit)
-        label = _UNIT_SYMBOLS.get(unit, unit) if names is None else self.language.usage.form(number, self.render(names))
+        if names is None:
+            return f"{number}{NBSP}{_UNIT_SYMBOLS.get(unit, unit)}"
+        label = self.language.usage.form(number, self.render(names))
         return f"{number}{NBSP}{label}"
 
 
