@@ -17,6 +17,7 @@ CONVERSION_FACTORS: Final = frozenset(
 _LONG_TITLES: Final = ("ideal", "balanced")
 """Results whose own titles are too long for a label."""
 _HOSTS_LEFT_OUT: Final = re.compile(r"(?:site_(\d+)_)?without_(\d+)")
+"""The name of an input such as ``without_1`` or ``site_2_without_1``; the last number counts the hosts left out."""
 _LABELS: Final[Mapping[str, Text]] = {
     "after_host": Text("Capacity left after a host failure"),
     "after_osd": Text("Capacity left after a drive failure"),

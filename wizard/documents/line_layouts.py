@@ -26,6 +26,9 @@ from wizard.model.values.money import to_cents
 from wizard.model.values.text import Language, Text
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*?)(:comma)?\}")
+"""A field such as ``{quantity}``, or ``{quantity:comma}`` for a decimal comma."""
+_NEGATIVE_NUMBER = re.compile(r"-[\d.,]+")
+"""Such as ``-12,50``, which starts like a formula but must stay a number."""
 _FieldValues = Mapping[str, str | Decimal]
 
 
@@ -111,10 +114,13 @@ def _parse_layout(text: str) -> tuple[str, list[list[str]]]:
 def _fill_template(template: str, values: _FieldValues) -> str:
     def substitute(match: re.Match[str]) -> str:
         value = values[match[1]]
-        return value if isinstance(value, str) else f"{value:f}".replace(".", "," if match[2] else ".")
+        if isinstance(value, str):
+            return value
+        decimal_mark = "," if match[2] else "."
+        return f"{value:f}".replace(".", decimal_mark)
 
     cell = _PLACEHOLDER.sub(substitute, template)
-    return cell if re.fullmatch(r"-[\d.,]+", cell) else escape_formula(cell)
+    return cell if _NEGATIVE_NUMBER.fullmatch(cell) else escape_formula(cell)
 
 
 def _field_values(offer: Offer, line: _ExportLine) -> _FieldValues:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from wizard.documents.drawings.lines import LEADING, SMALL_FONT_SIZE, min_wrapped_width, wrap_to_two_lines
 from wizard.documents.drawings.scene import ColourRole, Label, Rect, Shape, TextMeasurer, elide_text, first_fitting_text
 from wizard.documents.drawings.topology_graph import DiagramDevice
@@ -26,36 +28,38 @@ def draw_device(device: DiagramDevice, measure: TextMeasurer) -> list[Shape]:
     """Draw a device, with a dashed outline if it is not rack-mounted or its height is unknown."""
     edge: ColourRole = "accent" if device.kind == "node" and not device.owned else "slate"
     fill: ColourRole = "surface" if device.kind in _NAME_ONLY_KINDS or device.owned else "paper"
-    bounds = (device.x, device.y, device.width, device.height)
     dash = () if device.units else (3.0, 2.0)
+    box = Rect(device.x, device.y, device.width, device.height, fill, edge, radius=2.5, stroke_width=0.9, dash=dash)
     shapes: list[Shape] = []
     if device.multiplicity > 1:  # Draw a stack for several identical machines.
-        shapes += [Rect(device.x + n, device.y + n, *bounds[2:], "paper", edge, 2.5, 0.8) for n in (4.0, 2.0)]
-    shapes.append(Rect(*bounds, fill, edge, 2.5, 0.9, dash))
+        behind = replace(box, fill="paper", stroke_width=0.8, dash=())
+        shapes += [replace(behind, x=device.x + offset, y=device.y + offset) for offset in (4.0, 2.0)]
+    shapes.append(box)
     if device.kind in _NAME_ONLY_KINDS:
         return [*shapes, *_draw_centred_name(device, measure)]
     left = device.x + device.inset
     available_width = device.width - 2 * device.inset
     drives_beside = device.height < _MIN_STACKED_HEIGHT
-    drives = (
-        _draw_drives(device, left, available_width * (0.45 if drives_beside else 1.0), measure)
-        if available_width > 24
-        else []
-    )
-    drives_width = max((shape.x + shape.width - left for shape in drives if isinstance(shape, Rect)), default=0.0)
-    drives_width = max(
-        [
-            drives_width,
-            *(measure(s.text, SMALL_FONT_SIZE, "regular") + s.x - left for s in drives if isinstance(s, Label)),
-        ]
-    )
-    if drives_beside:
+    drives: list[Shape] = []
+    if available_width > 24:
+        drives_share = 0.45 if drives_beside else 1.0
+        drives = _draw_drives(device, left, available_width * drives_share, measure)
+    if drives_beside and drives:
+        drives_width = _drives_width(drives, left, measure)
         drives = [_shift_right(shape, available_width - drives_width) for shape in drives]
-        available_width -= drives_width + 4 if drives else 0.0
+        available_width -= drives_width + 4
     label = elide_text(device.title, max(available_width, 8.0), SMALL_FONT_SIZE, "semibold", measure)
     if label != device.title and device.kind == "node" and device.multiplicity == 1:
         label = device.title.rpartition(" ")[2]  # The number is more informative than a truncated name.
     return [*shapes, Label(left, device.y + _NAME_BASELINE, label, SMALL_FONT_SIZE, "ink", "semibold"), *drives]
+
+
+def _drives_width(drives: list[Shape], left: float, measure: TextMeasurer) -> float:
+    """Return how far the drive symbols and their labels reach to the right of ``left``."""
+    widths = [shape.x + shape.width - left for shape in drives if isinstance(shape, Rect)]
+    labels = [shape for shape in drives if isinstance(shape, Label)]
+    widths += [measure(label.text, SMALL_FONT_SIZE, "regular") + label.x - left for label in labels]
+    return max(widths, default=0.0)
 
 
 def device_name_width(device: DiagramDevice, measure: TextMeasurer) -> float:

@@ -39,10 +39,9 @@ def lay_out_fleet(
 
     The third value is true if identical sites were merged for lack of space. The parts are left out before any site is.
     """
-    min_columns, max_columns = (
-        max(int((width - _SPINE_WIDTH + _GAP) // (cell_width + _GAP)), 1)
-        for cell_width in (_PREFERRED_WIDTH, _MIN_WIDTH)
-    )
+    min_columns = _fitting_columns(width, _PREFERRED_WIDTH)
+    max_columns = _fitting_columns(width, _MIN_WIDTH)
+    free_height = max_height - _LEGEND_HEIGHT
 
     def lay_out(shown: Sequence[DiagramSite], columns: int, *, lists_parts: bool) -> tuple[list[SiteLayout], float]:
         template = partial(SiteLayout, detailed=False, lists_parts=lists_parts)
@@ -55,11 +54,14 @@ def lay_out_fleet(
     for shown, lists_parts in ((list(sites), True), (merged, True), (merged, False)):
         for columns in range(min(min_columns, len(shown)), min(max_columns, len(shown)) + 1):
             layouts, bottom = lay_out(shown, columns, lists_parts=lists_parts)
-            if bottom <= max_height - _LEGEND_HEIGHT:
+            if bottom <= free_height:
                 return layouts, bottom, len(shown) < len(sites)
     kept = shown
-    while len(kept) > 1 and bottom > max_height - _LEGEND_HEIGHT:
-        kept = kept[: max(min(len(kept) - 1, int(len(kept) * (max_height - _LEGEND_HEIGHT) / bottom)), 1)]
+    while len(kept) > 1 and bottom > free_height:
+        # Estimate how many sites fit from the height, but drop at least one in each round.
+        estimate = int(len(kept) * free_height / bottom)
+        count = max(min(len(kept) - 1, estimate), 1)
+        kept = kept[:count]
         layouts, bottom = lay_out(kept, min(max_columns, len(kept)), lists_parts=False)
     if len(kept) < len(shown):
         omitted = sum(site.count for site in shown[len(kept) :])
@@ -68,6 +70,11 @@ def lay_out_fleet(
         text = elide_text(more, width - _SPINE_WIDTH, SMALL_FONT_SIZE, "regular", measure)
         layouts[0].foreground.append(Label(_SPINE_WIDTH, bottom, text, SMALL_FONT_SIZE, "quiet"))
     return layouts, bottom, True
+
+
+def _fitting_columns(width: float, cell_width: float) -> int:
+    columns = int((width - _SPINE_WIDTH + _GAP) // (cell_width + _GAP))
+    return max(columns, 1)
 
 
 def _merge_identical_sites(sites: Sequence[DiagramSite], formatter: Formatter) -> list[DiagramSite]:

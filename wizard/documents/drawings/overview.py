@@ -37,7 +37,8 @@ class MachineGroup:
 def machine_groups(machines: Sequence[Machines], formatter: Formatter) -> list[MachineGroup]:
     """Return machines with their labels in a document's language."""
     return [
-        MachineGroup(one.count, formatter.render(one.name), formatter.render(one.purpose), one.main) for one in machines
+        MachineGroup(group.count, formatter.render(group.name), formatter.render(group.purpose), group.main)
+        for group in machines
     ]
 
 

@@ -58,15 +58,20 @@ def payback_scene(
         (STAYING, staying, "quiet"),
         (MOVING, moving, "accent"),
     ]
+    # The upper curve comes first, so that the label of the lower one can move down out of its way.
+    if staying[-1] <= moving[-1]:
+        sides.reverse()
     label_y = 0.0
-    for name, amounts, role in sides if staying[-1] > moving[-1] else reversed(sides):
+    for name, amounts, role in sides:
         curve = tuple(point(month, amount) for month, amount in enumerate(amounts, start=1))
         label_y = max(curve[-1][1] + 2, label_y + _LINE_HEIGHT)
         shapes.append(Line(curve, role, 1.8 if name is MOVING else 1.0))
         shapes.append(Label(right + 5, label_y, formatter.render(name), _FONT_SIZE, role, "semibold"))
-    if (month := case.payback_month) and 1 < month < months:
-        anchor = _MARK_ANCHORS[(month - 1) * len(_MARK_ANCHORS) // months]
-        shapes += _draw_mark(formatter.render(Text("Payback")), *point(month, case.moving[month - 1]), anchor)
+    payback_month = case.payback_month
+    if payback_month and 1 < payback_month < months:
+        anchor = _MARK_ANCHORS[(payback_month - 1) * len(_MARK_ANCHORS) // months]
+        x, y = point(payback_month, case.moving[payback_month - 1])
+        shapes += _draw_mark(formatter.render(Text("Payback")), x, y, anchor)
 
     return Scene(width, height, tuple(shapes))
 

@@ -74,10 +74,15 @@ def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElev
 def _mounted_device(devices: RackDevices, formatter: Formatter) -> MountedDevice:
     name = formatter.part_name(devices.name)[:MAX_NAME_LENGTH]
     label = _DEVICE_LABELS.get(devices.kind)
-    colour: ColourRole = (
-        "accent-soft" if devices.kind == "compute" else "amber-soft" if devices.kind in ROLE_LABELS else "copies"
-    )
-    return MountedDevice(f"{formatter.render(label)}: {name}" if label else name, devices.rack_units, colour)
+    if label:
+        name = f"{formatter.render(label)}: {name}"
+    return MountedDevice(name, devices.rack_units, _device_colour(devices))
+
+
+def _device_colour(devices: RackDevices) -> ColourRole:
+    if devices.kind == "compute":
+        return "accent-soft"
+    return "amber-soft" if devices.kind in ROLE_LABELS else "copies"
 
 
 def merge_identical_racks(racks: Sequence[RackElevation], formatter: Formatter) -> list[RackElevation]:

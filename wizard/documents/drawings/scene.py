@@ -127,9 +127,17 @@ def scaled_scene(scene: Scene, factor: float) -> Scene:
             points = tuple((factor * x, factor * y) for x, y in shape.points)
             shapes.append(Line(points, shape.role, factor * shape.width, dash))
         else:
-            x, y, width, height = (factor * length for length in (shape.x, shape.y, shape.width, shape.height))
-            outline = factor * shape.radius, factor * shape.stroke_width, dash
-            shapes.append(Rect(x, y, width, height, shape.fill, shape.stroke, *outline))
+            scaled = replace(
+                shape,
+                x=factor * shape.x,
+                y=factor * shape.y,
+                width=factor * shape.width,
+                height=factor * shape.height,
+                radius=factor * shape.radius,
+                stroke_width=factor * shape.stroke_width,
+                dash=dash,
+            )
+            shapes.append(scaled)
     return Scene(factor * scene.width, factor * scene.height, tuple(shapes))
 
 

@@ -322,10 +322,13 @@ class SiteLayout:
         deepest = y
         depths = self._arc_depths(wires)
         for wire, depth in depths.items():
-            start, end = (self._arc_endpoint(device, wire, depths) for device in wire.ends)
+            start = self._arc_endpoint(wire.start, wire, depths)
+            end = self._arc_endpoint(wire.end, wire, depths)
             role, dash = self.line_styles[wire.network]
             self.lines.append(Line(_arc_points(start, end, depth), role, 1.1, dash))
-            deepest = max(deepest, max(edge for _, edge in (start, end)) + 0.75 * depth + 2)
+            lower_edge = max(edge for _, edge in (start, end))
+            # In its middle, an arc sags by three quarters of its depth.
+            deepest = max(deepest, lower_edge + 0.75 * depth + 2)
             for x, edge in (start, end):
                 self.foreground += draw_ports(x, edge - PORT_OFFSET, wire.count)
         return deepest

@@ -9,6 +9,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene
 
 _NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+"""Control characters such as U+0007, lone surrogates and two non-characters."""
 _FONTS = "Inter, 'Segoe UI', Helvetica, Arial, sans-serif"
 
 

@@ -39,7 +39,8 @@ def timeline_scene(schedule: Schedule, formatter: Formatter, measure: TextMeasur
 
 def timeline_alt_text(schedule: Schedule, formatter: Formatter) -> str:
     """Return the milestones as text."""
-    return "; ".join(
-        f"{formatter.language.day(one.day)}: {formatter.render(one.title)}, {formatter.render(one.note)}"
-        for one in schedule.milestones
-    )
+    descriptions = []
+    for milestone in schedule.milestones:
+        day = formatter.language.day(milestone.day)
+        descriptions.append(f"{day}: {formatter.render(milestone.title)}, {formatter.render(milestone.note)}")
+    return "; ".join(descriptions)

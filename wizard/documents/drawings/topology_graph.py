@@ -265,11 +265,13 @@ def _inter_site_wires(
     """Yield the cables between sites, pairing their uplinks in order."""
     sides: dict[tuple[str, int], dict[int, list[DiagramLink]]] = {}
     for link, site in links:
-        sides.setdefault((link.network, link.gbps), {}).setdefault(id(site), []).append(link)
+        by_site = sides.setdefault((link.network, link.gbps), {})
+        by_site.setdefault(id(site), []).append(link)
     for (network, gbps), by_site in sides.items():
-        for one, other in pairwise(by_site.values()):
-            for near, far in zip(one, other, strict=False):
-                start, end = (next(by_key[key] for key in link.ends if key in by_key) for link in (near, far))
+        for near_links, far_links in pairwise(by_site.values()):
+            for near, far in zip(near_links, far_links, strict=False):
+                start = next(by_key[key] for key in near.ends if key in by_key)
+                end = next(by_key[key] for key in far.ends if key in by_key)
                 yield Wire(start, end, network, near.count, gbps)
 
 

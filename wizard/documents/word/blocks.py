@@ -151,7 +151,10 @@ class WordBlockWriter:
         """Write a table like any other, then move it into a cell and scale it to that width."""
         add_table_block(self.file, block, self.document.language, self.look.palette["surface"])
         table = self.file.tables[-1]
-        for part in (*table.columns, *(one for row in table.rows for one in row.cells)):
+        parts = list(table.columns)
+        for row in table.rows:
+            parts += row.cells
+        for part in parts:
             part.width = round(part.width * width / TEXT_WIDTH)
         cell._tc.extend((table._tbl, table._tbl.getnext()))
 
@@ -174,11 +177,9 @@ class WordBlockWriter:
         if lines:
             instruction = xml_element("instrText")
             instruction.text = r'TOC \o "1-2" \h'
-            begin, middle, end = (
-                xml_element("r", xml_element("fldChar", fldCharType=kind)) for kind in ("begin", "separate", "end")
-            )
-            lines[0][1:1] = [begin, xml_element("r", instruction), middle]
-            lines[-1].append(end)
+            # The field starts after the first paragraph's properties, and the links are its current result.
+            lines[0][1:1] = [_field_mark("begin"), xml_element("r", instruction), _field_mark("separate")]
+            lines[-1].append(_field_mark("end"))
         self._page_break_pending = True
 
     def _add_figure(self, block: Figure) -> None:
@@ -214,11 +215,15 @@ class WordBlockWriter:
     def _add_signature(self, block: SignatureBlock) -> None:
         self._add_paragraph(block.declaration, "Body Text").paragraph_format.keep_with_next = True
         table = add_empty_table(self.file, [1] * len(block.labels))
-        add_row(table, *[()] * len(block.labels), fill=self.look.palette["surface"], keep_with_next=True).height = Pt(
-            _SIGNATURE_HEIGHT
-        )
+        empty_cells = [()] * len(block.labels)
+        signature_row = add_row(table, *empty_cells, fill=self.look.palette["surface"], keep_with_next=True)
+        signature_row.height = Pt(_SIGNATURE_HEIGHT)
         add_row(table, *([(label, "Cell Quiet")] for label in block.labels))
         self._add_paragraph(block.small_print, "Small Print")
+
+
+def _field_mark(kind: str) -> Any:
+    return xml_element("r", xml_element("fldChar", fldCharType=kind))
 
 
 def _key_figure_cell(figure: KeyFigure) -> CellParagraphs:

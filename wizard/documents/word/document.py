@@ -72,20 +72,24 @@ def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> Non
                 paragraph._p.append(xml_element("fldSimple", run._r, instr=_PAGE_FIELDS[part]))
 
 
+def _property_text(text: str) -> str:
+    return truncate_line(sanitise_xml_text(text), _MAX_PROPERTY_LENGTH)
+
+
 def _set_properties(file: Any, document: Document) -> None:
     """Replace the python-docx template's author, dates, thumbnail and Word 2010 compatibility mode."""
     properties = file.core_properties
-    texts = (document.title, document.author, document.subject)
-    properties.title, properties.author, properties.subject = (
-        truncate_line(sanitise_xml_text(text), _MAX_PROPERTY_LENGTH) for text in texts
-    )
+    properties.title = _property_text(document.title)
+    properties.author = _property_text(document.author)
+    properties.subject = _property_text(document.subject)
     properties.comments = ""
     properties.language = document.language.tag
-    properties.created = properties.modified = datetime.combine(document.date, time())
+    midnight = datetime.combine(document.date, time())
+    properties.created = midnight
+    properties.modified = midnight
     relationships = file.part.package.rels
-    for key in [
-        key for key, relationship in relationships.items() if relationship.reltype == RELATIONSHIP_TYPE.THUMBNAIL
-    ]:
+    thumbnails = [key for key, related in relationships.items() if related.reltype == RELATIONSHIP_TYPE.THUMBNAIL]
+    for key in thumbnails:
         del relationships[key]
     for mode in file.settings.element.xpath("//w:compatSetting[@w:name='compatibilityMode']"):
         mode.set(qn("w:val"), "15")

@@ -46,6 +46,7 @@ _PDF_STYLE_NAMES: Mapping[str, str] = {
 """The PDF style that each Word style imitates."""
 _KEEP_WITH_NEXT = ("Title", "Heading 1", "Heading 2", "Section", "Lead In", "Cell Group", "Cell Head", "Amount Head")
 _INVALID_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+"""Control characters such as U+0007, lone surrogates and two non-characters."""
 RULED_TABLE = "Ruled"
 BORDERLESS_TABLE = "Open"
 """Table styles with and without lines between the rows."""

@@ -53,24 +53,28 @@ def route_vertical_cables(
     """Yield the cables from the middle of a machine to a bar, and beside them those from bar to bar."""
     machine_boxes = [boxes[key] for key in machines]
     # The cables between bars run close to the edges of the machines, where these have no ports.
-    edges = (
-        (box.x + n * _EDGE_STEP, box.right - n * _EDGE_STEP) for n in range(1, len(cables) + 1) for box in machine_boxes
-    )
-    free_xs = [x for pair in edges for x in pair]
+    free_xs = []
+    for step in range(1, len(cables) + 1):
+        for box in machine_boxes:
+            free_xs += [box.x + step * _EDGE_STEP, box.right - step * _EDGE_STEP]
     upward = [cable for cable in cables if cable not in downward]
     for cable in cables:
         start = cable.ends[0]
-        siblings = [other for other in (downward if cable in downward else upward) if start in other.ends]
         if start in machines:
+            same_direction = downward if cable in downward else upward
+            siblings = [other for other in same_direction if start in other.ends]
             x = _port_x(boxes[start], cable, siblings)
         else:
             far = boxes.get(cable.ends[1], boxes[start])
             x = next((x for x in free_xs if far.x < x < far.right), free_xs[0])
             free_xs.remove(x)
         outside = Box(x, boxes[start].y - _LOOSE_LENGTH, 0, 0)
-        upper, lower = sorted((boxes.get(end, outside) for end in cable.ends), key=lambda box: box.y)
-        ends = [(x, upper.bottom), (x, lower.y)]
-        yield _place_cable(cable, *(ends if upper == boxes[start] else reversed(ends)))
+        end_boxes = [boxes.get(end, outside) for end in cable.ends]
+        upper, lower = sorted(end_boxes, key=lambda box: box.y)
+        points = [(x, upper.bottom), (x, lower.y)]
+        if upper != boxes[start]:
+            points.reverse()
+        yield _place_cable(cable, *points)
 
 
 def _port_x(box: Box, cable: Cable, siblings: Sequence[Cable]) -> int:

@@ -127,7 +127,7 @@ class _PlaceBuilder:
 
     def connected_places(self) -> list[Place]:
         """Return the places, each with the cables that start at its machines and switches."""
-        homes = {key: index for index, place in enumerate(self._places) for m in place.machines for key in m.keys}
+        homes = self._machine_homes()
         cables: list[list[Cable]] = [[] for _ in self._places]
         switches: list[dict[str, None]] = [{} for _ in self._places]
         for prefix, design in self._cabled:
@@ -146,9 +146,18 @@ class _PlaceBuilder:
                     end = ""
                 cables[index].append(Cable(f"{prefix}cable-{run.number}", run.network, run.gbps, (start, end)))
         return [
-            replace(place, cables=tuple(own), switches=tuple(bought))
-            for place, own, bought in zip(self._places, cables, switches, strict=True)
+            replace(place, cables=tuple(place_cables), switches=tuple(place_switches))
+            for place, place_cables, place_switches in zip(self._places, cables, switches, strict=True)
         ]
+
+    def _machine_homes(self) -> dict[str, int]:
+        """Return the index of each machine's place, by the machine's key."""
+        homes = {}
+        for index, place in enumerate(self._places):
+            for machine in place.machines:
+                for key in machine.keys:
+                    homes[key] = index
+        return homes
 
     def _end_key(self, run: CableRun, prefix: str, index: int) -> str:
         """Return the key of a cable's far end. Only the drill shows each existing switch and controller."""
