@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 
 from wizard import __version__
 from wizard.engine.revisions.positions import sized_positions
@@ -124,20 +125,23 @@ def make_offer(
         stored = None if renew else stored_offer(project)
         if stored is not None and topology in (None, stored.topology):
             return _in_view(stored, view)
+        build_from = partial(_build_offer, project, view=view, topology=topology, defaults=usual, brand_texts=words)
         if is_unchanged_since_sent(project) and not renew and stored is None:
+            # Without a stored result, the revision is rebuilt as of the day on which it was sent.
             sent = project.revisions[-1]
             as_sent = assessment
             if size is not None and assessment.priced_on != sent.date:
                 as_sent = replace(size(project, sent.date), exploration=assessment.exploration)
             if _has_sent_positions(project, as_sent, topology):
-                return _build_offer(project, as_sent, sent.date, view, topology, usual, words, sent)
+                return build_from(as_sent, on=sent.date, sent=sent)
         current = assessment
         if size is not None and (renew or stored is not None):
             current = size(with_next_revision(project, "same-hardware"), on)
-            current = current if stored_offer(project) else replace(current, exploration=assessment.exploration)
+            if not stored_offer(project):
+                current = replace(current, exploration=assessment.exploration)
         if size is not None and topology is not None:
             current = _with_all_limits(current, topology, project, size)
-        return _build_offer(project, current, on, view, topology, usual, words, None)
+        return build_from(current, on=on, sent=None)
 
     # Cached, because every tab and view requests the offer again.
     key = (project, assessment, on, view, topology, usual, words, size is None, renew)
@@ -158,7 +162,7 @@ def _with_all_limits(
         return assessment
     hardware = {"configuration": offered_hardware(design), "automatic": None, "revisions": (), "next_revision": None}
     fixed = size(project.model_copy(update=hardware), assessment.priced_on).chosen or design
-    return assessment.with_designs(lambda one: replace(one, runway=fixed.runway) if one is design else one)
+    return assessment.with_designs(lambda other: replace(other, runway=fixed.runway) if other is design else other)
 
 
 def _in_view(stored: Offer, view: OfferView) -> Offer:
@@ -176,13 +180,15 @@ def _has_sent_positions(project: Project, assessment: Assessment, topology: Topo
     """Return whether the design to be offered is that of the last revision, and not of another topology."""
     sent = project.revisions[-1]
     solution = topology or default_solution(assessment)
-    design = (
-        None if solution is None or topology not in (None, sent.topology) else sizing_result_for(assessment, solution)
-    )
+    if solution is None or topology not in (None, sent.topology):
+        return False
+    design = sizing_result_for(assessment, solution)
     if design is None:
         return False
     removed = {key for key, edit in line_edits(design.bill, project.offer).items() if edit.removed}
-    return set(line_keys(design.bill)) - removed == {position.key for position in sized_positions(sent)}
+    offered_keys = set(line_keys(design.bill)) - removed
+    sent_keys = {position.key for position in sized_positions(sent)}
+    return offered_keys == sent_keys
 
 
 def _build_offer(
@@ -196,12 +202,15 @@ def _build_offer(
     sent: Revision | None,
 ) -> Offer:
     conversion = None
-    if sent is None and (converted := at_prices_of(project, assessment)) is not project:
-        conversion = describe_conversion(project, assessment.catalogue_currency, assessment.known_rates)
-        project = converted
+    if sent is None:
+        converted = at_prices_of(project, assessment)
+        if converted is not project:
+            conversion = describe_conversion(project, assessment.catalogue_currency, assessment.known_rates)
+            project = converted
     assessment = at_offer_prices(assessment, project.offer)
     if sent is not None and sent.indicative is not None:
         assessment = replace(assessment, catalogue_indicative=sent.indicative, fingerprint=sent.fingerprint)
+
     skeleton = _offer_skeleton(project, assessment, topology, on)
     if sent is None:
         project = with_current_services(project, skeleton.sized.configuration)
@@ -216,45 +225,50 @@ def _build_offer(
     if sent is not None:
         offer = replace(offer, once_net=sent.once_net, per_year_net=sent.per_year_net, total_net=sent.total_net)
         offer = replace(offer, revision=sent.label, currency=sent.currency, draft=False)
-    offer = made_by(offer, (sent.particulars if sent else None) or defaults)
+        defaults = sent.particulars or defaults
+
+    offer = made_by(offer, defaults)
     offer = replace(offer, number=offer.number or automatic_offer_number(offer))
     offer = replace(offer, is_tax_open=offer.draft and any(check_tax(offer)))
     terms = project.offer.model_copy(update=dict(offer.particulars))
     offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
-    valid = offer_validity(offer, lines, _requested_valid_until(terms, on))
-    valid_until = valid.until if sent is None else sent.valid_until
-    costs = calculate_costing(lines, offer.total_net, offer.years, terms)
+    validity = offer_validity(offer, lines, _requested_valid_until(terms, on))
+    valid_until = validity.until if sent is None else sent.valid_until
+    costing = calculate_costing(lines, offer.total_net, offer.years, terms)
+
     internal_remarks = (
-        *check_costs(terms, lines, costs, valid),
+        *check_costs(terms, lines, costing, validity),
         *check_omitted_comparisons(assessment, skeleton.sized),
     )
     at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
     missing_prices = assessment.missing_prices if offer.indicative else None
+    notes = (conversion, describe_damaged_result(project), missing_prices)
     public_remarks = (
         *(Remark("blocker", finding.text) for finding in skeleton.sized.blockers),
         *check_vendor_and_terms(terms, lines, brand_texts),
-        *check_customer_prices(offer, lines, valid),
+        *check_customer_prices(offer, lines, validity),
         *check_edits_against_sizing(terms, skeleton.sized.bill, lines),
         *check_tax(offer),
         *check_open_questions(offer),
         *check_remedy_options(offer),
         *check_glyphs(offer),
-        *(Remark("note", text) for text in (conversion, describe_damaged_result(project), missing_prices) if text),
+        *(Remark("note", text) for text in notes if text),
         *check_survey_answers(project, skeleton.licensable_cores, lines),
     )
+    remarks = (*public_remarks, *internal_remarks)
+
     offer = replace(
         offer,
         valid_until=valid_until,
-        validity_limited_by=_limiting_part(valid) if valid_until == valid.until else None,
-        remarks=(*public_remarks, *internal_remarks),
-        sendable=all(remark.level != "blocker" for remark in (*public_remarks, *internal_remarks)),
+        validity_limited_by=_limiting_part(validity) if valid_until == validity.until else None,
+        remarks=remarks,
+        sendable=all(remark.level != "blocker" for remark in remarks),
         at_cost=at_cost,
     )
     if view == "internal":
-        return replace(offer, view=view, costing=costs)
-    return _to_customer_view(
-        replace(offer, remarks=(*public_remarks, *redact_cost_blockers(internal_remarks, at_cost=at_cost))), lines
-    )
+        return replace(offer, view=view, costing=costing)
+    customer_remarks = (*public_remarks, *redact_cost_blockers(internal_remarks, at_cost=at_cost))
+    return _to_customer_view(replace(offer, remarks=customer_remarks), lines)
 
 
 def made_by(offer: Offer, usual: Particulars) -> Offer:
@@ -358,23 +372,26 @@ def _to_customer_view(offer: Offer, lines: Sequence[PricedLine]) -> Offer:
     terms = offer.project.offer
     show_budget = terms.mode != "tender" and (terms.show_budget or terms.self_assessment)
     assessment = customer_assessment(offer.assessment, offer.topology, show_budget=show_budget)
+    project = without_seller_waivers(customer_project(offer.project, lines), offer.sized.findings)
+    groups = []
+    for group in offer.groups:
+        customer_lines = tuple(customer_line(line, offer.mode) for line in group.lines)
+        groups.append(replace(group, lines=customer_lines))
     return replace(
         offer,
-        project=without_seller_waivers(customer_project(offer.project, lines), offer.sized.findings),
+        project=project,
         validity_limited_by=None if offer.mode == "tender" else offer.validity_limited_by,
         assessment=assessment,
         sized=sizing_result_for(assessment, offer.topology) or offer.sized,
-        groups=tuple(
-            replace(group, lines=tuple(customer_line(line, offer.mode) for line in group.lines))
-            for group in offer.groups
-        ),
+        groups=tuple(groups),
     )
 
 
 def _requested_valid_until(terms: OfferTerms, on: date) -> date:
     if terms.mode == "tender" and terms.binding_until is not None:
         return max(terms.binding_until, on)
-    return on + timedelta(days=terms.valid_days or int(str(offer_defaults()["valid_days"])))
+    valid_days = terms.valid_days or int(str(offer_defaults()["valid_days"]))
+    return on + timedelta(days=valid_days)
 
 
 def _limiting_part(valid: OfferValidity) -> str | None:
@@ -390,17 +407,18 @@ def _country_and_vat(project: Project, *, require_rate: bool = True) -> tuple[st
     """
     terms = project.offer
     country = project.customer.country or usual_country()
-    if (rate := standard_tax_rate(country)) is not None:
+    rate = standard_tax_rate(country)
+    if rate is not None:
         return country, rate
-    if require_rate and terms.vat_percent is None and not terms.reverse_charge and not has_local_tax_rates(country):
-        if country in _MISTAKEN_COUNTRY_CODES:
-            text = Text("customer.country: {country} is not a country code; did you mean {code}?")
-            raise InputFault(text.filled(country=country, code=_MISTAKEN_COUNTRY_CODES[country]))
-        raise InputFault(
-            Text(
-                "customer.country: no tax rate is known for {country}; enter it under “Other tax rate” "
-                "(offer.vat_percent)",
-                country=country,
-            )
+    is_tax_stated = terms.vat_percent is not None or terms.reverse_charge
+    if not require_rate or is_tax_stated or has_local_tax_rates(country):
+        return country, terms.vat_percent or ZERO
+    if country in _MISTAKEN_COUNTRY_CODES:
+        text = Text("customer.country: {country} is not a country code; did you mean {code}?")
+        raise InputFault(text.filled(country=country, code=_MISTAKEN_COUNTRY_CODES[country]))
+    raise InputFault(
+        Text(
+            "customer.country: no tax rate is known for {country}; enter it under “Other tax rate” (offer.vat_percent)",
+            country=country,
         )
-    return country, terms.vat_percent or ZERO
+    )

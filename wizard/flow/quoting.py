@@ -84,15 +84,24 @@ def order_contents(
         If a customer would see the vendor's purchase prices.
     """
     check_order(order)
-    offer = replace(offer, draft=False) if sent else offer
+    if sent:
+        offer = replace(offer, draft=False)
     paper = _paper_for_order(order, offer)
-    archived = {kind: path for kind in order.kinds if (path := _matching_sent_file(offer, kind, language, order))}
-    kinds = [kind for kind in order.kinds if kind not in archived]
+    archived = {}
+    for kind in order.kinds:
+        path = _matching_sent_file(offer, kind, language, order)
+        if path is not None:
+            archived[kind] = path
+    to_render = [kind for kind in order.kinds if kind not in archived]
     tender = not order.attaches(offer.mode)
-    rendered = _render_files(offer, language, kinds, progress, tender=tender, paper=paper, taken=order.sent_files)
+    rendered = _render_files(offer, language, to_render, progress, tender=tender, paper=paper, taken=order.sent_files)
+
     contents: FileContents = {}
     for kind in order.kinds:
-        contents |= {archived[kind].name: read_bytes(archived[kind])} if kind in archived else rendered[kind]
+        if kind in archived:
+            contents[archived[kind].name] = read_bytes(archived[kind])
+        else:
+            contents |= rendered[kind]
     if order.template is not None:
         name = _unused_name(order.sent_files, offer, "xlsx", "offer", language, partner_workbook=True)
         contents[name] = _render_template(offer, order.template, language)
@@ -104,7 +113,8 @@ def order_contents(
 
 def _matching_sent_file(offer: Offer, kind: FileKind, language: Language, order: Order) -> Path | None:
     """Return the archived file in this language, view and format, unless the order asks for another document."""
-    if kind in ("pdf", "docx") and (order.chapters is not None or order.certificate or order.attach is False):
+    asks_for_other_document = order.chapters is not None or order.certificate or order.attach is False
+    if kind in ("pdf", "docx") and asks_for_other_document:
         return None
     edition = _edition_in_name(kind, order.edition or "offer")
     names = {offer_file_name(offer, kind, edition, language)}
@@ -116,17 +126,19 @@ def _matching_sent_file(offer: Offer, kind: FileKind, language: Language, order:
 
 def _edition_in_name(kind: FileKind, edition: Edition) -> Edition:
     """Return the edition that a file is named after. Most formats are the same for offer and annex."""
-    differs = (
-        kind in ("pdf", "docx") or edition == "request" or (edition in ("bill", "annex", "complete") and kind == "xlsx")
-    )
-    return edition if differs else "offer"
+    if kind in ("pdf", "docx") or edition == "request":
+        return edition
+    if kind == "xlsx" and edition in ("bill", "annex", "complete"):
+        return edition
+    return "offer"
 
 
 def check_order(order: Order) -> None:
     """Raise InputFault if a request to a supplier would get a file with prices or with the customer's name."""
     if order.edition != "request":
         return
-    if others := [kind for kind in order.kinds if kind not in REQUEST_KINDS]:
+    others = [kind for kind in order.kinds if kind not in REQUEST_KINDS]
+    if others:
         text = Text("a bill without prices cannot be written as {kinds}; use {possible}")
         raise InputFault(text.filled(kinds=", ".join(others), possible=", ".join(REQUEST_KINDS)))
     if order.template is not None or order.columns:
@@ -138,13 +150,15 @@ def _unused_name(
 ) -> str:
     """Return the name of a rendered file. A sent revision's file that is not the sent one is marked as a copy."""
     name = offer_file_name(offer, kind, edition, language, **labels)
-    is_copy = offer.sized.is_rebuilt or any(path.name == name for path in taken)
-    return offer_file_name(offer, kind, edition, language, is_copy=True, **labels) if is_copy else name
+    if offer.sized.is_rebuilt or any(path.name == name for path in taken):
+        return offer_file_name(offer, kind, edition, language, is_copy=True, **labels)
+    return name
 
 
 def order_pdf(offer: Offer, language: Language, order: Order) -> bytes:
     """Return the requested PDF for a preview: the one that was sent, or else rendered unsigned."""
-    if (archived := _matching_sent_file(offer, "pdf", language, order)) is not None:
+    archived = _matching_sent_file(offer, "pdf", language, order)
+    if archived is not None:
         return read_bytes(archived)
     paper = _paper_for_order(replace(order, certificate=None), offer)
     return file_content(offer, "pdf", language, tender=not order.attaches(offer.mode), paper=paper)
@@ -158,14 +172,19 @@ def brand_of(order: Order) -> Brand | None:
     FileFault
         If it cannot be read.
     """
-    return None if order.plain else configured_brand() if order.brand is None else read_brand(order.brand)
+    if order.plain:
+        return None
+    if order.brand is None:
+        return configured_brand()
+    return read_brand(order.brand)
 
 
 def _paper_for_order(order: Order, offer: Offer) -> Paper:
     edition, chapters = resolve_edition(order, offer.mode)
     brand = brand_of(order)
-    path = order.certificate
-    certificate = None if path is None else SigningCertificate(str(path), read_bytes(path), order.passphrase)
+    certificate = None
+    if order.certificate is not None:
+        certificate = SigningCertificate(str(order.certificate), read_bytes(order.certificate), order.passphrase)
     return Paper(edition, brand, certificate, chapters)
 
 
@@ -229,7 +248,9 @@ def write_files(
         If a customer would see the vendor's purchase prices.
     """
     rendered = _render_files(offer, language, kinds, progress, tender=tender, paper=paper)
-    contents = {name: content for files in rendered.values() for name, content in files.items()}
+    contents: FileContents = {}
+    for files in rendered.values():
+        contents |= files
     return _write_contents(contents, Path(directory), progress)
 
 
@@ -257,12 +278,14 @@ def _render_files(
     report(0)
     contents: dict[FileKind, FileContents] = {}
     for kind, on_progress in zip(kinds, _progress_callbacks(kinds, report), strict=True):
-        name = partial(_unused_name, taken, offer, kind, _edition_in_name(kind, paper.edition), language)
+        edition = _edition_in_name(kind, paper.edition)
+        file_name = partial(_unused_name, taken, offer, kind, edition, language)
         if kind == "svg" or kind == "png":
             pictures = _render_pictures(offer, regional(offer, language), paper, kind)
-            contents[kind] = {name(detail=label): content for label, content in pictures}
+            contents[kind] = {file_name(detail=label): content for label, content in pictures}
         else:
-            contents[kind] = {name(): file_content(offer, kind, language, tender=tender, paper=paper, tell=on_progress)}
+            content = file_content(offer, kind, language, tender=tender, paper=paper, tell=on_progress)
+            contents[kind] = {file_name(): content}
         on_progress(1.0)
     return contents
 
@@ -317,7 +340,8 @@ def file_content(
         case "docx":
             return _render_docx(offer, regional(offer, language), paper)
         case "svg" | "png":
-            return next(_render_pictures(offer, regional(offer, language), paper, kind))[1]
+            _, first_picture = next(_render_pictures(offer, regional(offer, language), paper, kind))
+            return first_picture
 
 
 def regional(offer: Offer, speech: Language) -> Language:
@@ -328,7 +352,9 @@ def regional(offer: Offer, speech: Language) -> Language:
 def _render_pdf(
     offer: Offer, language: Language, paper: Paper, *, tender: bool, on_progress: ProgressCallback | None
 ) -> bytes:
-    attachment = None if tender or paper.edition == "request" else project_attachment(offer, language)
+    attachment = None
+    if not tender and paper.edition != "request":
+        attachment = project_attachment(offer, language)
     content = pdf(offer, language, attachment, paper.edition, paper.brand, on_progress, paper.chapters)
     return content if paper.certificate is None else sign_pdf(content, paper.certificate)
 
@@ -371,4 +397,5 @@ def _render_template(offer: Offer, template: Path, language: Language) -> bytes:
 def project_attachment(offer: Offer, language: Language) -> Attachment:
     """Return the offer's project as a PDF attachment; a customer's offer holds only the customer view of it."""
     description = Text("The source project for this document; open it with Rackwright").render(language)
-    return Attachment(PROJECT_FILE_NAME, description, project_text(apply_package_price(offer).project).encode("utf-8"))
+    project = apply_package_price(offer).project
+    return Attachment(PROJECT_FILE_NAME, description, project_text(project).encode("utf-8"))

@@ -91,9 +91,16 @@ class Sizer:
             project = self._with_usual_warranty(self.with_converted_amounts(project))
             if adding is not None:
                 return self._size_with_addition(project, on, adding)
-            total = partial(offered_total, project, on)
-            hardware = _hardware_for(project)
-            sizing = ProjectSizing(project, self.catalogue, self.rulebook, on, total, hardware, fit_budget, admitted)
+            sizing = ProjectSizing(
+                project=project,
+                catalogue=self.catalogue,
+                rulebook=self.rulebook,
+                on=on,
+                total=partial(offered_total, project, on),
+                hardware=_hardware_for(project),
+                fit_budget=fit_budget,
+                admitted=admitted,
+            )
             if design_only:
                 return sizing.assess("design")
             return sizing.assess("offered" if offered_only else "complete")
@@ -109,8 +116,10 @@ class Sizer:
     def _with_usual_warranty(self, project: Project) -> Project:
         if self.usual_terms is None or not self.catalogue.accessories or is_unchanged_since_sent(project):
             return project
-        warranty = project.offer.over(self.usual_terms(project.customer.language)).warranty
-        return project.model_copy(update={"offer": project.offer.model_copy(update={"warranty": warranty})})
+        usual_terms = self.usual_terms(project.customer.language)
+        warranty = project.offer.over(usual_terms).warranty
+        terms = project.offer.model_copy(update={"warranty": warranty})
+        return project.model_copy(update={"offer": terms})
 
     def with_converted_amounts(self, project: Project) -> Project:
         """Return the project with its amounts in the catalogue's currency, unless it is an unchanged sent revision.
@@ -140,16 +149,18 @@ class Sizer:
 
     def parts(self, language: Language = ENGLISH) -> dict[str, dict[str, str]]:
         """Return the display name of each part and manufacturer that a project can pin, by field and value."""
-        names = {
-            field: {part.id: _display_name(part, language) for part in pinnable_parts(self.catalogue, field)}
-            for field in PART_PINS
-        }
-        return {**names, "vendor": {maker: maker for maker in server_makers(self.catalogue)}}
+        names = {}
+        for field in PART_PINS:
+            parts = pinnable_parts(self.catalogue, field)
+            names[field] = {part.id: _display_name(part, language) for part in parts}
+        names["vendor"] = {maker: maker for maker in server_makers(self.catalogue)}
+        return names
 
     def offered(self, project: Project, kind: PartKind) -> tuple[Part, ...]:
         """Return the parts of a kind that a project can pin, priced with its offer terms."""
         prices = OfferPrices(project.offer, self.catalogue.currency)
-        return tuple(map(prices.reprice_part, pinnable_parts(in_one_currency(self.catalogue, project.offer), kind)))
+        catalogue = in_one_currency(self.catalogue, project.offer)
+        return tuple(prices.reprice_part(part) for part in pinnable_parts(catalogue, kind))
 
     def unfit(
         self, project: Project, on: date, kind: PartKind, path: str = "preferences"
@@ -229,14 +240,17 @@ def own_sizer() -> Sizer:
         If that catalogue exists but cannot be used; falling back would silently give wrong prices.
     """
     configured = read_settings().catalogue
-    return bundled_sizer(None if configured is None or missing_catalogue_path() else Path(configured))
+    if configured is None or missing_catalogue_path():
+        return bundled_sizer()
+    return bundled_sizer(Path(configured))
 
 
 def _display_name(part: Part, language: Language) -> str:
     """Return a part's name with what tells it from the others first, because a narrow field cuts off the end."""
     name = language.translate(short_part_name(part) if isinstance(part, Cpu) else part.full_name)
     if isinstance(part, Drive):
-        return f"{part.label.replace('.', language.usage.decimal)} {DRIVE_INTERFACES[part.kind]}, {name}"
+        capacity = part.label.replace(".", language.usage.decimal)
+        return f"{capacity} {DRIVE_INTERFACES[part.kind]}, {name}"
     return name
 
 

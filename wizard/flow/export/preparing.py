@@ -99,13 +99,17 @@ def _with_expansion_and_costs(
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
         offer = replace(offer, expansion=forecast_runway(offer))
-        has_case = offer.costs is not None and offer.costs.case is not None
-        if shows_expansion or (not has_case and runs_out_within(offer, project.offer.costs.years)):
+        if shows_expansion or _costs_include_expansion(offer, project):
             offer = replace(offer, expansion=plan_expansion(project, offer, size))
     if offer.costs is None:
         return offer
     costs = calculate_yearly_costs(offer, project.offer.costs, running_defaults(), with_proposal=with_proposal)
     return replace(offer, costs=costs)
+
+
+def _costs_include_expansion(offer: Offer, project: Project) -> bool:
+    has_business_case = offer.costs is not None and offer.costs.case is not None
+    return not has_business_case and runs_out_within(offer, project.offer.costs.years)
 
 
 def _is_stored(offer: Offer, project: Project) -> bool:
@@ -121,17 +125,24 @@ def with_additions_of(offer: Offer, completed: Offer) -> Offer:
 def _add_changes_and_expansion(
     offer: Offer, project: Project, size: SizeFunction, *, shows_expansion: bool = True
 ) -> Offer:
-    if not offer.draft:  # the prices of extras, expansion and options were not stored, and today's do not belong here
-        forecast = (
-            forecast_runway(offer) if offer.sized.runway and not offer.sized.configuration.has_owned_nodes else None
-        )
-        are_costs_known = bool(offer.sized.nodes) and not (forecast and forecast.first)
-        return replace(offer, expansion=forecast, costs=offer.costs if are_costs_known else None)
+    if not offer.draft:
+        return _with_forecast_only(offer)
     with progress_stage(0, 1, total=2):
-        offer = replace(with_remedies(offer, project, size), schedule=estimate_schedule(offer, project))
+        remedied = with_remedies(offer, project, size)
+        offer = replace(remedied, schedule=estimate_schedule(offer, project))
     with progress_stage(1, 2, total=2):
         offer = _with_expansion_and_costs(offer, project, size, shows_expansion=shows_expansion)
     if has_comparison(project) and offer.mode != "tender" and not offer.self_assessment:
         comparison = compare_options(project, size, offer.date, offer)
         offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)
     return with_changes_since_revision(offer, project)
+
+
+def _with_forecast_only(sent: Offer) -> Offer:
+    """The prices of extras, expansion and options were not stored, and today's do not belong in a sent offer."""
+    forecast = None
+    if sent.sized.runway and not sent.sized.configuration.has_owned_nodes:
+        forecast = forecast_runway(sent)
+    runs_out = forecast is not None and bool(forecast.first)
+    are_costs_known = bool(sent.sized.nodes) and not runs_out
+    return replace(sent, expansion=forecast, costs=sent.costs if are_costs_known else None)

@@ -15,7 +15,10 @@ from wizard.persistence.earlier_keys import checksum_key, current_warning_keys
 
 def warning_keys(finding: Finding) -> list[str]:
     """Return the keys under which a warning is accepted: one for each of its causes."""
-    return [key for cause in finding.causes for key in current_warning_keys(cause.key or checksum_key(cause))]
+    keys: list[str] = []
+    for cause in finding.causes:
+        keys += current_warning_keys(cause.key or checksum_key(cause))
+    return keys
 
 
 def _reasons_by_key(terms: OfferTerms) -> dict[str, str]:
@@ -30,17 +33,22 @@ def acceptance_reason(terms: OfferTerms, finding: Finding) -> str | None:
     """Return the reason for accepting a warning, as entered. A combined warning needs one for each of its causes."""
     reasons = _reasons_by_key(terms)
     keys = warning_keys(finding)
-    return "; ".join(dict.fromkeys(reasons[key] for key in keys)) if reasons.keys() >= set(keys) else None
+    if any(key not in reasons for key in keys):
+        return None
+    distinct_reasons = dict.fromkeys(reasons[key] for key in keys)
+    return "; ".join(distinct_reasons)
 
 
 def accepted_warnings(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[AcceptedWarning, ...]:
     """Return the accepted warnings; more severe findings cannot be accepted."""
-    warnings = (finding for finding in findings if finding.level is Level.WARNING)
-    return tuple(
-        AcceptedWarning(warning, reason.strip())
-        for warning in warnings
-        if (reason := acceptance_reason(terms, warning))
-    )
+    accepted = []
+    for finding in findings:
+        if finding.level is not Level.WARNING:
+            continue
+        reason = acceptance_reason(terms, finding)
+        if reason:
+            accepted.append(AcceptedWarning(finding, reason.strip()))
+    return tuple(accepted)
 
 
 def unaccepted_findings(terms: OfferTerms, findings: Iterable[Finding]) -> list[Finding]:
@@ -60,6 +68,8 @@ def accept_warning(project: Project, finding: Finding, reason: str) -> Project:
 
 def without_waivers(terms: OfferTerms, findings: Iterable[Finding]) -> OfferTerms:
     """Return the terms without the reasons for accepting some warnings."""
-    keys = {key for finding in findings for key in warning_keys(finding)}
+    keys: set[str] = set()
+    for finding in findings:
+        keys.update(warning_keys(finding))
     waivers = tuple(waiver for waiver in terms.set_aside if keys.isdisjoint(current_warning_keys(waiver.warning)))
     return terms.model_copy(update={"set_aside": waivers})

@@ -30,8 +30,12 @@ _BLOCKING: Mapping[OfferMode, tuple[OrderDetail, ...]] = {
 
 def check_orderability(offer: Offer) -> Iterator[Remark]:
     """Yield a remark for each position that cannot be ordered. Further bid details depend on the tender."""
-    for line in offer.lines if offer.mode != "indication" else ():
-        for detail in missing_order_details(line, offer) if line.priced and line.quantity else ():
+    if offer.mode == "indication":
+        return
+    for line in offer.lines:
+        if not line.priced or not line.quantity:
+            continue
+        for detail in missing_order_details(line, offer):
             text = _MESSAGES[detail]
             if detail == "accessories":
                 text = text.filled(things=join_texts([ACCESSORIES[accessory] for accessory in line.article.lacks]))
@@ -46,7 +50,9 @@ def check_warranties(offer: Offer) -> Iterator[Remark]:
         return
     lines = [line for line in offer.lines if line.counted]
     with_billed_warranty = {(line.location, line.server) for line in lines if line.article.provides == "warranty"}
-    for line in (line for line in lines if line.article.machine and line.article.warranty.strip()):
+    for line in lines:
+        if not line.article.machine or not line.article.warranty.strip():
+            continue
         stated = parse_warranty(line.article.warranty)
         if stated is not None and stated.covers(promised):
             continue
@@ -67,9 +73,12 @@ def check_configured_servers(offer: Offer) -> Iterator[Remark]:
     """Yield a note for each part that is added to a server which its maker has configured."""
     lines = [line for line in offer.lines if line.counted and line.server is not None]
     configured = {(line.group, line.location, line.server) for line in lines if line.article.contents}
-    parts = offer.design.configuration.parts() if configured else {}
-    for line in (line for line in lines if (line.group, line.location, line.server) in configured):
-        if isinstance(parts.get(line.part), OPTION_TYPES):
+    if not configured:
+        return
+    parts = offer.design.configuration.parts()
+    for line in lines:
+        is_in_configured_server = (line.group, line.location, line.server) in configured
+        if is_in_configured_server and isinstance(parts.get(line.part), OPTION_TYPES):
             text = Text("{position}: this is added to the quoted server. Ask the supplier whether it fits.")
             yield Remark("note", text.filled(position=line.position), line.key)
 
@@ -78,7 +87,9 @@ def check_repeated_accessories(terms: OfferTerms, lines: Sequence[OfferLine]) ->
     """Yield a note for each accessory that was added by hand although the catalogue's is billed with the server."""
     by_hand = {position.id: position.accessory for position in terms.positions if position.accessory}
     listed = {(line.location, line.server, line.article.provides) for line in lines if line.priced and line.quantity}
-    for line in (line for line in lines if line.key in by_hand and line.priced):
+    for line in lines:
+        if line.key not in by_hand or not line.priced:
+            continue
         if (line.location, line.server, by_hand[line.key]) in listed:
             text = Text("{position}: the offer already has this accessory from your price list. Remove one of them.")
             yield Remark("note", text.filled(position=line.position), line.key)
@@ -93,7 +104,8 @@ def missing_order_details(line: OfferLine, offer: Offer) -> Iterator[OrderDetail
         yield "number"
     if article.lacks:
         yield "accessories"
-    if article.machine and not (article.warranty.strip() or line.support.strip() or offer.particulars.warranty.strip()):
+    stated_warranty = article.warranty.strip() or line.support.strip() or offer.particulars.warranty.strip()
+    if article.machine and not stated_warranty:
         yield "warranty"
     elif line.needs_warranty:
         yield "warranty-price"

@@ -37,23 +37,33 @@ def change_currency(project: Project, currency: OfferCurrency | None, catalogue_
     InputFault
         If a converted amount is too large.
     """
-    old, new = (None if one and one.code == catalogue_currency else one for one in (project.offer.currency, currency))
+    old = _unless_catalogue_currency(project.offer.currency, catalogue_currency)
+    new = _unless_catalogue_currency(currency, catalogue_currency)
     factor = _rate(new) / _rate(old)
     budget = project.budget
     code = catalogue_currency if new is None else new.code
     try:
         terms = _converted(with_currency(project, new).offer, factor)
-        if old is not None and code is not None and budget.currency == old.code != code:
+        leaves_budget_currency = old is not None and budget.currency == old.code and code != old.code
+        if leaves_budget_currency and code is not None:
             budget = validated_copy(_converted(budget, factor), currency=code)
     except ValidationError as error:
         raise InputFault(_TOO_LARGE) from error
     return project.model_copy(update={"offer": terms, "budget": budget})
 
 
+def _unless_catalogue_currency(currency: OfferCurrency | None, catalogue_currency: str | None) -> OfferCurrency | None:
+    if currency is None or currency.code == catalogue_currency:
+        return None
+    return currency
+
+
 def with_currency(project: Project, currency: OfferCurrency | None) -> Project:
     """Return the project with another rate and unchanged amounts, for prices that were agreed in that currency."""
     fields = {name: getattr(project.offer, name) for name in project.offer.model_fields_set - {"currency"}}
-    terms = OfferTerms.model_validate(fields if currency is None else {**fields, "currency": currency})
+    if currency is not None:
+        fields["currency"] = currency
+    terms = OfferTerms.model_validate(fields)
     return project.model_copy(update={"offer": terms})
 
 
@@ -69,14 +79,17 @@ def entered_currency(project: Project) -> str | None:
     if project.catalogue_currency is not None or not project.revisions:
         return project.catalogue_currency
     sent = project.revisions[-1]
-    return sent.currency if sent.asked.offer.currency is None and _has_amounts(sent.asked) else None
+    if sent.asked.offer.currency is None and _has_amounts(sent.asked):
+        return sent.currency
+    return None
 
 
 def with_entered_currency(project: Project, currency: str) -> Project:
     """Return the project with a record that its amounts, if it has any, rest on a catalogue in this currency."""
     recorded = currency if _has_amounts(project) else None
-    is_same = recorded == project.catalogue_currency
-    return project if is_same else project.model_copy(update={"catalogue_currency": recorded})
+    if recorded == project.catalogue_currency:
+        return project
+    return project.model_copy(update={"catalogue_currency": recorded})
 
 
 def in_catalogue_currency(project: Project, currency: str, rates: ExchangeRates) -> Project:
@@ -96,13 +109,14 @@ def in_catalogue_currency(project: Project, currency: str, rates: ExchangeRates)
     if factor is None:
         raise MissingRateFault.asking_for([MissingRate(old, currency, Text("the amounts entered in this project"))])
     rules = {id: float(_multiply(value, factor, CENT)) for id, value in _rule_amounts(project).items()}
-    own = project.offer.currency
+    offer_currency = project.offer.currency
     try:
-        if own is None or own.code == old:
+        if offer_currency is None or offer_currency.code == old:
             terms = _converted(with_currency(project, None).offer, factor)
         else:
-            rebased = validated_copy(own, rate=_multiply(own.rate, 1 / factor, _RATE_STEP))
-            terms = with_currency(project, None if own.code == currency else rebased).offer
+            rate = _multiply(offer_currency.rate, 1 / factor, _RATE_STEP)
+            rebased = validated_copy(offer_currency, rate=rate)
+            terms = with_currency(project, _unless_catalogue_currency(rebased, currency)).offer
     except ValidationError as error:
         raise InputFault(_TOO_LARGE) from error
     return project.model_copy(update={"offer": terms, "rules": project.rules | rules, "catalogue_currency": currency})
@@ -117,7 +131,8 @@ def at_prices_of(project: Project, assessment: Assessment) -> Project:
 def describe_conversion(before: Project, currency: str, rates: ExchangeRates) -> Text | None:
     """Say at which rate :func:`in_catalogue_currency` converts a project's amounts, if it does."""
     old = entered_currency(before) or currency
-    if (rate := before.offer.with_own_rate(rates, old).between(old, currency)) is None:
+    rate = before.offer.with_own_rate(rates, old).between(old, currency)
+    if rate is None:
         return None
     text = Text("The amounts entered in this project were converted to {new} at 1 {source} = {rate:exact} {target}.")
     return text.filled(new=currency, source=rate.source, rate=rate.rate, target=rate.target)
@@ -128,7 +143,9 @@ def in_offer_currency(offer: Offer, amount: Decimal | int, currency: str, step: 
     if currency == offer.currency:
         return _multiply(Decimal(amount), Fraction(1), step)
     factor = offer.assessment.known_rates.factor(currency, offer.assessment.catalogue_currency or currency)
-    return None if factor is None else _multiply(Decimal(amount), factor * _rate(offer.exchange), step)
+    if factor is None:
+        return None
+    return _multiply(Decimal(amount), factor * _rate(offer.exchange), step)
 
 
 def convert_kwh_price(offer: Offer, price: Decimal, currency: str) -> Decimal | None:
@@ -161,7 +178,11 @@ def _multiply(amount: Decimal | Fraction, factor: Fraction, step: Decimal) -> De
 
 def _step(name: str) -> Decimal | None:
     """Return the precision of a field if it holds money."""
-    return _KWH_PRICE_STEP if name == "kwh_price" else CENT if name.split("_")[-1] == "net" else None
+    if name == "kwh_price":
+        return _KWH_PRICE_STEP
+    if name.split("_")[-1] == "net":
+        return CENT
+    return None
 
 
 def _amounts(value: object, name: str = "") -> Iterator[Decimal]:
@@ -178,10 +199,17 @@ def _amounts(value: object, name: str = "") -> Iterator[Decimal]:
 def _converted(value: Any, factor: Fraction, name: str = "") -> Any:
     """Return a model with all its amounts multiplied; fields that are unset stay so."""
     if isinstance(value, Decimal):
-        return _multiply(value, factor, step) if factor != 1 and (step := _step(name)) else value
+        step = _step(name)
+        if step is None or factor == 1:
+            return value
+        return _multiply(value, factor, step)
     if isinstance(value, tuple):
         return tuple(_converted(item, factor) for item in value)
     if not isinstance(value, BaseModel):
         return value
-    changes = {field: new for field, old in value if (new := _converted(old, factor, field)) != old}
+    changes = {}
+    for field, old in value:
+        new = _converted(old, factor, field)
+        if new != old:
+            changes[field] = new
     return validated_copy(value, **changes) if changes else value

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from decimal import Decimal
 
 from wizard.engine.bill.pricing import OfferPrices
 from wizard.engine.search.ranking import apply_budget
@@ -82,9 +83,12 @@ def customer_project(project: Project, lines: Sequence[PricedLine] = ()) -> Proj
 
 def _without_vendor_data(project: Project, lines: Sequence[PricedLine] = ()) -> Project:
     revisions = tuple(_customer_revision(revision) for revision in project.revisions)
-    offer = _customer_terms(_fix_derived_prices(_fix_server_prices(project.offer, lines), lines))
-    project = with_answer(project, "unnamed_designs", None) if project.unnamed_designs else project
-    return project.model_copy(update={"offer": offer, "revisions": revisions, "handover": {}})
+    terms = _fix_server_prices(project.offer, lines)
+    terms = _fix_derived_prices(terms, lines)
+    terms = _customer_terms(terms)
+    if project.unnamed_designs:
+        project = with_answer(project, "unnamed_designs", None)
+    return project.model_copy(update={"offer": terms, "revisions": revisions, "handover": {}})
 
 
 def without_vm_list(project: Project, known_names: Iterable[str] = ()) -> Project:
@@ -94,11 +98,14 @@ def without_vm_list(project: Project, known_names: Iterable[str] = ()) -> Projec
     """
     imported = imported_names(project).union(known_names)
     workload = with_vm_aliases(project.workload, vm_aliases(project.workload, imported))
-    changes: dict[str, object] = {} if workload is project.workload else {"workload": workload}
+    changes: dict[str, object] = {}
+    if workload is not project.workload:
+        changes["workload"] = workload
     if project.inventory is not None:
-        changes["inventory"] = (
-            project.inventory.without_names(project.workload.groups) if project.uses_inventory else None
-        )
+        if project.uses_inventory:
+            changes["inventory"] = project.inventory.without_names(project.workload.groups)
+        else:
+            changes["inventory"] = None
     if any(group.members for group in workload.groups):
         groups = tuple(group.model_copy(update={"members": ()}) for group in workload.groups)
         changes["workload"] = workload.model_copy(update={"groups": groups})
@@ -123,32 +130,35 @@ def without_seller_waivers(project: Project, findings: Iterable[Finding]) -> Pro
 def _customer_revision(revision: Revision) -> Revision:
     """Return a sent revision without vendor-only figures; prices derived from them are fixed as sent."""
     terms = revision.asked.offer
-    derived = any(
+    has_derived_prices = any(
         pricing.markup_percent is not None or pricing.margin_percent is not None
         for pricing in (terms, *terms.groups, *terms.edits, *terms.positions, *terms.server_prices)
     )
-    fix_prices = derived or not terms.show_discounts
-    prices = {(sent.key, sent.location): _sent_price_fields(sent) for sent in revision.positions if fix_prices}
-    if fix_prices and terms.server_prices:  # the sent positions have these prices as well
-        terms = terms.model_copy(update={"server_prices": ()})
+    prices = {}
+    if has_derived_prices or not terms.show_discounts:
+        prices = {(sent.key, sent.location): _sent_price_fields(sent) for sent in revision.positions}
+        if terms.server_prices:  # the sent positions have these prices as well
+            terms = terms.model_copy(update={"server_prices": ()})
     fixed = revision.asked.model_copy(update={"offer": _override_prices(terms, prices)})
     # The sent files and the evaluated result stay with the vendor.
     return revision.model_copy(update={"asked": _without_vendor_data(fixed), "files": (), "result": ""})
 
 
 def _sent_price_fields(sent: SentPosition) -> dict[str, object]:
-    price: dict[str, object] = {"unit_net": sent.unit_net, "list_net": None, **NO_ITEM_DISCOUNT}
-    return price | {"quantity": sent.quantity} if sent.kind == "lump-sum" else price
+    price = _fixed_price_fields(sent.unit_net)
+    if sent.kind == "lump-sum":
+        price["quantity"] = sent.quantity
+    return price
+
+
+def _fixed_price_fields(unit_net: Decimal) -> dict[str, object]:
+    return {"unit_net": unit_net, "list_net": None, **NO_ITEM_DISCOUNT}
 
 
 def _fix_derived_prices(terms: OfferTerms, lines: Sequence[PricedLine]) -> OfferTerms:
     hide_discounts = not terms.show_discounts
-    prices: dict[_KeyAndLocation, dict[str, object]] = {
-        (priced.line.key, priced.line.location): {
-            "unit_net": priced.unit_net,
-            "list_net": None,
-            **NO_ITEM_DISCOUNT,
-        }
+    prices = {
+        (priced.line.key, priced.line.location): _fixed_price_fields(priced.unit_net)
         for priced in lines
         if _has_derived_price(priced, hide_discounts=hide_discounts)
     }
@@ -178,7 +188,9 @@ def _fix_server_prices(terms: OfferTerms, lines: Sequence[PricedLine]) -> OfferT
             "contents": tuple(PricedPart(part=part.part, count=part.count) for part in price.contents),
             "unit_net": selling.listed_net if terms.show_discounts else selling.unit_net,
             "selling_discount_percent": price.selling_discount_percent if terms.show_discounts else None,
-            **dict.fromkeys(("purchase_net", "markup_percent", "margin_percent")),
+            "purchase_net": None,
+            "markup_percent": None,
+            "margin_percent": None,
         }
         if selling.unit_net is not None:
             fixed.append(price.model_copy(update=changes))
@@ -192,20 +204,28 @@ def _prices_by_edit(
     common: dict[str, dict[str, object]] = {}
     local: dict[str, dict[str, object]] = {}
     for (key, location), price in prices.items():
-        own = share_key(key, location) if "/" in key and not is_server_share(key) else key
+        local_key = key
+        if "/" in key and not is_server_share(key):  # only the key of a sized line has a slash
+            local_key = share_key(key, location)
         has_own_terms = can_be_share(key, location) and any(
-            edits.get(name, NO_EDIT).sets_price_terms for name in (own, share_key(own, location))
+            edits.get(name, NO_EDIT).sets_price_terms for name in (local_key, share_key(local_key, location))
         )
         is_lump_sum = "quantity" in price and key != base_key(key)
-        if has_own_terms or is_lump_sum or common.setdefault(base_key(key), price) != price:
-            local[own] = price
+        if has_own_terms or is_lump_sum:
+            local[local_key] = price
+            continue
+        # The first location sets the common price.
+        common_price = common.setdefault(base_key(key), price)
+        if price != common_price:
+            local[local_key] = price
+
     # A discount for all locations must not remain where every one of them overrides it.
-    hidden: dict[str, dict[str, object]] = {
-        name: NO_ITEM_DISCOUNT
-        for key in local
-        for name in (base_key(key), without_server_number(key))
-        if name in edits and hide_discounts
-    }
+    hidden: dict[str, dict[str, object]] = {}
+    if hide_discounts:
+        for key in local:
+            for general_key in (base_key(key), without_server_number(key)):
+                if general_key in edits:
+                    hidden[general_key] = NO_ITEM_DISCOUNT
     return hidden | common | local
 
 
@@ -229,8 +249,10 @@ def _customer_terms(terms: OfferTerms) -> OfferTerms:
     def cleared_fields(pricing: Pricing) -> dict[str, object]:
         return {name: value for name, value in _VENDOR_PRICE_FIELDS.items() if name in type(pricing).model_fields}
 
-    if not terms.costs.is_confirmed and (costs := terms.costs.without_business_case()) != terms.costs:
-        terms = terms.model_copy(update={"costs": costs})
+    if not terms.costs.is_confirmed:
+        costs = terms.costs.without_business_case()
+        if costs != terms.costs:
+            terms = terms.model_copy(update={"costs": costs})
     return terms.model_copy(
         update={
             **cleared_fields(terms),
@@ -263,11 +285,11 @@ def customer_assessment(assessment: Assessment, solution: Solution, *, show_budg
     if at_cost_ids or (visible.exploration is not None and visible.exploration.at_cost):
         visible = replace(visible, exploration=None)
     if at_cost_ids:
-        others = at_cost_ids - {solution}
-        topologies = (
-            replace(topology, ranking=None, design=None if topology.id in others else topology.design)
-            for topology in visible.topologies
-        )
+        hidden_ids = at_cost_ids - {solution}
+        topologies = []
+        for topology in visible.topologies:
+            design = None if topology.id in hidden_ids else topology.design
+            topologies.append(replace(topology, ranking=None, design=design))
         visible = replace(visible, topologies=tuple(topologies))
     assumptions = tuple(
         replace(assumption, saves=None) if assumption.saves is not None else assumption
@@ -290,7 +312,10 @@ def _customer_existing(existing: ExistingAssessment, solution: Solution) -> Exis
         for extension in existing.ways
         if (extension.chosen and solution == EXTENSION_SOLUTION) or not _has_at_cost_lines(extension)
     ]
-    return replace(existing, extension=next(iter(extensions), None), others=tuple(extensions[1:]))
+    if not extensions:
+        return replace(existing, extension=None, others=())
+    first, *others = extensions
+    return replace(existing, extension=first, others=tuple(others))
 
 
 def check_omitted_comparisons(assessment: Assessment, offered: Design) -> Iterator[Remark]:
@@ -314,23 +339,27 @@ def _without_budget(assessment: Assessment) -> Assessment:
     """Return the assessment as if no budget were set. Rules that it relaxed appear as waived."""
     if assessment.budget_relaxation is not None:
         assessment = assessment.with_designs(_without_budget_causes)
+    topologies = []
+    for topology in assessment.topologies:
+        if topology.verdict is Verdict.OVER_BUDGET:
+            topology = replace(topology, missing_net=None, verdict=Verdict.FITS)
+        topologies.append(topology)
+    assumptions = tuple(
+        replace(assumption, key=assumption.key.removeprefix("budget."))
+        for assumption in assessment.assumptions
+        if assumption.key != "budget.net"
+    )
+    exploration = assessment.exploration
+    if exploration is not None:
+        exploration = _exploration_without_budget(exploration)
     return replace(
         assessment,
         budget_relaxation=None,
         budget_net=None,
         recommendation=assessment.choice or assessment.recommendation,
-        topologies=tuple(
-            replace(topology, missing_net=None, verdict=Verdict.FITS)
-            if topology.verdict is Verdict.OVER_BUDGET
-            else topology
-            for topology in assessment.topologies
-        ),
-        assumptions=tuple(
-            replace(assumption, key=assumption.key.removeprefix("budget."))
-            for assumption in assessment.assumptions
-            if assumption.key != "budget.net"
-        ),
-        exploration=None if assessment.exploration is None else _exploration_without_budget(assessment.exploration),
+        topologies=tuple(topologies),
+        assumptions=assumptions,
+        exploration=exploration,
     )
 
 

@@ -66,10 +66,14 @@ def grid_rows(offer: Offer) -> tuple[GridRow, ...]:
     costs = {cost.position: cost for cost in offer.costing.lines} if offer.costing else {}
     builds = {build.key: build for build in find_builds(offer.sized.bill, offer.project.offer)}
     rows = list[GridRow]()
-    for block in (block for section in bill_sections(offer) for block in section.blocks):
-        is_server = block.server is not None and len(block.lines) > 1
-        items = tuple(_item_row(line, costs.get(line.position), offer, is_part=is_server) for line in block.lines)
-        rows += [_server_row(block, items, builds.get(block.lines[0].key))] if is_server else items
+    for section in bill_sections(offer):
+        for block in section.blocks:
+            is_server = block.server is not None and len(block.lines) > 1
+            items = tuple(_item_row(line, costs.get(line.position), offer, is_part=is_server) for line in block.lines)
+            if is_server:
+                rows.append(_server_row(block, items, builds.get(block.lines[0].key)))
+            else:
+                rows += items
     return tuple(rows)
 
 
@@ -82,25 +86,42 @@ def all_rows(rows: Sequence[GridRow]) -> Iterator[GridRow]:
 
 def _item_row(line: OfferLine, cost: LineCost | None, offer: Offer, *, is_part: bool) -> GridRow:
     if not line.priced or line.group == KEPT_HEADING or line.in_server_price:
-        total = line.net if line.kind == "subtotal" and not line.dropped else None
-        return GridRow(line.key, line, line.quantity or None, None, None, None, total, None, is_part=is_part)
+        return _unpriced_row(line, is_part=is_part)
     selling = cost.price if cost and line.kind != "lump-sum" else None
-    before, discount = (
-        (selling.before_net, selling.discount_percent) if selling else (line.list_net, line.discount_percent)
-    )
-    price = line.unit_net if before is None else before
+    if selling:
+        before_discount = selling.before_net
+        discount = selling.discount_percent
+    else:
+        before_discount = line.list_net
+        discount = line.discount_percent
+    price = line.unit_net if before_discount is None else before_discount
     purchase = cost.purchase_net if cost else None
     return GridRow(
-        line.key,
-        line,
-        line.quantity,
-        purchase,
-        None if line.on_request else price,
-        discount or None,
-        None if line.on_request else line.net,
-        _margin(purchase, line.unit_net),
+        key=line.key,
+        line=line,
+        quantity=line.quantity,
+        cost=purchase,
+        price=None if line.on_request else price,
+        discount_percent=discount or None,
+        total=None if line.on_request else line.net,
+        margin_percent=_margin(purchase, line.unit_net),
         is_example=offer.has_example_price(line) or line.price_estimated or line.on_request,
         is_below_floor=bool(cost and cost.below_floor and cost.cost_net),
+        is_part=is_part,
+    )
+
+
+def _unpriced_row(line: OfferLine, *, is_part: bool) -> GridRow:
+    is_subtotal = line.kind == "subtotal" and not line.dropped
+    return GridRow(
+        key=line.key,
+        line=line,
+        quantity=line.quantity or None,
+        cost=None,
+        price=None,
+        discount_percent=None,
+        total=line.net if is_subtotal else None,
+        margin_percent=None,
         is_part=is_part,
     )
 
@@ -116,15 +137,20 @@ def _server_row(block: BillBlock, parts: tuple[GridRow, ...], build: ServerBuild
     cost = _per_server(costed, attrgetter("cost"))
     price = _per_server(sold, attrgetter("price"))
     net = _per_server(sold, attrgetter("line.unit_net"))
+    discount = None
+    if net is not None and price:
+        discount = to_cents(100 - 100 * net / price)
+    one_off_lines = [line for line in block.lines if line.counted and line.priced and line.per == "once"]
+    costed_net = _per_server(costed, attrgetter("line.unit_net"))
     return GridRow(
-        f"server:{first.key}",
-        first,
-        Decimal(block.server.count),
-        cost,
-        price,
-        to_cents(100 - 100 * net / price) or None if net is not None and price else None,
-        sum((line.net for line in block.lines if line.counted and line.priced and line.per == "once"), ZERO),
-        _margin(cost, _per_server(costed, attrgetter("line.unit_net"))),
+        key=f"server:{first.key}",
+        line=first,
+        quantity=Decimal(block.server.count),
+        cost=cost,
+        price=price,
+        discount_percent=discount or None,
+        total=sum((line.net for line in one_off_lines), ZERO),
+        margin_percent=_margin(cost, costed_net),
         is_example=any(part.is_example for part in parts if part.line.counted),
         is_below_floor=any(part.is_below_floor for part in sold),
         block=block,
@@ -144,7 +170,9 @@ def _per_server(parts: Sequence[GridRow], amount_of: Callable[[GridRow], Decimal
 
 
 def _margin(cost: Decimal | None, price: Decimal | None) -> Decimal | None:
-    return None if cost is None or not price else to_cents(100 * (price - cost) / price)
+    if cost is None or not price:
+        return None
+    return to_cents(100 * (price - cost) / price)
 
 
 def enter_in_row(project: Project, row: GridRow, rows: Sequence[GridRow], field: str, value: Any, on: date) -> Project:
@@ -164,6 +192,13 @@ def enter_in_row(project: Project, row: GridRow, rows: Sequence[GridRow], field:
         return _enter_margin(project, [row], value)
     if row.block is None or field == "number":
         return enter_value(project, row.line, field, value, on)
+    return _enter_in_server_row(project, row, rows, field, value, on)
+
+
+def _enter_in_server_row(
+    project: Project, row: GridRow, rows: Sequence[GridRow], field: str, value: Any, on: date
+) -> Project:
+    """Change the price of the whole server if it has or gets one; otherwise change each of its parts."""
     builds = server_builds(rows)
     if row.build is not None:
         if field in SERVER_AMOUNTS and _is_sold_as_quoted(row):
@@ -222,9 +257,12 @@ def confirm_shown_prices(project: Project, items: Sequence[GridRow], on: date) -
 
 def include_accessories(project: Project, offer: Offer) -> Project:
     """State that the price of each device includes the accessories that no item covers."""
-    for line in (line for line in offer.lines if line.article.lacks and line.priced and not line.own):
+    for line in offer.lines:
+        if not line.article.lacks or not line.priced or line.own:
+            continue
         stated = getattr(position_terms(project, line), "includes", ())
-        project = change_position(project, line, includes=tuple(dict.fromkeys((*stated, *line.article.lacks))))
+        included = tuple(dict.fromkeys((*stated, *line.article.lacks)))
+        project = change_position(project, line, includes=included)
     return project
 
 
@@ -232,15 +270,14 @@ def servers_without_warranty(offer: Offer) -> list[OfferLine]:
     """Return the servers whose warranty is only estimated, or not known to be part of their price."""
     estimated = {(line.group, line.location, line.server) for line in offer.lines if line.is_estimate and line.counted}
     bill = dict(zip(line_keys(offer.sized.bill), offer.sized.bill, strict=True))
-    servers = []
-    for line in offer.lines:
+
+    def has_estimated_warranty(line: OfferLine) -> bool:
+        if (line.group, line.location, line.server) not in estimated or line.key not in bill:
+            return False
         edit = position_terms(offer.project, line)
-        is_estimated = (line.group, line.location, line.server) in estimated and line.key in bill
-        if line.needs_warranty or (
-            is_estimated and isinstance(edit, SizedEdit) and lacks_warranty(bill[line.key], offer.project.offer, edit)
-        ):
-            servers.append(line)
-    return servers
+        return isinstance(edit, SizedEdit) and lacks_warranty(bill[line.key], offer.project.offer, edit)
+
+    return [line for line in offer.lines if line.needs_warranty or has_estimated_warranty(line)]
 
 
 def include_warranty(project: Project, servers: Sequence[OfferLine]) -> Project:

@@ -21,7 +21,7 @@ from wizard.model.inputs.offer_terms import (
     SizedEdit,
 )
 from wizard.model.inputs.project import Project, Revision
-from wizard.model.parts.article import Article
+from wizard.model.parts.article import Accessory, Article
 from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS
 from wizard.model.results.bill import BillLine
 from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, covering_keys, line_keys, without_server_number
@@ -109,20 +109,27 @@ def _build_lines(revisions: Sequence[Revision], bill: Sequence[BillLine], pricin
     inherited = inherited_amounts(bill, pricing.terms)
     part_keys = _part_keys(bill)
     servers = _priced_servers(revisions, bill, pricing)
-    sized = [
-        _with_share_data(priced, part_keys.get((line.group, line.part), ()), inherited.get(key))
-        for key, line in zip(line_keys(bill), bill, strict=True)
-        for priced in _price_bill_line(key, line, edits, pricing, servers.get(key))
-    ]
+    sized = []
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        for priced in _price_bill_line(key, line, edits, pricing, servers.get(key)):
+            keys_of_part = part_keys.get((line.group, line.part), ())
+            sized.append(_with_share_data(priced, keys_of_part, inherited.get(key)))
     custom = [_price_custom_line(position, pricing) for position in pricing.terms.positions]
+
     lines: list[PricedLine] = []
     for group in OFFER_HEADINGS:
         members = [priced for priced in sized if priced.line.group == group]
         lines += _insert_custom_lines(members, custom, pricing.terms, group)
     by_key = {priced.line.key: priced for priced in lines}
-    numbered = (_at_position(one, by_key) for one in number_positions([priced.line for priced in lines], revisions))
-    linked = _link_alternatives(list(_fill_subtotals(numbered)))
-    return _resolve_accessories(_with_priced_accessories(_with_listed_accessories(linked)))
+    numbered_items = number_positions([priced.line for priced in lines], revisions)
+    lines = [_at_position(numbered, by_key) for numbered in numbered_items]
+
+    # Subtotals and alternatives need the final order and numbers.
+    lines = list(_fill_subtotals(lines))
+    lines = _link_alternatives(lines)
+    lines = _with_listed_accessories(lines)
+    lines = _with_priced_accessories(lines)
+    return _resolve_accessories(lines)
 
 
 def _priced_servers(
@@ -158,19 +165,22 @@ def _has_sent_contents(server: PricedServer, revision: Revision) -> bool:
     lines = server.build.lines
     sent_servers = sent.get(server.build.key, 0)
     servers = lines[server.build.key].quantity
+    # Multiplying crosswise compares the quantities per server without dividing.
     return all(key in sent and sent[key] * servers == line.quantity * sent_servers for key, line in lines.items())
 
 
 def _part_keys(bill: Sequence[BillLine]) -> dict[tuple[str, str], tuple[str, ...]]:
     """Return the base keys of each heading and part that is sold at several locations."""
     lines_by_part: dict[tuple[str, str], list[BillLine]] = {}
-    for line in (line for line in bill if line.location is not None):
-        lines_by_part.setdefault((line.group, line.part), []).append(line)
-    return {
-        part: tuple(dict.fromkeys(base_key(line.key) for line in lines))
-        for part, lines in lines_by_part.items()
-        if len({line.location for line in lines}) > 1
-    }
+    for line in bill:
+        if line.location is not None:
+            lines_by_part.setdefault((line.group, line.part), []).append(line)
+    keys_by_part = {}
+    for part, lines in lines_by_part.items():
+        locations = {line.location for line in lines}
+        if len(locations) > 1:
+            keys_by_part[part] = tuple(dict.fromkeys(base_key(line.key) for line in lines))
+    return keys_by_part
 
 
 def _with_share_data(priced: PricedLine, part_keys: tuple[str, ...], inherited: InheritedAmounts | None) -> PricedLine:
@@ -186,10 +196,12 @@ def _with_listed_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     def completed(priced: PricedLine) -> PricedLine:
         line = priced.line
         article = priced.line.article
-        same_block = (one for one in listed if (one.location, one.server) == (line.location, line.server))
         if article.provides == "warranty":  # its text is its name, and the server states it
             return replace(priced, line=replace(line, article=replace(article, warranty="")))
-        sold = {one.article.provides: one for one in same_block if article.machine and one.quantity >= line.quantity}
+        if not article.machine:
+            return priced
+        same_block = (other for other in listed if (other.location, other.server) == (line.location, line.server))
+        sold = {other.article.provides: other for other in same_block if other.quantity >= line.quantity}
         if not sold:
             return priced
         lacks = tuple(accessory for accessory in article.lacks if accessory not in sold)
@@ -202,11 +214,11 @@ def _with_listed_accessories(lines: list[PricedLine]) -> list[PricedLine]:
 
 def _with_priced_accessories(lines: list[PricedLine]) -> list[PricedLine]:
     """Complete each server whose block has one price for its accessories."""
-    sold = {
-        (line.group, line.location, line.server): line.article.includes
-        for line in (priced.line for priced in lines)
-        if line.completes_server and line.counted and line.article.includes
-    }
+    sold = {}
+    for priced in lines:
+        line = priced.line
+        if line.completes_server and line.counted and line.article.includes:
+            sold[line.group, line.location, line.server] = line.article.includes
 
     def completed(priced: PricedLine) -> PricedLine:
         line = priced.line
@@ -224,26 +236,27 @@ def _resolve_accessories(lines: list[PricedLine]) -> list[PricedLine]:
         for priced in lines
         if isinstance(priced.edit, OwnPosition) and priced.edit.accessory and priced.line.priced
     }
+    if not sold:
+        return lines
     totals: defaultdict[str, Decimal] = defaultdict(Decimal)
     for priced in lines:
         for key in covering_keys(priced.line.key):
             totals[key] += priced.line.quantity
 
+    def is_sold_for_all(line: OfferLine, accessory: Accessory) -> bool:
+        return any(sold.get((key, accessory), 0) >= totals[key] for key in covering_keys(line.key))
+
     def without_sold_accessories(line: OfferLine) -> OfferLine:
-        needed = {key: totals[key] for key in covering_keys(line.key)}
-        lacks = tuple(
-            accessory
-            for accessory in line.article.lacks
-            if all(sold.get((key, accessory), 0) < quantity for key, quantity in needed.items())
-        )
+        lacks = tuple(accessory for accessory in line.article.lacks if not is_sold_for_all(line, accessory))
         return replace(line, article=replace(line.article, lacks=lacks))
 
-    return [replace(priced, line=without_sold_accessories(priced.line)) for priced in lines] if sold else lines
+    return [replace(priced, line=without_sold_accessories(priced.line)) for priced in lines]
 
 
 def _effective_article(listed: Article, edit: SizedEdit) -> Article:
     """Return the catalogue article, overridden by the accessories, part number and text entered for this offer."""
-    if included := tuple(accessory for accessory in listed.lacks if accessory in edit.includes):
+    included = tuple(accessory for accessory in listed.lacks if accessory in edit.includes)
+    if included:
         lacks = tuple(accessory for accessory in listed.lacks if accessory not in included)
         listed = replace(listed, includes=(*listed.includes, *included), lacks=lacks)
     number = edit.number.strip()
@@ -259,28 +272,41 @@ def _insert_custom_lines(
     """Insert a heading's custom positions. Each joins the location and the block of the position that it follows."""
     order = list(sized)
     anchors = {position.id: position.after for position in terms.positions}
-    for priced in (priced for priced in custom if priced.line.group == group):
+    for priced in custom:
+        if priced.line.group != group:
+            continue
         after = anchors[priced.line.key]
-        keys = [other.line.key for other in order]
-        index = 0
-        server = None
-        if after in keys:
-            index = keys.index(after) + 1
-            server = order[index - 1].line.server
-        elif shares := [other.line for other in order if without_server_number(other.line.key) == after]:
-            index = max(n for n, other in enumerate(order, start=1) if other.line.location == shares[0].location)
-        elif priced.line.kind == "subtotal":
-            index = len(order)
-        if index:
-            before = order[index - 1].line
-            line = replace(priced.line, location=before.location, location_count=before.location_count, server=server)
-            priced = replace(priced, line=line)
-        order.insert(index or len(order), priced)
+        index = _predecessor_index(order, priced.line, after)
+        if index is None:
+            order.append(priced)
+            continue
+        before = order[index].line
+        server = before.server if before.key == after else None
+        line = replace(priced.line, location=before.location, location_count=before.location_count, server=server)
+        order.insert(index + 1, replace(priced, line=line))
     return order
 
 
+def _predecessor_index(order: Sequence[PricedLine], custom: OfferLine, after: str | None) -> int | None:
+    """Return the index of the position that a custom one follows, if it follows any; ``after`` is the wanted key."""
+    lines = [priced.line for priced in order]
+    keys = [line.key for line in lines]
+    if after in keys:
+        return keys.index(after)
+    shares = [line for line in lines if without_server_number(line.key) == after]
+    if shares:
+        # The wanted line is split by server type, so the position follows everything at that location.
+        return max(index for index, line in enumerate(lines) if line.location == shares[0].location)
+    if custom.kind == "subtotal" and lines:
+        return len(lines) - 1
+    return None
+
+
 def _at_position(numbered: NumberedItem, present: Mapping[str, PricedLine]) -> PricedLine:
-    priced = _dropped_line(numbered.item) if isinstance(numbered.item, SentItem) else present[numbered.item.key]
+    if isinstance(numbered.item, SentItem):
+        priced = _dropped_line(numbered.item)
+    else:
+        priced = present[numbered.item.key]
     line = replace(priced.line, position=numbered.position, in_location_section=numbered.in_location_section)
     return replace(priced, line=line)
 
@@ -291,7 +317,8 @@ def _fill_subtotals(lines: Iterable[PricedLine]) -> Iterator[PricedLine]:
     for priced in lines:
         line = priced.line
         if line.kind == "subtotal" and not line.dropped:
-            priced = replace(priced, line=replace(line, net=sums.pop((line.section, line.group, line.per), ZERO)))
+            subtotal = sums.pop((line.section, line.group, line.per), ZERO)
+            priced = replace(priced, line=replace(line, net=subtotal))
         elif line.counted:
             sums[line.section, line.group, line.per] += line.net
         yield priced
@@ -301,12 +328,22 @@ def _link_alternatives(lines: list[PricedLine]) -> list[PricedLine]:
     """Give each alternative the number of its base; a base key stands for that line at every location."""
     result = []
     for priced in lines:
-        if priced.line.kind == "alternative" and (key := priced.edit.base):
-            exact = [one.line.position for one in lines if key in (one.line.key, without_server_number(one.line.key))]
-            if bases := exact or [other.line.position for other in lines if base_key(other.line.key) == key]:
-                priced = replace(priced, line=replace(priced.line, base=bases[0], further_bases=tuple(bases[1:])))
+        if priced.line.kind == "alternative" and priced.edit.base:
+            bases = _base_positions(lines, priced.edit.base)
+            if bases:
+                line = replace(priced.line, base=bases[0], further_bases=tuple(bases[1:]))
+                priced = replace(priced, line=line)
         result.append(priced)
     return result
+
+
+def _base_positions(lines: Sequence[PricedLine], key: str) -> list[str]:
+    """Return the numbers of the positions with this key, or else of all its shares."""
+    offer_lines = [priced.line for priced in lines]
+    exact = [line.position for line in offer_lines if key in (line.key, without_server_number(line.key))]
+    if exact:
+        return exact
+    return [line.position for line in offer_lines if base_key(line.key) == key]
 
 
 def _dropped_line(item: SentItem) -> PricedLine:
@@ -328,7 +365,7 @@ def _dropped_line(item: SentItem) -> PricedLine:
         dropped=True,
         location=sent.location,
     )
-    return PricedLine(line, None, None, None, NO_EDIT)
+    return PricedLine(line, list_net=None, purchase_net=None, sized_quantity=None, edit=NO_EDIT)
 
 
 def _price_bill_line(
@@ -353,14 +390,14 @@ def _price_bill_line(
     else:
         installed = edit.model_copy(update={"quantity": Decimal(line.quantity)}) if surplus else edit
         yield replace(_price_installed(key, line, installed, pricing, server), edit=edit)
-        priced = _price_sized_line(spares_key, line, _spares_edit(edit, edits.get(spares_key), spares), pricing)
-        text = priced.line.text if edits.get(spares_key, NO_EDIT).text else Text("Spare: {part}", part=priced.line.text)
+        spares_edit = edits.get(spares_key)
+        priced = _price_sized_line(spares_key, line, _spares_terms(edit, spares_edit, spares), pricing)
+        text = priced.line.text
+        if spares_edit is None or not spares_edit.text:
+            text = Text("Spare: {part}", part=text)
         purpose = Text("Not installed, and not included in any figure")
-        yield replace(
-            priced,
-            line=replace(priced.line, text=text, because=purpose, surplus=surplus, is_upgrade=False),
-            sized_quantity=None,
-        )
+        spares_line = replace(priced.line, text=text, because=purpose, surplus=surplus, is_upgrade=False)
+        yield replace(priced, line=spares_line, sized_quantity=None)
 
 
 def _price_installed(
@@ -384,9 +421,9 @@ def _price_installed(
     return replace(priced, line=offer_line, server=server)
 
 
-def _spares_edit(edit: SizedEdit, own: SizedEdit | None, quantity: Decimal) -> SizedEdit:
+def _spares_terms(installed_edit: SizedEdit, spares_edit: SizedEdit | None, quantity: Decimal) -> SizedEdit:
     """Return the terms of spares: those of the installed parts, unless the spares have their own."""
-    return overlay_edit(edit.model_copy(update={"note": ""}), own, quantity=quantity)
+    return overlay_edit(installed_edit.model_copy(update={"note": ""}), spares_edit, quantity=quantity)
 
 
 def _describe_purpose(line: BillLine, edit: SizedEdit) -> Text:
@@ -400,8 +437,12 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
     list_net = line.list_net if edit.list_net is None else edit.list_net
     purchase = line.purchase_net if edit.purchase_net is None else edit.purchase_net
     sized = line.sized_quantity or line.quantity
-    usual = line.quantity if edit.is_counted else line.quantity or sized
-    quantity = Decimal(usual) if edit.quantity is None else edit.quantity
+    if edit.quantity is not None:
+        quantity = edit.quantity
+    elif edit.is_counted:
+        quantity = Decimal(line.quantity)
+    else:
+        quantity = Decimal(line.quantity or sized)
     price = selling_price(edit, pricing.terms, line.group, list_net, purchase, line.usual_net)
     support, years = _support_terms(edit, pricing, line.group)
     unit_net = to_cents(price.unit_net or ZERO)
@@ -437,10 +478,20 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
     else:
         offer_line = _with_catalogue_price_data(offer_line, line, edit, pricing.on)
     priced = PricedLine(
-        offer_line, list_net, purchase, sized, edit, price.unit_net or ZERO, price.from_purchase, line.at_cost, price
+        line=offer_line,
+        list_net=list_net,
+        purchase_net=purchase,
+        sized_quantity=sized,
+        edit=edit,
+        unit_net=price.unit_net or ZERO,
+        from_purchase=price.from_purchase,
+        at_cost=line.at_cost,
+        price=price,
     )
-    has_price = edit.unit_net is not None or unit_net
-    return _finalise_line(_mark_on_request(priced) if line.on_request and not has_price else priced, pricing)
+    has_price = edit.unit_net is not None or unit_net != 0
+    if line.on_request and not has_price:
+        priced = _mark_on_request(priced)
+    return _finalise_line(priced, pricing)
 
 
 def _with_entered_price_data(line: OfferLine, edit: SizedEdit, on: date) -> OfferLine:
@@ -472,9 +523,10 @@ def _with_catalogue_price_data(line: OfferLine, listed: BillLine, edit: SizedEdi
 
 
 def _price_kept_line(key: str, line: BillLine, edit: SizedEdit, pricing: PricingContext) -> PricedLine:
-    wording = (
-        edit if edit is NO_EDIT else SizedEdit(key=key, **{name: getattr(edit, name) for name in KEPT_EDITABLE_FIELDS})
-    )
+    wording = edit
+    if edit is not NO_EDIT:
+        editable_fields = {name: getattr(edit, name) for name in KEPT_EDITABLE_FIELDS}
+        wording = SizedEdit(key=key, **editable_fields)
     return _clear_price_metadata(_price_sized_line(key, line, wording, pricing))
 
 
@@ -523,9 +575,15 @@ def _price_custom_line(position: OwnPosition, pricing: PricingContext) -> Priced
         price_source=position.price_source,
         price_stale=position.valid_until is not None and pricing.on > position.valid_until,
     )
-    base_prices = position.list_net, position.purchase_net
     priced = PricedLine(
-        offer_line, *base_prices, None, position, price.unit_net or ZERO, price.from_purchase, price=price
+        line=offer_line,
+        list_net=position.list_net,
+        purchase_net=position.purchase_net,
+        sized_quantity=None,
+        edit=position,
+        unit_net=price.unit_net or ZERO,
+        from_purchase=price.from_purchase,
+        price=price,
     )
     return _finalise_line(priced, pricing)
 
@@ -541,10 +599,13 @@ def _support_terms(terms: PositionTerms, pricing: PricingContext, group: str) ->
 def _vat_rate(terms: PositionTerms, pricing: PricingContext, group: str) -> Decimal:
     if pricing.terms.reverse_charge:
         return ZERO
+    if terms.vat_percent is not None:
+        return terms.vat_percent
     heading = pricing.group_terms(group)
-    for percent in (terms.vat_percent, None if heading is None else heading.vat_percent, pricing.terms.vat_percent):
-        if percent is not None:
-            return percent
+    if heading is not None and heading.vat_percent is not None:
+        return heading.vat_percent
+    if pricing.terms.vat_percent is not None:
+        return pricing.terms.vat_percent
     return pricing.vat_percent
 
 

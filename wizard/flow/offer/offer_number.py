@@ -27,13 +27,13 @@ def automatic_offer_number(offer: Offer) -> str:
     )
     texts = [(edit.key, edit.text) for edit in offer.project.offer.edits if edit.text]
     texts += ((position.id, position.text) for position in offer.project.offer.positions)
-    lines = [
-        (line.key, line.kind, line.part, line.note, line.quantity.normalize(), line.net, line.support_years)
-        for line in offer.lines
-    ]
-    content = (offer.assessment.fingerprint, offer.topology, terms, offer.vendor, *offer.contact.said, offer.vat.gross)
-    text = "\0".join(map(str, (*content, *texts, *(value for line in lines for value in line))))
-    return _format_number(offer.particulars, offer.date, hashlib.sha256(text.encode(errors="replace")).hexdigest())
+    content: list[object] = [offer.assessment.fingerprint, offer.topology, terms, offer.vendor]
+    content += [*offer.contact.said, offer.vat.gross, *texts]
+    for line in offer.lines:
+        content += [line.key, line.kind, line.part, line.note, line.quantity.normalize(), line.net, line.support_years]
+    text = "\0".join(map(str, content))
+    digest = hashlib.sha256(text.encode(errors="replace")).hexdigest()
+    return _format_number(offer.particulars, offer.date, digest)
 
 
 def random_offer_number(vendor: Particulars, on: date) -> str:
@@ -49,4 +49,5 @@ def with_offer_number(project: Project, number: str) -> Project:
 
 
 def _format_number(vendor: Particulars, on: date, digits: str) -> str:
-    return f"{vendor.number_prefix.strip(' -') or DEFAULT_NUMBER_PREFIX}-{on:%Y}-{digits[:_DIGITS].upper()}"
+    prefix = vendor.number_prefix.strip(" -") or DEFAULT_NUMBER_PREFIX
+    return f"{prefix}-{on:%Y}-{digits[:_DIGITS].upper()}"

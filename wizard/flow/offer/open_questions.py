@@ -23,7 +23,8 @@ def check_open_questions(offer: Offer) -> Iterator[Remark]:
     if not offer.draft or offer.self_assessment:
         return
     transfer = offer.design.licence_transfer
-    if transfer is not None and (products := open_licence_questions(project)):
+    products = open_licence_questions(project)
+    if transfer is not None and products:
         names = join_with_and([Text("{name}", name=_PRODUCT_NAMES[product]) for product in products])
         text = Text(
             "Open question: do today’s licences of {products} move? The offer assumes so. If none do, they cost about "
@@ -32,7 +33,9 @@ def check_open_questions(offer: Offer) -> Iterator[Remark]:
         yield Remark("note", text.filled(products=names, net=transfer.if_none_moves_net, currency=offer.currency))
     if project.offer.costs.is_confirmed and offer.costs is not None and offer.costs.case is None:
         yield Remark("note", Text("The offer has no business case, because none of today’s costs is entered."))
-    for proposal in list_proposals(project.inventory) if project.inventory else ():
+    if project.inventory is None:
+        return
+    for proposal in list_proposals(project.inventory):
         if proposal.is_open:
             yield Remark("note", Text("Open question: {vms}. {why}", vms=proposal.title, why=proposal.reason))
 

@@ -34,7 +34,8 @@ class OptionCalculator:
     def with_difference(self, line: OfferLine, years: int) -> OfferLine:
         """Return an option or alternative line with its effect on the total over ``years``."""
         bases = [self._lines[position] for position in line.bases if position in self._lines]
-        if line.position not in self._lines or line.kind != ("alternative" if bases else "optional"):
+        expected_kind = "alternative" if bases else "optional"
+        if line.position not in self._lines or line.kind != expected_kind:
             return line
         difference = self._difference([line], bases)
         return replace(line, difference_net=difference.total(years))
@@ -42,16 +43,14 @@ class OptionCalculator:
     def _difference(self, taken: Sequence[OfferLine], instead_of: Sequence[OfferLine] = ()) -> NetSums:
         """Return the one-off and yearly difference of taking ``taken`` in place of ``instead_of``."""
         rest = _subtract_sums(self._base_sums, _sum_lines(line for line in instead_of if line.counted))
-        before, after = (_add_sums(rest, _sum_lines(lines)) for lines in (instead_of, taken))
-        rates = {line.vat_percent for line in (*taken, *instead_of)}
-        once, year = (
-            sum(
-                (self._discounted_net(after, rate, per) - self._discounted_net(before, rate, per) for rate in rates),
-                ZERO,
-            )
-            for per in ("once", "year")
-        )
-        return NetSums(once, year)
+        before = _add_sums(rest, _sum_lines(instead_of))
+        after = _add_sums(rest, _sum_lines(taken))
+        once = ZERO
+        yearly = ZERO
+        for rate in {line.vat_percent for line in (*taken, *instead_of)}:
+            once += self._discounted_net(after, rate, "once") - self._discounted_net(before, rate, "once")
+            yearly += self._discounted_net(after, rate, "year") - self._discounted_net(before, rate, "year")
+        return NetSums(once, yearly)
 
     def _discounted_net(self, sums: _SumsByKey, rate: Decimal, per: str) -> Decimal:
         """Return the net sum at one VAT rate after discounts, each rounded as on the bill."""

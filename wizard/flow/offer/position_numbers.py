@@ -54,34 +54,48 @@ def number_positions(lines: Sequence[OfferLine], revisions: Sequence[Revision]) 
         return (location, "") if by_location and location is not None else (None, heading)
 
     known = {section_of(item.position.location, item.heading): item.section for item in removed}
-    for line in sorted(lines, key=lambda line: not line.own):  # a custom position may have moved since it was sent
-        if (item := sent.get(line.key)) is not None and not (line.own and line.location != item.position.location):
+    # A custom position may have moved since it was sent, so sized ones come last and prevail.
+    for line in sorted(lines, key=lambda line: not line.own):
+        item = sent.get(line.key)
+        if item is None:
+            continue
+        has_moved = line.own and line.location != item.position.location
+        if not has_moved:
             known[section_of(line.location, line.group)] = item.section
+
     wanted = {line.key: section_of(line.location, line.group) for line in lines}
-    order = dict.fromkeys(section for key, section in wanted.items() if section in known or key not in sent)
-    used = {item.section for item in (*sent.values(), *removed)}
-    sections = _number_sections(sorted(order, key=lambda section: section[0] is None), known, used)
+    needed = dict.fromkeys(section for key, section in wanted.items() if section in known or key not in sent)
+    locations_first = sorted(needed, key=lambda section: section[0] is None)
+    all_sent = (*sent.values(), *removed)
+    sections = _number_sections(locations_first, known, used={item.section for item in all_sent})
+
     members: dict[int, list[OfferLine | SentItem]] = {}
     for line in lines:
-        members.setdefault(sent[line.key].section if line.key in sent else sections[wanted[line.key]], []).append(line)
+        section = sent[line.key].section if line.key in sent else sections[wanted[line.key]]
+        members.setdefault(section, []).append(line)
     for item in removed:
         members.setdefault(item.section, []).append(item)
-    located = {number for (location, _), number in sections.items() if location is not None}
-    located |= {item.section for item in (*sent.values(), *removed) if by_location and item.position.location}
-    return [
-        NumberedItem(f"{section:02}.{number:04}", member, section in located)
-        for section in sorted(members)
-        for number, member in _number_members(members[section], sent)
-    ]
+
+    location_sections = {number for (location, _), number in sections.items() if location is not None}
+    if by_location:
+        location_sections |= {item.section for item in all_sent if item.position.location}
+    numbered = []
+    for section in sorted(members):
+        for number, member in _number_members(members[section], sent):
+            numbered.append(NumberedItem(f"{section:02}.{number:04}", member, section in location_sections))
+    return numbered
 
 
 def _sent_items(revisions: Iterable[Revision]) -> list[SentItem]:
     items: dict[str, SentItem] = {}
     for revision in revisions:
-        headings = {own.id: own.group for own in revision.asked.offer.positions}
+        custom_headings = {custom.id: custom.group for custom in revision.asked.offer.positions}
         for position in revision.positions:
-            heading = split_key(position.key)[0] if "/" in position.key else headings.get(position.key, "other")
-            items.pop(position.number, None)
+            if "/" in position.key:  # only the key of a sized line has a slash
+                heading = split_key(position.key)[0]
+            else:
+                heading = custom_headings.get(position.key, "other")
+            items.pop(position.number, None)  # so that the items stay in the order in which they were last sent
             items[position.number] = SentItem(position, heading, revision.label)
     return list(items.values())
 
@@ -91,7 +105,9 @@ def _has_location_sections(revision: Revision) -> bool:
     pairs = {(item.section, item.position.location) for item in _sent_items([revision])}
     sections = [section for section, _ in pairs]
     locations = [location for _, location in pairs if location]
-    return bool(locations) and len(set(sections)) == len(sections) and len(set(locations)) == len(locations)
+    has_one_location_per_section = len(set(sections)) == len(sections)
+    has_one_section_per_location = len(set(locations)) == len(locations)
+    return bool(locations) and has_one_location_per_section and has_one_section_per_location
 
 
 def _match_sent_items(
@@ -102,22 +118,27 @@ def _match_sent_items(
     A line continues one whose key differs only in the share: if it was split by location or server type, has only one
     of them left, or its site was renamed.
     """
+    if not items:
+        return {}, []
     headings = {line.key: line.group for line in lines}
     sent = {item.position.key: item for item in items if headings.get(item.position.key) == item.heading}
-    before = {item.position.location for item in items}
-    now = {line.location for line in lines}
-    new: dict[tuple[str, str], list[OfferLine]] = {}
-    for line in (line for line in lines if items and line.key not in sent):
-        new.setdefault((line.group, base_key(line.key)), []).append(line)
+    sent_locations = {item.position.location for item in items}
+    present_locations = {line.location for line in lines}
+    new_lines: dict[tuple[str, str], list[OfferLine]] = {}
+    for line in lines:
+        if line.key not in sent:
+            new_lines.setdefault((line.group, base_key(line.key)), []).append(line)
 
     def continues(line: OfferLine, position: SentPosition) -> bool:
-        is_renamed = position.location not in now and line.location not in before
+        is_renamed = position.location not in present_locations and line.location not in sent_locations
         return is_renamed or None in (position.location, line.location) or line.location == position.location
 
+    unmatched = [item for item in items if sent.get(item.position.key) is not item]
     removed = []
-    for item in [item for item in items if sent.get(item.position.key) is not item]:
-        candidates = new.get((item.heading, base_key(item.position.key)), [])
-        if (successor := next((line for line in candidates if continues(line, item.position)), None)) is None:
+    for item in unmatched:
+        candidates = new_lines.get((item.heading, base_key(item.position.key)), [])
+        successor = next((line for line in candidates if continues(line, item.position)), None)
+        if successor is None:
             removed.append(item)
         else:
             sent[successor.key] = item
@@ -132,8 +153,11 @@ def _number_sections(order: Sequence[_Section], known: Mapping[_Section, int], u
     previous = 0
     for section in order:
         if section not in numbers:
-            numbers[section] = max(taken) + 1 if previous + 1 in taken else previous + 1
-            taken.add(numbers[section])
+            number = previous + 1
+            if number in taken:
+                number = max(taken) + 1
+            numbers[section] = number
+            taken.add(number)
         previous = numbers[section]
     return numbers
 
@@ -145,9 +169,11 @@ def _number_members(
     lines = {member.key: member for member in members if isinstance(member, OfferLine)}
     removed = [member for member in members if isinstance(member, SentItem)]
     known = {key: sent[key].number for key in lines if key in sent}
-    numbers = assign_position_numbers(list(lines), known | {item.position.number: item.number for item in removed})
+    known |= {item.position.number: item.number for item in removed}
+    numbers = assign_position_numbers(list(lines), known)
     pairs: list[tuple[int, OfferLine | SentItem]] = [(numbers[key], line) for key, line in lines.items()]
-    return sorted((*pairs, *((item.number, item) for item in removed)), key=lambda pair: pair[0])
+    pairs += [(item.number, item) for item in removed]
+    return sorted(pairs, key=lambda pair: pair[0])
 
 
 def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highest_used: int = 0) -> dict[str, int]:
@@ -181,7 +207,9 @@ def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highe
         if key not in numbers:
             pending.append(key)
             continue
-        unplaced = _number_between(pending, below, numbers[key], taken, numbers) if numbers[key] > below else pending
+        unplaced = pending
+        if numbers[key] > below:
+            unplaced = _number_between(pending, below, numbers[key], taken, numbers)
         for pending_key in unplaced:
             highest = _number_at_end(pending_key, highest, taken, numbers)
         below = max(below, numbers[key])
@@ -197,7 +225,8 @@ def _number_between(pending: list[str], below: int, above: int, taken: set[int],
     if len(free) < len(pending):
         return pending
     round_numbers = [number for number in free if number % (POSITION_NUMBER_STEP // 2) == 0]
-    free = round_numbers if len(round_numbers) >= len(pending) else free
+    if len(round_numbers) >= len(pending):
+        free = round_numbers
     for index, key in enumerate(pending, start=1):
         numbers[key] = free[len(free) * index // (len(pending) + 1)]
         taken.add(numbers[key])

@@ -87,17 +87,27 @@ def change_position(project: Project, line: OfferLine, **changes: Any) -> Projec
     if line.own:
         return _change_custom_position(_with_shown_proposal(project, line), line.key, changes)
     _refuse_impossible_changes(line, changes)
-    if SHARE_FIELDS & changes.keys() - {"note"}:
-        project = _detach_share(project, line, resets_total="quantity" in changes and changes["quantity"] is None)
+    share_fields = SHARE_FIELDS & changes.keys()
+    if share_fields - {"note"}:
+        resets_quantity = "quantity" in changes and changes["quantity"] is None
+        project = _detach_share(project, line, resets_total=resets_quantity)
     if line.key.endswith(SPARES_SUFFIX) and ("quantity" in changes or changes.get("removed")):
         changes.pop("removed", None)
         project = _set_spares(project, line, changes.pop("quantity", None))
     if "quantity" in changes:
-        quantity = changes["quantity"]
-        changes["sized_quantity"] = None if quantity is None else _sized_quantity(line, _stored_edit(project, line.key))
+        changes["sized_quantity"] = None
+        if changes["quantity"] is not None:
+            changes["sized_quantity"] = _sized_quantity(line, _stored_edit(project, line.key))
+    return _store_changes(project, line, changes)
+
+
+def _store_changes(project: Project, line: OfferLine, changes: Mapping[str, Any]) -> Project:
+    """Store each changed field of a sized position in the edits that hold it."""
     local = _stored_edit(project, share_key(line.key, line.location))
-    if is_server_share(line.key) and (own := _stored_edit(project, line.key)).sets_price_terms:
-        local = own
+    if is_server_share(line.key):
+        server_edit = _stored_edit(project, line.key)
+        if server_edit.sets_price_terms:
+            local = server_edit
     by_key = dict[str, dict[str, Any]]()
     for name, value in changes.items():
         for key in _keys_to_change(line, name, local):
@@ -169,16 +179,20 @@ def _detach_share(project: Project, line: OfferLine, *, resets_total: bool = Fal
     key = line.key.removesuffix(SPARES_SUFFIX)
     if line.inherited is None:
         return project
-    totals = [_stored_edit(project, name) for name in (share_key(key, line.location), base_key(key)) if name != key]
+    general_keys = (share_key(key, line.location), base_key(key))
+    totals = [_stored_edit(project, general_key) for general_key in general_keys if general_key != key]
+
+    quantity = line.inherited.quantity
     total = next((edit for edit in totals if edit.quantity is not None), NO_EDIT)
-    if (quantity := line.inherited.quantity) is not None and total.quantity is not None:
+    if quantity is not None and total.quantity is not None:
         rest = None if resets_total else max(Decimal(0), total.quantity - quantity)
-        project = change_edit(
-            change_edit(project, total.key, quantity=rest, sized_quantity=None), key, quantity=quantity
-        )
+        project = change_edit(project, total.key, quantity=rest, sized_quantity=None)
+        project = change_edit(project, key, quantity=quantity)
+
     total = next((edit for edit in totals if edit.spares), NO_EDIT)
     if total.spares and line.inherited.spares:
-        project = change_edit(change_edit(project, total.key, spares=None), key, spares=total.spares)
+        project = change_edit(project, total.key, spares=None)
+        project = change_edit(project, key, spares=total.spares)
     return project
 
 
@@ -208,7 +222,8 @@ def add_spare(project: Project, line: OfferLine) -> Project:
     """Add one spare part for a hardware position."""
     key = line.key.removesuffix(SPARES_SUFFIX)
     project = _detach_share(project, line)
-    return change_edit(project, key, spares=(_stored_edit(project, key).spares or 0) + Decimal(1))
+    spares = _stored_edit(project, key).spares or 0
+    return change_edit(project, key, spares=spares + Decimal(1))
 
 
 def _sized_quantity(line: OfferLine, edit: SizedEdit) -> int | None:
@@ -236,7 +251,11 @@ def reset_position(project: Project, key: str) -> Project:
 def edit_to_reset(project: Project, line: OfferLine) -> str | None:
     """Return the key of the edit that a reset removes: that of the position's location, else the one for all."""
     local = share_key(line.key, line.location)
-    keys = (*((line.key, local) if is_server_share(line.key) else (local, line.key)), base_key(line.key))
+    # The most specific key comes first.
+    if is_server_share(line.key):
+        keys = (line.key, local, base_key(line.key))
+    else:
+        keys = (local, line.key, base_key(line.key))
     return next((key for key in keys if _stored_edit(project, key) is not NO_EDIT), None)
 
 
@@ -255,9 +274,8 @@ def remove_position(project: Project, line: OfferLine) -> Project:
     """Delete a custom position, or exclude a sized one until :func:`reset_position` is called."""
     if not line.own:
         return change_position(project, line, removed=True)
-    return replace_offer_lists(
-        project, positions=tuple(position for position in project.offer.positions if position.id != line.key)
-    )
+    others = tuple(position for position in project.offer.positions if position.id != line.key)
+    return replace_offer_lists(project, positions=others)
 
 
 def add_position(project: Project, text: str, *, group: OfferGroup = "services", **fields: Any) -> Project:
@@ -269,8 +287,11 @@ def add_position(project: Project, text: str, *, group: OfferGroup = "services",
         If a value is invalid.
     """
     taken = {position.id for position in project.offer.positions}
-    taken |= {position.key for revision in project.revisions for position in revision.positions}
-    number = next(n for n in range(1, len(taken) + 2) if f"own-{n}" not in taken)
+    for revision in project.revisions:
+        taken |= {position.key for position in revision.positions}
+    number = 1
+    while f"own-{number}" in taken:
+        number += 1
     data = {"id": f"own-{number}", "text": text, "group": group, **fields}
     added = _validate_model(OwnPosition, data, "offer.positions")
     return replace_offer_lists(project, positions=(*project.offer.positions, added))
@@ -301,7 +322,8 @@ def add_accessory(
     text = ACCESSORIES[accessory].render(language)
     key = base_key(machine.key)
     fields: dict[str, Any] = {"group": machine.group, "after": machine.key, "quantity": machine.quantity}
-    if len(shares := [line for line in lines if base_key(line.key) == key and line.priced]) > 1:
+    shares = [line for line in lines if base_key(line.key) == key and line.priced]
+    if len(shares) > 1:
         fields |= {"after": key, "quantity": sum(share.quantity for share in shares)}
     return add_position(project, text[0].upper() + text[1:], accessory=accessory, **fields)
 
@@ -313,7 +335,8 @@ def position_terms(project: Project, line: OfferLine) -> PositionTerms:
         return next((position for position in project.offer.positions if position.id == line.key), NO_EDIT)
     if not can_be_share(line.key, line.location):
         return overlay_edit(_stored_edit(project, line.key), None, key=line.key)
-    common, local = (_stored_edit(project, key) for key in (base_key(line.key), share_key(line.key, line.location)))
+    common = _stored_edit(project, base_key(line.key))
+    local = _stored_edit(project, share_key(line.key, line.location))
     if is_server_share(line.key):
         local = overlay_edit(local, _stored_edit(project, line.key))
     return overlay_edit(common, local, key=line.key)
@@ -332,7 +355,7 @@ def change_group(project: Project, group: OfferGroup, **changes: Any) -> Project
     InputFault
         If a value is invalid.
     """
-    groups = {entry.group: entry for entry in project.offer.groups}
+    groups = {heading.group: heading for heading in project.offer.groups}
     terms = _apply_changes(groups.get(group) or GroupTerms(group=group), changes, f"offer.groups.{group}")
     if terms.model_fields_set <= {"group"}:
         groups.pop(group, None)
@@ -396,6 +419,6 @@ def _validate_model(kind: type[BaseModel], data: dict[str, Any], path: str) -> A
     try:
         return kind.model_validate(data)
     except ValidationError as error:
-        raise InputFault(
-            *(Text("{place}.{fault}", place=path, fault=fault) for fault in describe_validation_errors(error, kind))
-        ) from error
+        faults = describe_validation_errors(error, kind)
+        messages = [Text("{place}.{fault}", place=path, fault=fault) for fault in faults]
+        raise InputFault(*messages) from error

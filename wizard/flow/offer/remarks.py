@@ -104,11 +104,9 @@ def check_vendor_and_terms(
         return
     if not terms.vendor.strip():
         yield Remark("blocker", VENDOR_MISSING)
-    texts = [
-        *brand_texts,
-        *(f"{priced.line.text} {priced.line.note}" for priced in lines if priced.line.own or priced.line.edited),
-    ]
-    if any(example in _normalise_text(text) for text in texts for example in _example_sentences()):
+    texts = list(brand_texts)
+    texts += [f"{priced.line.text} {priced.line.note}" for priced in lines if priced.line.own or priced.line.edited]
+    if any(_contains_example_terms(text) for text in texts):
         yield Remark(
             "blocker",
             Text(
@@ -118,12 +116,20 @@ def check_vendor_and_terms(
         )
 
 
+def _contains_example_terms(text: str) -> bool:
+    normalised = _normalise_text(text)
+    return any(sentence in normalised for sentence in _example_sentences())
+
+
 @cache
 def _example_sentences() -> tuple[str, ...]:
     """Return the opening sentences of the example terms; each one asks to be replaced."""
-    texts = (asset_folder(AssetKind.TEMPLATES) / "brand" / "texts").glob("terms.*.txt")
-    first_lines = (path.read_text(encoding="utf-8").splitlines()[0] for path in texts)
-    return tuple(_normalise_text(sentence) for line in first_lines for sentence in line.split(". "))
+    folder = asset_folder(AssetKind.TEMPLATES) / "brand" / "texts"
+    sentences: list[str] = []
+    for path in folder.glob("terms.*.txt"):
+        first_line = path.read_text(encoding="utf-8").splitlines()[0]
+        sentences += first_line.split(". ")
+    return tuple(_normalise_text(sentence) for sentence in sentences)
 
 
 def _normalise_text(text: str) -> str:
@@ -143,7 +149,8 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
         yield level, _UNCONFIRMED_SERVER_TEXTS[priced.server.origin]
         return
     if not line.unit_net and not priced.is_free:
-        yield level if offer.mode == "tender" or line.own else "note", Text("{position}: the price is missing.")
+        missing_level: RemarkLevel = level if offer.mode == "tender" or line.own else "note"
+        yield missing_level, Text("{position}: the price is missing.")
     if not is_binding:
         return
     if line.is_estimate:
@@ -176,43 +183,34 @@ def check_customer_prices(offer: Offer, lines: Sequence[PricedLine], validity: O
     yield from check_warranties(offer)
     yield from check_configured_servers(offer)
     yield from check_repeated_accessories(terms, [priced.line for priced in lines])
-    shortened = validity.first_expiring is not None and validity.until < validity.requested
-    if shortened and validity.first_expiring is not None and terms.mode == "tender" and terms.binding_until is not None:
-        yield Remark(
-            "blocker",
-            Text(
-                "{position}: the price expires before the bid validity period ends, and no reason is given.",
-                position=validity.first_expiring.line.position,
-            ),
-            validity.first_expiring.line.key,
-        )
-    if terms.mode == "tender" and terms.binding_until is None:
+    if terms.mode == "tender":
+        yield from _check_bid_validity(terms, validity)
+
+
+def _check_bid_validity(terms: OfferTerms, validity: OfferValidity) -> Iterator[Remark]:
+    if terms.binding_until is None:
         yield Remark("note", Text("The bid validity date is missing."))
+    elif validity.first_expiring is not None and validity.until < validity.requested:
+        line = validity.first_expiring.line
+        text = Text(
+            "{position}: the price expires before the bid validity period ends, and no reason is given.",
+            position=line.position,
+        )
+        yield Remark("blocker", text, line.key)
 
 
 def check_edits_against_sizing(
     terms: OfferTerms, bill: Sequence[BillLine], lines: Sequence[PricedLine]
 ) -> Iterator[Remark]:
     """Yield a note for each edit that no longer matches the sizing."""
-    known = {
-        name: line
-        for key, line in zip(line_keys(bill), bill, strict=True)
-        for name in (key, base_key(key), share_key(key, line.location))
-    }
-    by_key = {priced.line.key: priced for priced in lines}
-    bases = {*by_key, *map(base_key, by_key), *map(without_server_number, by_key)}
-    unused = [edit for edit in terms.edits if edit.key.removesuffix(SPARES_SUFFIX) not in known]
-    if unused:
-        yield Remark("note", Text("Your changes to items that have left the design apply again if these return."))
-    for edit in terms.edits:
-        if edit.removed and edit not in unused:
-            name = known[edit.key.removesuffix(SPARES_SUFFIX)].text
-            yield Remark("note", Text("You removed this item: {name}", name=name), edit.key)
+    yield from _check_unused_and_removed(terms, bill)
     models = {priced.server.source.contents[0].part for priced in lines if priced.server is not None}
     if any(price.rows and price.contents[0].part not in models for price in terms.server_prices):
         yield Remark(
             "note", Text("The design now has another server model, so your price for the earlier one is not used.")
         )
+    by_key = {priced.line.key: priced for priced in lines}
+    bases = {*by_key, *map(base_key, by_key), *map(without_server_number, by_key)}
     for position in terms.positions:
         if position.base is not None and position.base not in bases:
             yield Remark(
@@ -222,6 +220,20 @@ def check_edits_against_sizing(
             )
     for priced in lines:
         yield from _check_manual_quantity(priced)
+
+
+def _check_unused_and_removed(terms: OfferTerms, bill: Sequence[BillLine]) -> Iterator[Remark]:
+    lines_by_edit_key = {}
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        for edit_key in (key, base_key(key), share_key(key, line.location)):
+            lines_by_edit_key[edit_key] = line
+    unused = [edit for edit in terms.edits if edit.key.removesuffix(SPARES_SUFFIX) not in lines_by_edit_key]
+    if unused:
+        yield Remark("note", Text("Your changes to items that have left the design apply again if these return."))
+    for edit in terms.edits:
+        if edit.removed and edit not in unused:
+            name = lines_by_edit_key[edit.key.removesuffix(SPARES_SUFFIX)].text
+            yield Remark("note", Text("You removed this item: {name}", name=name), edit.key)
 
 
 def _check_manual_quantity(priced: PricedLine) -> Iterator[Remark]:
@@ -282,9 +294,11 @@ def _check_margins(terms: OfferTerms, costs: Costing, free_positions: set[str]) 
     has_reason = bool(terms.margin_reason.strip())
     level: RemarkLevel = "note" if has_reason or terms.mode == "indication" else "blocker"
     for line in costs.lines:
-        if line.counted and line.cost_net and line.position in free_positions and terms.mode != "tender":
+        if not line.counted or not line.cost_net:
+            continue
+        if line.position in free_positions and terms.mode != "tender":
             yield Remark("note", Text("{position}: free of charge, at your own cost.", position=line.position))
-        elif line.counted and line.cost_net and line.paid_net <= line.cost_net:
+        elif line.paid_net <= line.cost_net:
             message = Text(
                 "{position}: sold at or below its purchase price. In a tender this can look like cost shifting.",
                 position=line.position,
@@ -332,10 +346,12 @@ def group_remarks_by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
         values = dict(remark.text.values)
         position = str(values.pop("position", ""))
         positions.setdefault(Text.of(remark.text.template, **values), []).append(position)
-    return tuple(
-        text if numbers == [""] else text.filled(position=_list_positions(numbers))
-        for text, numbers in positions.items()
-    )
+    messages = []
+    for text, numbers in positions.items():
+        if numbers != [""]:  # [""] is a single remark without a position
+            text = text.filled(position=_list_positions(numbers))
+        messages.append(text)
+    return tuple(messages)
 
 
 def _list_positions(numbers: Sequence[str]) -> str | Text:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final, Literal
 
+from wizard.flow.offer.positions import group_terms
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.offer_terms import OwnPosition, RemedyPriceBasis
 from wizard.model.inputs.project import Project
@@ -69,11 +70,8 @@ def _amounts_by_base_key(lines: Iterable[OfferLine]) -> defaultdict[str, Decimal
 def without_remedy_option(project: Project, key: RemedyKey) -> Project:
     """Return the project without the option of a remedy."""
     ids = _position_ids(key)
-    return with_answer(
-        project,
-        "offer.positions",
-        tuple(position for position in project.offer.positions if position.id not in ids) or None,
-    )
+    others = tuple(position for position in project.offer.positions if position.id not in ids)
+    return with_answer(project, "offer.positions", others or None)
 
 
 def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
@@ -81,15 +79,13 @@ def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
     project = trial.before.project
     key = trial.remedy.key
     earlier = {position.id: position for position in project.offer.positions}
-    positions = [
-        earlier[position.id].model_copy(
-            update={name: getattr(position, name) for name in position.model_fields_set - {"text"}}
-        )
-        if position.id in earlier
-        else position
-        for position in _option_positions(trial, language)
-    ]
-    return with_answer(project, "offer.positions", (*without_remedy_option(project, key).offer.positions, *positions))
+    positions = list(without_remedy_option(project, key).offer.positions)
+    for position in _option_positions(trial, language):
+        if position.id in earlier:
+            new_fields = {name: getattr(position, name) for name in position.model_fields_set - {"text"}}
+            position = earlier[position.id].model_copy(update=new_fields)
+        positions.append(position)
+    return with_answer(project, "offer.positions", tuple(positions))
 
 
 def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPosition]:
@@ -99,30 +95,31 @@ def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPos
     lines = [
         line for line in added_lines(before, after) if not (after.has_example_price(line) or line.price_end_assumed)
     ]
+    valid_until = min((line.price_valid_until for line in lines if line.price_valid_until), default=None)
     basis = RemedyPriceBasis(bill=_bill_digest(before), firm=trial.is_firm)
     # The parts are already discounted under their own headings, so offset this heading's discount.
-    remaining_percent = 100 - next(
-        (group.discount_percent or 0 for group in before.project.offer.groups if group.group == _OPTION_HEADING), 0
-    )
+    remaining_percent = 100 - (group_terms(before.project, _OPTION_HEADING).discount_percent or 0)
     note = f"{remedy.effect.render(language)} {remedy.parts.render(language)}"[:_MAX_NOTE_LENGTH]
     for position_id, per in _position_ids(remedy.key).items():
-        if net := _net_before_offer_discount(after, per) - _net_before_offer_discount(before, per):
-            (cost, unknown) = _purchase_cost(before, per)
-            (cost_after, unknown_after) = _purchase_cost(after, per)
-            yield OwnPosition(
-                id=position_id,
-                text=remedy.title.render(language),
-                note=note,
-                kind="optional",
-                group=_OPTION_HEADING,
-                per=per,
-                unit="lump",
-                unit_net=to_cents(net * 100 / (remaining_percent or 100)),
-                purchase_net=cost_after - cost if unknown == unknown_after else None,
-                valid_until=min((line.price_valid_until for line in lines if line.price_valid_until), default=None),
-                priced_for=basis,
-            )
-            note = Text("Annual portion of the option above.").render(language)
+        net = _net_before_offer_discount(after, per) - _net_before_offer_discount(before, per)
+        if not net:
+            continue
+        cost_before, unknown_before = _purchase_cost(before, per)
+        cost_after, unknown_after = _purchase_cost(after, per)
+        yield OwnPosition(
+            id=position_id,
+            text=remedy.title.render(language),
+            note=note,
+            kind="optional",
+            group=_OPTION_HEADING,
+            per=per,
+            unit="lump",
+            unit_net=to_cents(net * 100 / (remaining_percent or 100)),
+            purchase_net=cost_after - cost_before if unknown_before == unknown_after else None,
+            valid_until=valid_until,
+            priced_for=basis,
+        )
+        note = Text("Annual portion of the option above.").render(language)
 
 
 def _net_before_offer_discount(offer: Offer, per: _Period) -> Decimal:
@@ -154,7 +151,8 @@ def _bill_digest(offer: Offer) -> str:
     # More data may fit on the same servers but still cost more at a hosting provider.
     backup = offer.sized.backup or offer.sized.outside_backup
     stored = 0 if backup is None else int(backup.stored.typical_bytes)
-    return hashlib.sha256(repr((sorted(lines), sorted(discounts), offer.currency, stored)).encode()).hexdigest()[:16]
+    content = repr((sorted(lines), sorted(discounts), offer.currency, stored))
+    return hashlib.sha256(content.encode()).hexdigest()[:16]
 
 
 def check_remedy_options(offer: Offer) -> Iterator[Remark]:
@@ -164,7 +162,9 @@ def check_remedy_options(offer: Offer) -> Iterator[Remark]:
         for position in offer.project.offer.positions
         if position.priced_for is not None
     }
-    for line in offer.lines if bases else ():
+    if not bases:
+        return
+    for line in offer.lines:
         if line.key not in bases or not line.priced:
             continue
         if bases[line.key].bill != _bill_digest(offer):

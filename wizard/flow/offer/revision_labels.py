@@ -48,4 +48,6 @@ def release_hardware(project: Project) -> Project:
     """Return the project in which every part is searched again."""
     if project.configuration is None:
         return project
-    return with_next_revision(project, "size-again") if project.revisions else without_stored_hardware(project)
+    if project.revisions:
+        return with_next_revision(project, "size-again")
+    return without_stored_hardware(project)

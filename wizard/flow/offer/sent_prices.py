@@ -19,10 +19,13 @@ def sent_terms(line: OfferLine) -> SentTerms:
 def with_sent_prices(lines: Sequence[PricedLine], revision: Revision) -> tuple[PricedLine, ...]:
     """Return the positions of an unchanged project with the quantities, prices and terms that were sent."""
     positions = {position.key: position for position in revision.positions}
-    return tuple(
-        priced if priced.line.dropped or (sent := positions.get(priced.line.key)) is None else _as_sent(priced, sent)
-        for priced in lines
-    )
+    sent_lines = []
+    for priced in lines:
+        sent = positions.get(priced.line.key)
+        if sent is not None and not priced.line.dropped:
+            priced = _as_sent(priced, sent)
+        sent_lines.append(priced)
+    return tuple(sent_lines)
 
 
 def _as_sent(priced: PricedLine, sent: SentPosition) -> PricedLine:

@@ -39,13 +39,17 @@ def enter_server_value(
     builds = [other.without_shares() for other in builds]
     server = priced_server(project, build, builds)
     old = None if server is None else server.source
-    fields = dict(old or build.new_price(selling_discount_percent=build.edits[build.key].selling_discount_percent))
+    if old is None:
+        discount = build.edits[build.key].selling_discount_percent
+        fields = dict(build.new_price(selling_discount_percent=discount))
+    else:
+        fields = dict(old)
     if field in SERVER_AMOUNTS and value is not None:
         if server is not None and server.origin == "changed":
             # The amounts for the old contents must not pass as typed for the new ones.
             fields |= {"unit_net": None, "purchase_net": server.price.purchase_net}
-        rows = sum(other.heading == build.heading and other.counts == build.counts for other in builds)
-        fields |= {"contents": build.contents, "rows": rows, "price_date": on}
+        equal_builds = [other for other in builds if other.heading == build.heading and other.counts == build.counts]
+        fields |= {"contents": build.contents, "rows": len(equal_builds), "price_date": on}
     if field == "margin_percent" and value is not None:
         if server is None or server.price.purchase_net is None:
             raise InputFault(Text("Enter the cost first: a margin is added to it."))
@@ -60,8 +64,10 @@ def enter_server_value(
 def _replacing(project: Project, old: ServerPrice | None, new: ServerPrice, builds: Sequence[ServerBuild]) -> Project:
     """Store a price in place of another. That one stays for the servers that still have its contents."""
     prices = [price for price in project.offer.server_prices if price != old]
-    if old is not None and old.counts != new.counts and (rows := sum(build.is_priced_by(old) for build in builds)):
-        prices.append(old.model_copy(update={"rows": rows}))
+    if old is not None and old.counts != new.counts:
+        still_priced = [build for build in builds if build.is_priced_by(old)]
+        if still_priced:
+            prices.append(old.model_copy(update={"rows": len(still_priced)}))
     if new.unit_net is not None or new.purchase_net is not None:
         prices.append(new)
     return replace_offer_lists(project, server_prices=tuple(prices))

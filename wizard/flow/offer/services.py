@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
@@ -45,37 +45,59 @@ def estimate_service_days(project: Project, hardware: Configuration, rules: Rule
     Nodes that already run Proxmox VE need neither installation nor migration, unless their cluster is converted.
     """
     clusters = list(zip(hardware.clusters, find_running_clusters(hardware, project, rules), strict=True))
-    installation: Fraction | int = sum(
-        days * branch_count(project, cluster.site)
-        for cluster, running in clusters
-        for days in _cluster_days(cluster, running, rules)
-    )
-    installation += sum(_backup_days(hardware.backup, project, rules))
-    rooms_with_ups = sum(
-        cluster.rooms * branch_count(project, cluster.site) for cluster in hardware.clusters if not cluster.name
-    )
-    installation += rules("services.ups_days") * rooms_with_ups * project.preferences.ups
     is_new_to_proxmox = any(running is None for _, running in clusters)
+    installation = _installation_days(project, hardware, clusters, rules)
     has_other_backup = bool(project.backup_product) or (project.asks_for_backup and not project.allows_backup_server)
     if is_new_to_proxmox and has_other_backup and hardware.backup is None:
         installation += rules("services.backup_days")
     if not installation:
         return {}
+
     rebuilt = [cluster for cluster, running in clusters if running is None or running.converts]
-    rooms = (group.site for cluster in rebuilt if cluster.rooms > 1 for group in cluster.groups)
-    moved_sites = {*(cluster.site or None for cluster in rebuilt), *rooms}
-    main_site = next((site.name for site in project.sites if site.role == "data"), None)
-    groups = with_site_settings_in_groups(project).workload.groups
-    moved = [group for group in groups if {None, group.site or main_site} & moved_sites]
+    moved = _groups_to_migrate(project, rebuilt)
     days = {
         "installation": _round_to_half(installation),
         "migration": _round_to_half(_migration_days(moved, rules)),
         "acceptance": _round_to_half(rules("services.acceptance_days")),
-        "training": _round_to_half(rules("services.training_days") * is_new_to_proxmox),
     }
+    if is_new_to_proxmox:
+        days["training"] = _round_to_half(rules("services.training_days"))
     design = rules("services.design_days") + rules("services.design_days_per_vm") * sum(group.count for group in moved)
     management = (design + Fraction(sum(days.values()))) * rules("services.management_share")
-    return {key: number for key, number in {"design": _round_to_half(design + management), **days}.items() if number}
+    days = {"design": _round_to_half(design + management), **days}
+    return {key: number for key, number in days.items() if number}
+
+
+def _installation_days(
+    project: Project,
+    hardware: Configuration,
+    clusters: Sequence[tuple[ClusterConfiguration, RunningCluster | None]],
+    rules: Rulebook,
+) -> Fraction:
+    """Return the days to install the clusters of all branches, the backup servers and the UPS."""
+    days = Fraction(0)
+    for cluster, running in clusters:
+        days += sum(_cluster_days(cluster, running, rules)) * branch_count(project, cluster.site)
+    days += sum(_backup_days(hardware.backup, project, rules))
+    if project.preferences.ups:
+        unnamed_clusters = [cluster for cluster in hardware.clusters if not cluster.name]
+        rooms = sum(cluster.rooms * branch_count(project, cluster.site) for cluster in unnamed_clusters)
+        days += rules("services.ups_days") * rooms
+    return days
+
+
+def _groups_to_migrate(project: Project, rebuilt: Sequence[ClusterConfiguration]) -> list[GuestGroup]:
+    """Return the VMs at the sites of the clusters that are built or converted."""
+    sites: set[str | None] = set()
+    for cluster in rebuilt:
+        sites.add(cluster.site or None)
+        if cluster.rooms > 1:
+            sites.update(group.site for group in cluster.groups)
+    groups = with_site_settings_in_groups(project).workload.groups
+    if None in sites:  # hardware without a site takes the VMs of every site
+        return list(groups)
+    main_site = next((site.name for site in project.sites if site.role == "data"), None)
+    return [group for group in groups if (group.site or main_site) in sites]
 
 
 def service_days_without_backup(project: Project, hardware: Configuration, rules: Rulebook) -> dict[str, Decimal]:
@@ -100,16 +122,18 @@ def _cluster_days(
 ) -> Iterator[Fraction]:
     builds_cluster = running is None or running.converts
     nodes = sum(group.count for group in hardware.groups if builds_cluster or not group.owned)
-    array = () if hardware.array is None else hardware.array.components()
-    parts = (
-        *array,
-        *(part for group in hardware.groups for part in group.components() if part is not group.subscription),
-    )
-    new_switch_sets = sum(any(not switch.owned for switch in entry.switches) for entry in hardware.switch_sets)
+    parts = [] if hardware.array is None else list(hardware.array.components())
+    for group in hardware.groups:
+        parts += [part for part in group.components() if part is not group.subscription]
+    new_switch_sets = 0
+    for switch_set in hardware.switch_sets:
+        if any(not switch.owned for switch in switch_set.switches):
+            new_switch_sets += 1
     if nodes or new_switch_sets or any(not part.owned for part in parts):
         yield rules("services.installation_days") + nodes * rules("services.node_days")
     has_shared_storage = storage_family(hardware.topology) in ("ceph", "external")
-    if (builds_cluster and has_shared_storage) or (hardware.array is not None and not hardware.array.chassis.owned):
+    has_new_array = hardware.array is not None and not hardware.array.chassis.owned
+    if (builds_cluster and has_shared_storage) or has_new_array:
         yield rules("services.storage_days")
     yield new_switch_sets * rules("services.switch_days")
     if builds_cluster:
@@ -123,7 +147,8 @@ def _backup_days(backup: BackupConfiguration | None, project: Project, rules: Ru
         return
     has_object_store = project.backup is not None and project.backup.s3
     copies = (backup.locations > 1, backup.hosted, has_object_store, backup.tape, backup.removable)
-    yield rules("services.backup_days") + sum(map(bool, copies)) * rules("services.backup_copy_days")
+    copy_count = sum(1 for copy in copies if copy)
+    yield rules("services.backup_days") + copy_count * rules("services.backup_copy_days")
 
 
 def _migration_days(groups: list[GuestGroup], rules: Rulebook) -> Fraction:
@@ -131,7 +156,9 @@ def _migration_days(groups: list[GuestGroup], rules: Rulebook) -> Fraction:
         is_database = any(name.startswith("sql-server") for name in group.software)
         return rules("services.database_hours" if is_database else "services.vm_hours") / rules("services.day_hours")
 
-    return rules("services.migration_days") * bool(groups) + sum(group.count * days_per_vm(group) for group in groups)
+    if not groups:
+        return Fraction(0)
+    return rules("services.migration_days") + sum(group.count * days_per_vm(group) for group in groups)
 
 
 def proposed_day_rate(project: Project) -> Decimal | None:
@@ -148,7 +175,9 @@ def default_day_rate(offer: Offer, partner_rate: Decimal | None, rules: Rulebook
     usual = offer.assessment.catalogue_currency or offer.currency
     if partner_rate is not None:
         return in_offer_currency(offer, partner_rate, currency or usual)
-    return in_offer_currency(offer, to_cents(rule.value), rule.unit if rule.changed_from is None else usual)
+    # The rule's unit is the currency of its bundled value; a changed value is in that of the catalogue.
+    rule_currency = rule.unit if rule.changed_from is None else usual
+    return in_offer_currency(offer, to_cents(rule.value), rule_currency)
 
 
 def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, language: Language) -> ProposedServices:
@@ -165,7 +194,9 @@ def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, 
         position = positions.get(new_id) or next(same_service, None)
         if key in days:
             proposal = ServiceProposal(quantity=days[key], unit_net=rate)
-            position = _with_proposal(position or OwnPosition(id=new_id, text=text, group=group, unit=unit), proposal)
+            if position is None:
+                position = OwnPosition(id=new_id, text=text, group=group, unit=unit)
+            position = _with_proposal(position, proposal)
             positions[position.id] = position
         elif position is None or position.proposed is None:
             continue
@@ -208,11 +239,13 @@ def service_key(position: OwnPosition) -> str | None:
 
 def with_day_rate(project: Project, rate: Decimal) -> Project:
     """Return the project with its proposed services at another day rate, except those that the user has priced."""
-    positions = tuple(
-        _with_proposal(position, validated_copy(position.proposed, unit_net=rate)) if position.proposed else position
-        for position in project.offer.positions
-    )
-    return replace_offer_lists(project, positions=positions)
+    positions = []
+    for position in project.offer.positions:
+        if position.proposed is not None:
+            proposal = validated_copy(position.proposed, unit_net=rate)
+            position = _with_proposal(position, proposal)
+        positions.append(position)
+    return replace_offer_lists(project, positions=tuple(positions))
 
 
 def _with_proposal(position: OwnPosition, proposal: ServiceProposal) -> OwnPosition:
@@ -225,4 +258,6 @@ def _with_proposal(position: OwnPosition, proposal: ServiceProposal) -> OwnPosit
 
 
 def _is_edited(position: OwnPosition) -> bool:
-    return any(getattr(position, name) != value for name, value in position.proposed or ())
+    if position.proposed is None:
+        return False
+    return any(getattr(position, name) != value for name, value in position.proposed)

@@ -38,17 +38,19 @@ class NetSums:
 
 def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[BillGroup, ...]:
     """Group the lines under their headings, with sums and discounts."""
-    by_heading = {key: found for key in OFFER_HEADINGS if (found := tuple(one for one in lines if one.group == key))}
+    by_heading = {}
+    for key in OFFER_HEADINGS:
+        members = tuple(line for line in lines if line.group == key)
+        if members:
+            by_heading[key] = members
     has_locations = any(line.in_location_section for line in lines)
     groups = []
     for number, (key, members) in enumerate(by_heading.items(), start=1):
         heading = next((group for group in terms.groups if group.group == key), None)
-        discounts = calculate_discounts(
-            _line_sums_by_rate(members), None if heading is None else heading.discount_percent
-        )
-        once, year = (
-            _sum_amounts(line.net for line in members if line.counted and line.per == per) for per in ("once", "year")
-        )
+        discount_percent = None if heading is None else heading.discount_percent
+        discounts = calculate_discounts(_line_sums_by_rate(members), discount_percent)
+        once = _sum_amounts(line.net for line in members if line.counted and line.per == "once")
+        yearly = _sum_amounts(line.net for line in members if line.counted and line.per == "year")
         groups.append(
             BillGroup(
                 number=f"{number:02}" if has_locations else members[0].section,
@@ -56,7 +58,7 @@ def build_bill_groups(lines: Sequence[OfferLine], terms: OfferTerms) -> tuple[Bi
                 lines=members,
                 title="" if heading is None else heading.title,
                 once_net=once - _sum_amounts(discount.once_net for discount in discounts),
-                per_year_net=year - _sum_amounts(discount.per_year_net for discount in discounts),
+                per_year_net=yearly - _sum_amounts(discount.per_year_net for discount in discounts),
                 discounts=discounts,
             )
         )
@@ -80,16 +82,19 @@ def calculate_discounts(sums: SumsByRate, percent: Decimal | None) -> tuple[Disc
     """Return the discount amounts for each VAT rate."""
     if not percent:
         return ()
-    return tuple(
-        Discount(percent, rate, to_cents(net.once * percent / HUNDRED), to_cents(net.yearly * percent / HUNDRED))
-        for rate, net in sorted(sums.items())
-    )
+    discounts = []
+    for rate, net in sorted(sums.items()):
+        once = to_cents(net.once * percent / HUNDRED)
+        yearly = to_cents(net.yearly * percent / HUNDRED)
+        discounts.append(Discount(percent=percent, vat_percent=rate, once_net=once, per_year_net=yearly))
+    return tuple(discounts)
 
 
 def offer_discounts(sums: SumsByRate, terms: OfferTerms) -> tuple[Discount, ...]:
     """Return the discount on the whole offer. The rest for a target price goes to the largest one-off amount."""
     discounts = calculate_discounts(sums, terms.discount_percent)
-    if not discounts or not (rest := terms.discount_rest_net):
+    rest = terms.discount_rest_net
+    if not discounts or not rest:
         return discounts
     largest = max(discounts, key=lambda discount: discount.once_net)
     with_rest = replace(largest, once_net=largest.once_net + rest, rest_net=rest)
@@ -117,7 +122,7 @@ def build_vat_lines(sums: SumsByRate, years: int, country: str) -> tuple[VatLine
     for rate, amounts in sorted(sums.items()):
         net = amounts.total(years)
         vat = to_cents(net * rate / HUNDRED)
-        lines.append(VatLine(rate, net, vat, net + vat, country))
+        lines.append(VatLine(percent=rate, net=net, vat=vat, gross=net + vat, country=country))
     return tuple(lines)
 
 
@@ -125,10 +130,13 @@ def total_vat(lines: Sequence[VatLine], country: str, default_percent: Decimal) 
     """Return the VAT of all rates combined."""
     net = _sum_amounts(line.net for line in lines)
     vat = _sum_amounts(line.vat for line in lines)
-    if len(lines) > 1:
-        return VatLine(None, net, vat, net + vat, country)
-    percent = lines[0].percent if lines else default_percent
-    return VatLine(percent, net, vat, net + vat, country)
+    if not lines:
+        percent: Decimal | None = default_percent
+    elif len(lines) == 1:
+        percent = lines[0].percent
+    else:
+        percent = None
+    return VatLine(percent=percent, net=net, vat=vat, gross=net + vat, country=country)
 
 
 def calculate_costing(lines: Sequence[PricedLine], total_net: Decimal, years: int, terms: OfferTerms) -> Costing:
@@ -144,35 +152,56 @@ def calculate_costing(lines: Sequence[PricedLine], total_net: Decimal, years: in
         """Return the share of a position's price left after heading and offer discounts, in ten-thousandths."""
         return (HUNDRED - heading_discounts.get(line.group, ZERO)) * (HUNDRED - (terms.discount_percent or ZERO))
 
-    costs = tuple(
-        (_line_cost(priced, floor, paid_share(priced.line)), paid_share(priced.line))
-        for priced in lines
-        if priced.line.priced and priced.line.group != KEPT_HEADING
-    )
-    counted = [(line, years if line.per == "year" else 1, paid) for line, paid in costs if line.counted]
-    known = [(line, times, paid) for line, times, paid in counted if line.cost_net is not None]
-    cost = _sum_amounts((line.cost_net or ZERO) * times for line, times, _ in known)
-    all_revenue = _sum_amounts(line.net * times * paid for line, times, paid in counted)
-    costed_revenue = _sum_amounts(line.net * times * paid for line, times, paid in known)
+    line_costs = []
+    cost = ZERO
+    all_revenue = ZERO
+    costed_revenue = ZERO
+    unknown = 0
+    for priced in lines:
+        if not priced.line.priced or priced.line.group == KEPT_HEADING:
+            continue
+        share = paid_share(priced.line)
+        line = _line_cost(priced, floor, share)
+        line_costs.append(line)
+        if not line.counted:
+            continue
+        payments = years if line.per == "year" else 1
+        revenue = line.net * payments * share
+        all_revenue += revenue
+        if line.cost_net is None:
+            unknown += 1
+        else:
+            cost += (line.cost_net or ZERO) * payments
+            costed_revenue += revenue
+
+    # The two revenues give only a ratio, which is applied to the offer's rounded total.
     net = to_cents(costed_revenue * total_net / all_revenue) if all_revenue else ZERO
     return Costing(
-        lines=tuple(line for line, _ in costs),
+        lines=tuple(line_costs),
         cost_net=cost,
         net=net,
         margin_net=net - cost,
         margin_percent=_percent_of(net - cost, net),
         floor_percent=floor,
-        unknown=len(counted) - len(known),
+        unknown=unknown,
     )
 
 
 def _line_cost(priced: PricedLine, floor: Decimal | None, paid_share: Decimal) -> LineCost:
     line = priced.line
     purchase = priced.purchase_net
-    cost = None if purchase is None else to_cents(line.quantity * purchase)
-    margin = None if cost is None else line.net - cost
-    share = None if margin is None else _percent_of(margin, line.net)
-    below = margin is not None and (margin < 0 or (floor is not None and (share is None or share < floor)))
+    cost = None
+    margin = None
+    margin_percent = None
+    markup_percent = None
+    is_below_floor = False
+    if purchase is not None:
+        cost = to_cents(line.quantity * purchase)
+        margin = line.net - cost
+        margin_percent = _percent_of(margin, line.net)
+        markup_percent = _percent_of(margin, cost)
+        misses_floor = floor is not None and (margin_percent is None or margin_percent < floor)
+        is_below_floor = margin < 0 or misses_floor
     return LineCost(
         position=line.position,
         text=line.text,
@@ -183,11 +212,11 @@ def _line_cost(priced: PricedLine, floor: Decimal | None, paid_share: Decimal) -
         cost_net=cost,
         net=line.net,
         margin_net=margin,
-        margin_percent=share,
-        markup_percent=None if margin is None or not cost else _percent_of(margin, cost),
+        margin_percent=margin_percent,
+        markup_percent=markup_percent,
         counted=line.counted,
         per=line.per,
-        below_floor=below,
+        below_floor=is_below_floor,
         paid_net=to_cents(line.net * paid_share / HUNDRED**2),
         price=priced.price,
     )

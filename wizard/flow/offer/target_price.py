@@ -37,6 +37,7 @@ def with_target_price(project: Project, target: Decimal, total_of: Callable[[Pro
         raise InputFault(text)
     if target == full:
         return undiscounted
+    # The percentage has two decimals; the rest, up to the exact target, is an amount.
     percent = (100 - 100 * target / full).quantize(_SMALLEST_PERCENT, "ROUND_DOWN")
     discounted = with_discount(project, max(percent, _SMALLEST_PERCENT))
     rest = total_of(discounted) - target
