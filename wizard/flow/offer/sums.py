@@ -171,7 +171,7 @@ def calculate_costing(lines: Sequence[PricedLine], total_net: Decimal, years: in
         if line.cost_net is None:
             unknown += 1
         else:
-            cost += (line.cost_net or ZERO) * payments
+            cost += line.cost_net * payments
             costed_revenue += revenue
 
     # The two revenues give only a ratio, which is applied to the offer's rounded total.
