@@ -33,7 +33,9 @@ _RANGES: Final[Mapping[EntryKind, tuple[int, int]]] = {
     "wave": (1, 999_999),
 }
 _LABEL: Final = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+"""One part of a domain name, such as “pve-01”."""
 _DOMAIN: Final = rf"(?=.{{1,200}}$){_LABEL}(\.{_LABEL})*"
+"""A domain name of at most 200 characters, such as “lab.example.com”."""
 _WINDOWS_DEVICES: Final = re.compile(r"con|prn|aux|nul|(com|lpt)\d")
 """Names are used for files and folders, and Windows reserves these (Microsoft, "Naming Files, Paths, and Namespaces").
 """
@@ -182,11 +184,11 @@ class AddressAllocator:
         """Return a host address. Nodes count up from 1, other machines down from −1, so adding a node moves none."""
         full_size = subnet.prefix.prefixlen <= _FULL_PREFIX_LENGTH
         last = min(subnet.prefix.num_addresses, 256) - 1
-        offset = (
-            (_RESERVED_ADDRESSES if full_size else 1) + number
-            if number > 0
-            else last - _RESERVED_ADDRESSES * full_size + number
-        )
+        if number > 0:
+            start = _RESERVED_ADDRESSES if full_size else 1
+        else:
+            start = last - _RESERVED_ADDRESSES if full_size else last
+        offset = start + number
         return self._register_address(
             f"{owner}.{subnet.network}", group, _NETWORK_TITLES[subnet.network], subnet, offset
         )

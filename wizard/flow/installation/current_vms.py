@@ -137,9 +137,9 @@ def check_fit(
     context = evaluation_context(current.project, sizer.catalogue, sizer.rulebook, offer.date)
     hardware = offer.design.configuration
 
-    def evaluated(one: Answers) -> Design:
-        one = answers_for(hardware, one)
-        return evaluate(hardware, build_context(one, context.catalogue, Ledger(context.rules), context.on))
+    def evaluated(project_answers: Answers) -> Design:
+        hardware_answers = answers_for(hardware, project_answers)
+        return evaluate(hardware, build_context(hardware_answers, context.catalogue, Ledger(context.rules), context.on))
 
     sold, grown = map(evaluated, answers)
     capacity = tuple(_capacity_checks(sold, grown))
@@ -196,6 +196,10 @@ def _cluster_resources(design: Design) -> Iterator[tuple[Text, Text, int, int]]:
         yield Text("Cores after a failure"), _CORES, compute.cores_needed_after_failure, compute.cores_after_failure
         memory = compute.memory_needed_after_failure_bytes, compute.memory_after_failure_bytes
         yield Text("Memory after a failure"), _BYTES, *memory
-    for pool in (storage.pools or (storage,)) if storage.specified else ():
-        name = with_pool_name(stated_medium(pool), Text("Storage")) if storage.pools[1:] else Text("Storage")
+    if not storage.specified:
+        return
+    for pool in storage.pools or (storage,):
+        name = Text("Storage")
+        if len(storage.pools) > 1:
+            name = with_pool_name(stated_medium(pool), name)
         yield name, _BYTES, pool.needed_bytes, pool.usable_bytes

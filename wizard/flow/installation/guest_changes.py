@@ -41,10 +41,10 @@ class LocatedGuest(NamedTuple):
 
 
 _MATCH_KEYS: Final[tuple[Callable[[LocatedGuest], Hashable], ...]] = (
-    lambda one: (one.identity, one.site, *_figures(one.guest.group)),
-    lambda one: (one.identity, *_figures(one.guest.group)),
-    lambda one: (one.identity, one.site),
-    lambda one: one.identity,
+    lambda located: (located.identity, located.site, *_figures(located.guest.group)),
+    lambda located: (located.identity, *_figures(located.guest.group)),
+    lambda located: (located.identity, located.site),
+    lambda located: located.identity,
 )
 """From the closest match to the loosest, so that a typed group's unchanged VMs are paired first."""
 
@@ -63,28 +63,31 @@ def follow_sold_guests(
     """
     partners = _match(sold, current)
     new_ids = count(next_id)
-    names = {one.guest.name for one in sold}
-    numbers = Counter(one.identity for one in sold)
+    names = {located.guest.name for located in sold}
+    numbers = Counter(located.identity for located in sold)
     guests = []
     changes = []
-    for index, one in enumerate(current):
-        if (partner := partners.get(index)) is None:
-            name = one.guest.name
+    for index, located in enumerate(current):
+        partner = partners.get(index)
+        if partner is None:
+            name = located.guest.name
             while name in names:
-                numbers[one.identity] += 1
-                name = f"{one.identity[0] or 'VM'} {numbers[one.identity]}"
+                numbers[located.identity] += 1
+                name = f"{located.identity[0] or 'VM'} {numbers[located.identity]}"
             names.add(name)
-            guest = replace(one.guest, id=next(new_ids), name=name, change=Text("added"))
+            guest = replace(located.guest, id=next(new_ids), name=name, change=Text("added"))
             changes.append(VmChange(name, "added", Text("added")))
         else:
-            differences = list(_differences(partner, one, average_disks))
+            differences = list(_differences(partner, located, average_disks))
             change = join_texts(differences, "; ") if differences else None
             guest_id = partner.guest.id if partner.guest.id > 0 else next(new_ids)
-            guest = replace(one.guest, id=guest_id, name=partner.guest.name, change=change)
-            changes += [VmChange(guest.name, "changed", change)] if change else []
+            guest = replace(located.guest, id=guest_id, name=partner.guest.name, change=change)
+            if change:
+                changes.append(VmChange(guest.name, "changed", change))
         guests.append(guest)
     kept = {partner.guest.id for partner in partners.values()}
-    changes += (VmChange(one.guest.name, "removed", Text("removed")) for one in sold if one.guest.id not in kept)
+    removed = (located.guest for located in sold if located.guest.id not in kept)
+    changes += (VmChange(guest.name, "removed", Text("removed")) for guest in removed)
     return guests, sorted(changes, key=lambda change: change.kind)
 
 
@@ -94,10 +97,14 @@ def _match(sold: Sequence[LocatedGuest], current: Sequence[LocatedGuest]) -> dic
     for key in _MATCH_KEYS:
         taken = {partner.guest.id for partner in partners.values()}
         waiting = dict[Hashable, deque[LocatedGuest]]()
-        for one in (one for one in sold if one.guest.id not in taken):
-            waiting.setdefault(key(one), deque()).append(one)
-        for index, one in enumerate(current):
-            if index not in partners and (candidates := waiting.get(key(one))):
+        for located in sold:
+            if located.guest.id not in taken:
+                waiting.setdefault(key(located), deque()).append(located)
+        for index, located in enumerate(current):
+            if index in partners:
+                continue
+            candidates = waiting.get(key(located))
+            if candidates:
                 partners[index] = candidates.popleft()
     return partners
 

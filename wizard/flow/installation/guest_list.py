@@ -26,6 +26,7 @@ _MAX_NAME_LENGTH: Final = 63
 """The limit of a DNS label; a container uses its name as its host name."""
 _DNS_LABEL: Final = r"[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?"
 _DNS_NAME: Final = re.compile(rf"(?=.{{1,{_MAX_NAME_LENGTH}}}\Z){_DNS_LABEL}(\.{_DNS_LABEL})*")
+"""Labels with dots between them, such as “Web-01.example”."""
 
 
 class _UniqueNames:
@@ -77,24 +78,29 @@ def list_guests(
     if not sold_models:
         return GuestLists([], first_id, [])
     located = _located_guests(clusters, sold_models, project, first_id)
-    sold = [one for guests in located.values() for one in guests]
+    sold = list(chain.from_iterable(located.values()))
     new = [index for index in located if clusters[index].running is None]
     manager_id = first_id + sum(len(located[index]) for index in new)
-    guests = [one.guest for one in sold]
+    guests = [sold_guest.guest for sold_guest in sold]
     changes: list[VmChange] = []
     if current is not None:
-        located = _located_guests(clusters, current[0], project, first_id)
-        stranded = (
-            LocatedGuest(Guest(0, name, group, (), "", False, "", source=source), group.site or "")
-            for group, name, is_member in _named_guests(current[1])
-            for source in [SourceVm(name=name) if is_member else None]
-        )
+        current_models, stranded_groups = current
+        located = _located_guests(clusters, current_models, project, first_id)
+        stranded = _stranded_guests(stranded_groups)
         averages = frozenset(project.inventory.average_disks if project.inventory else ())
         guests, changes = follow_sold_guests(sold, [*chain(*located.values()), *stranded], manager_id + 1, averages)
     listed = guests[: sum(len(located[index]) for index in new)]
     complete = _with_names_and_copy_times(listed, sold_models[0].rules, host_names)
     lists = {index: list(islice(complete, len(located[index]))) for index in new}
     return GuestLists([lists.get(index, []) for index in range(len(clusters))], manager_id, changes)
+
+
+def _stranded_guests(groups: Sequence[GuestGroup]) -> Iterator[LocatedGuest]:
+    """Yield the guests of the groups that no cluster takes."""
+    for group, name, is_member in _named_guests(groups):
+        source = SourceVm(name=name) if is_member else None
+        guest = Guest(id=0, name=name, group=group, nodes=(), pool="", ha=False, target="", source=source)
+        yield LocatedGuest(guest, group.site or "")
 
 
 def _located_guests(
@@ -111,10 +117,24 @@ def _located_guests(
     default_site = default_site_name(project)
 
     def locate(cluster: Installation, guest_id: int, group: GuestGroup, name: str, is_member: bool) -> LocatedGuest:
-        source = (known.get(name) or SourceVm(name=name)) if is_member else None
-        kinds = known[name].obstacles if is_member and name in known else tuple(obstacles.get(name, ()))
-        kinds += undecided.get(name, ()) if is_member else ()
-        guest = Guest(guest_id, names.issue(name), group, (), "", False, "", source=source, obstacles=kinds)
+        source = None
+        kinds = tuple(obstacles.get(name, ()))
+        if is_member:
+            source = known.get(name) or SourceVm(name=name)
+            if name in known:
+                kinds = source.obstacles
+            kinds += undecided.get(name, ())
+        guest = Guest(
+            id=guest_id,
+            name=names.issue(name),
+            group=group,
+            nodes=(),
+            pool="",
+            ha=False,
+            target="",
+            source=source,
+            obstacles=kinds,
+        )
         return LocatedGuest(guest, group.site or default_site or "", cluster.branch)
 
     located: dict[int, list[LocatedGuest]] = {}
@@ -122,8 +142,11 @@ def _located_guests(
         indices = [index for index in range(len(models)) if (clusters[index].running is not None) == is_running]
         named = _guests_of_all_branches([(clusters[index], models[index]) for index in indices])
         for index in indices:
-            own = islice(named, sum(group.count for group in models[index].groups))
-            located[index] = [locate(clusters[index], next(ids), *one) for one in own]
+            guest_count = sum(group.count for group in models[index].groups)
+            located[index] = [
+                locate(clusters[index], next(ids), group, name, is_member)
+                for group, name, is_member in islice(named, guest_count)
+            ]
     return located
 
 
@@ -159,8 +182,11 @@ def _named_guests(groups: Sequence[GuestGroup]) -> Iterator[tuple[GuestGroup, st
             seen[group.name] += 1
             if index < len(group.members) and group.members[index]:
                 yield group, group.members[index], True
-            else:
-                yield group, (group.name or "VM") + f" {seen[group.name]}" * (totals[group.name] > 1), False
+                continue
+            name = group.name or "VM"
+            if totals[group.name] > 1:
+                name += f" {seen[group.name]}"
+            yield group, name, False
 
 
 def _proxmox_names(guests: Sequence[Guest], host_names: Iterable[str]) -> list[str]:

@@ -39,10 +39,16 @@ def with_storage_settings(cluster: Installation, rules: Rulebook) -> Installatio
 def plan_pools(cluster: Installation) -> Iterator[Pool]:
     """Yield the pools; none if the storage is not described."""
     storage = cluster.design.storage
-    for held in (storage.pools or (storage,)) if storage.specified else ():
+    if not storage.specified:
+        return
+    for held in storage.pools or (storage,):
         name = _INSTALLER_STORAGES.get(held.kind, "bulk" if held.medium == "disk" else "guests")
-        pool = Pool(name + ERASURE_SUFFIX * bool(held.erasure), held, None, None)
-        for node, layout in pool.on(cluster.nodes)[:1]:
+        if held.erasure:
+            name += ERASURE_SUFFIX
+        pool = Pool(name, held, drives=None, special=None)
+        nodes_with_drives = pool.on(cluster.nodes)
+        if nodes_with_drives:
+            node, layout = nodes_with_drives[0]
             by_part = {drives.part: drives for drives in node.drives if drives.use != "boot"}
             special = by_part[layout.special[0].part.id] if layout.special else None
             pool = replace(pool, drives=by_part[layout.drives[0].part.id], special=special)
@@ -61,14 +67,20 @@ def plan_backup_targets(
     directions = [(first, second)]
     # A standby cluster must be able to back up while the first location is lost.
     if (backup.offsite == "two-way" or cluster.is_standby) and second and second[0].site in sites - {None}:
-        directions = [*(directions if len(sites) > 1 else ()), (second, first)]
+        if len(sites) > 1:
+            directions.append((second, first))
+        else:
+            directions = [(second, first)]
     for direction, (local, remote) in enumerate(directions):
+        namespace = cluster.name if direction == 0 else f"{cluster.name}_2"
         for number, server in enumerate(local):
             exists = server.running and cluster.running is not None
             copy = remote[number % len(remote)] if remote else None
             for domain in range(1, backup.domains + 1):
-                name = f"pbs{servers.index(server) + 1}" + f"-{domain}" * (backup.domains > 1)
-                yield Target(name, server, f"store{domain}", cluster.name + "_2" * direction, copy, exists)
+                name = f"pbs{servers.index(server) + 1}"
+                if backup.domains > 1:
+                    name += f"-{domain}"
+                yield Target(name, server, store=f"store{domain}", namespace=namespace, copy=copy, exists=exists)
 
 
 def place_guests(cluster: Installation, model: ClusterModel, guests: Sequence[Guest]) -> Installation:
@@ -162,5 +174,8 @@ class _StorageAssigner:
         pools = self._cluster.pools
         if not pools:
             return ""
-        shared = (one for one in pools if one.held.shares_drives and one.held.medium == pools[pool].held.medium)
-        return next(shared, pools[pool]).name if self._is_coded(guest.group) else pools[pool].name
+        chosen = pools[pool]
+        if not self._is_coded(guest.group):
+            return chosen.name
+        shared = (other for other in pools if other.held.shares_drives and other.held.medium == chosen.held.medium)
+        return next(shared, chosen).name

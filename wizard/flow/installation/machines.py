@@ -82,25 +82,27 @@ class MachinePlanner:
             locations = {self._location_key(site.name): Text("{text}", text=site.name) for site in answers.sites}
         if any(location == _OFFSITE for location, _ in self._backup_locations()):
             locations[_OFFSITE] = ENDPOINT_LABELS["site"]
-        if self._first_rooms and any(one.design.quorum.qdevice for one in design.clusters):
+        if self._first_rooms and any(cluster.design.quorum.qdevice for cluster in design.clusters):
             locations[_WITNESS] = Text("Third site")
-        for one in self._instances if design.per_site else ():
-            locations[self._location_key(one.cluster.site, one.branch, one.cluster.cluster)] = Text(
-                "{text}", text=one.label
-            )
+        if design.per_site:
+            for instance in self._instances:
+                key = self._location_key(instance.cluster.site, instance.branch, instance.cluster.cluster)
+                locations[key] = Text("{text}", text=instance.label)
         return locations
 
     def plan_installations(self, running: Sequence[RunningCluster | None]) -> list[Installation]:
         """Name all machines and return the clusters; ``running`` has the state of each cluster of the design."""
-        clusters = [self._plan_installation(one, running[one.number - 1]) for one in self._instances]
-        clusters = clusters or [self._plan_undescribed_cluster()]
+        clusters = [self._plan_installation(instance, running[instance.number - 1]) for instance in self._instances]
+        if not clusters:
+            clusters = [self._plan_undescribed_cluster()]
         servers = list(self._plan_backup_servers())
         headquarters = self._location_key(self._answers.headquarters.name)
         any_running = any(cluster.running for cluster in clusters)
         shared = None
         if any(cluster.design.quorum.qdevice and cluster.tie_breaker is None for cluster in clusters):
             shared = self._plan_qdevice(servers, headquarters, any_running=any_running)
-        if self._design.per_site and not any_running and any(one.location == headquarters for one in clusters):
+        has_cluster_at_headquarters = any(cluster.location == headquarters for cluster in clusters)
+        if self._design.per_site and not any_running and has_cluster_at_headquarters:
             self._add_auxiliary_machine(self._next_slot(headquarters, "manager", "manager", None), "pdm")
         return [
             replace(cluster, qdevice=cluster.tie_breaker or shared) if cluster.design.quorum.qdevice else cluster
@@ -157,7 +159,9 @@ class MachinePlanner:
         hardware = self._design.configuration.clusters[instance.number - 1]
         location = self._location_key(hardware.site, instance.branch, hardware.name)
         is_repeated = instance.cluster.count > 1
-        suffix = f"-s{instance.number}" + f"b{instance.branch}" * is_repeated
+        suffix = f"-s{instance.number}"
+        if is_repeated:
+            suffix += f"b{instance.branch}"
         name = self._cluster_name(location, suffix if location else "")
 
         def add_host(slot: _MachineSlot, label: str, rack: int | None = None) -> Machine:
@@ -170,27 +174,24 @@ class MachinePlanner:
                 if not slot.running or (network.name in _DATA_NETWORKS and running and not running.keeps_storage)
             ]
             interfaces = self._plan_interfaces(slot, ports, design, networks, location)
-            return self._add_machine(slot, f"{name}-{'existing-' * slot.running}{label}", ports, interfaces, rack)
+            return self._add_machine(slot, _host_name(name, label, slot), ports, interfaces, rack)
 
-        nodes = tuple(
-            add_host(
-                _MachineSlot(location, f"node-{number}", "compute", number, node_set, group),
-                f"{number:02}",
-                (number - 1) % design.racks + 1 if design.racks > 1 else None,
-            )
-            for number, (node_set, group) in enumerate(_nodes_with_parts(design, hardware), 1)
-        )
+        nodes = []
+        for number, (node_set, group) in enumerate(_nodes_with_parts(design, hardware), 1):
+            slot = _MachineSlot(location, f"node-{number}", "compute", number, node_set, group)
+            rack = (number - 1) % design.racks + 1 if design.racks > 1 else None
+            nodes.append(add_host(slot, f"{number:02}", rack))
         tie_breaker = None
-        if witness := next((node_set for node_set in design.nodes if node_set.role == "tie-breaker"), None):
-            slot = self._next_slot(
-                _WITNESS if design.quorum.qdevice else location, "tie-breaker", "tie-breaker", witness
-            )
+        witness = next((node_set for node_set in design.nodes if node_set.role == "tie-breaker"), None)
+        if witness is not None:
+            witness_location = _WITNESS if design.quorum.qdevice else location
+            slot = self._next_slot(witness_location, "tie-breaker", "tie-breaker", witness)
             tie_breaker = add_host(replace(slot, group=hardware.tie_breaker), "tie")
         return Installation(
             name,
             hardware.site,
             design,
-            nodes,
+            tuple(nodes),
             tie_breaker,
             hardware=hardware,
             running=running,
@@ -208,16 +209,16 @@ class MachinePlanner:
         """Add a machine with one network: the backup network for a backup server if there is one, else production."""
         location = slot.location
         role = slot.role
-        designs = (self._design, *(entry.design for entry in self._design.per_site))
-        ports = tuple(port for design in designs for port in _cabled_ports(slot, design))
+        ports = _cabled_ports(slot, self._design)
+        for site in self._design.per_site:
+            ports += _cabled_ports(slot, site.design)
         network = "backup" if role == "backup" and f"{location}backup" in self.allocator.subnets else "production"
 
         def interfaces() -> Iterator[SubnetInterface]:
-            yield self._build_interface(
-                slot, self.allocator.allocate_subnet(location, network), ports, "active-backup" * (len(ports) > 1)
-            )
+            subnet = self.allocator.allocate_subnet(location, network)
+            yield self._build_interface(slot, subnet, ports, _failover_bond(ports))
 
-        name = f"{self._name_prefix}-{'existing-' * slot.running}{suffix}"
+        name = _host_name(self._name_prefix, suffix, slot)
         return self._add_machine(slot, name, ports, iter(()) if slot.running else interfaces())
 
     def _add_machine(
@@ -304,19 +305,21 @@ class MachinePlanner:
 
     def _plan_iscsi_paths(self, slot: _MachineSlot, ports: tuple[Port, ...]) -> Iterator[SubnetInterface]:
         """Yield the two iSCSI paths. A switched path reaches both controllers, a direct one its own port."""
-        for network, members in (("storage-a", ports[::2]), ("storage-b", ports[1::2]))[: len(ports) or None]:
+        paths = [("storage-a", ports[::2]), ("storage-b", ports[1::2])]
+        if len(ports) == 1:
+            paths = paths[:1]
+        for network, members in paths:
             switched = not members or members[0].cable.end.device != "array"
             subnet = self.allocator.allocate_subnet(slot.location, network, switched=switched, jumbo=True)
+            portal_numbers = (1, 2) if switched else (slot.number,)
             portals = []
-            for number in (1, 2) if switched else (slot.number,):
+            for number in portal_numbers:
                 title = self.allocator.located_title(slot.location, Text("Storage system, portal {n}", n=number))
                 portals.append(
                     self.allocator.allocate_address(f"{slot.location}portal-{number}", title, subnet, -number)
                 )
-            yield replace(
-                self._build_interface(slot, subnet, members, "active-backup" * (len(members) > 1)),
-                portals=tuple(portals),
-            )
+            interface = self._build_interface(slot, subnet, members, _failover_bond(members))
+            yield replace(interface, portals=tuple(portals))
 
 
 def _nodes_with_parts(design: Design, hardware: ClusterConfiguration) -> list[tuple[NodeSet, NodeGroup]]:
@@ -331,6 +334,17 @@ def _nodes_with_parts(design: Design, hardware: ClusterConfiguration) -> list[tu
 
 def _is_hba(run: CableRun, design: Design) -> bool:
     return run.network == "storage" and design.storage.layout in _HBA_LAYOUTS
+
+
+def _host_name(prefix: str, label: str, slot: _MachineSlot) -> str:
+    if slot.running:
+        return f"{prefix}-existing-{label}"
+    return f"{prefix}-{label}"
+
+
+def _failover_bond(ports: Sequence[Port]) -> str:
+    """Return the bond mode for some ports; a single port has none."""
+    return "active-backup" if len(ports) > 1 else ""
 
 
 def _cabled_ports(slot: _MachineSlot, design: Design) -> tuple[Port, ...]:

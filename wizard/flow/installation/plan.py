@@ -126,21 +126,28 @@ def _plan_guests(
     """Return the clusters and failovers with the current guests, and how these differ from the sold ones."""
     design = offer.design
     rules = sizer.rulebook.with_changes(sold.rules)
-    vms = current and find_current_vms(sold, current, design)
-    sold_answers = resolve_answers(sold, rules)
-    both = sold_answers, vms.answers(sold_answers, rules) if vms else sold_answers
-    sold_answers, answers = (answers_for(design.configuration, one) for one in both)
-    models = sold_models = _cluster_models(design, sold_answers, rules)
+    vms = None if current is None else find_current_vms(sold, current, design)
+    resolved_sold = resolve_answers(sold, rules)
+    resolved_current = vms.answers(resolved_sold, rules) if vms else resolved_sold
+    sold_answers = answers_for(design.configuration, resolved_sold)
+    answers = answers_for(design.configuration, resolved_current)
+    sold_models = _cluster_models(design, sold_answers, rules)
+    models = sold_models
+    project = sold
+    changed = None
     if vms:
         models = _cluster_models(design, answers, rules)
+        project = vms.project
+        changed = (models, vms.stranded)
         # A site keeps the names of its mirrored pools when it loses its last replicated VM.
         sold_answers = sold_answers.with_groups((*sold_answers.groups, *answers.groups), rules)
     first_id = int(planner.allocator.values.get("first-id", 0))
-    host_names = [one.name for one in planner.machines]
-    project, changed = (vms.project, (models, vms.stranded)) if vms else (sold, None)
+    host_names = [machine.name for machine in planner.machines]
     lists = list_guests(installations, sold_models, project, first_id, host_names, changed)
     clusters = list(_fill_clusters(installations, models, planner, lists, design, sold_answers))
-    changes = check_fit(offer, sizer, both, vms, lists.changes, clusters) if vms else None
+    changes = None
+    if vms:
+        changes = check_fit(offer, sizer, (resolved_sold, resolved_current), vms, lists.changes, clusters)
     return clusters, tuple(plan_failovers(clusters, models, design, answers)), changes
 
 
@@ -158,17 +165,18 @@ def _fill_clusters(
 ) -> Iterator[Installation]:
     """Yield each cluster with its pools, backup targets and guests."""
     servers = [machine for machine in planner.machines if machine.role == "backup"]
-    with_storage = [
-        replace(one, pools=tuple(plan_pools(one)), targets=tuple(plan_backup_targets(one, servers, design.backup)))
-        for one in clusters
-    ]
-    for cluster, model, guests in zip_longest(
-        with_mirror_names(with_storage, design, answers), models, lists.by_cluster
-    ):
+    with_storage = []
+    for cluster in clusters:
+        pools = tuple(plan_pools(cluster))
+        targets = tuple(plan_backup_targets(cluster, servers, design.backup))
+        with_storage.append(replace(cluster, pools=pools, targets=targets))
+    with_mirrors = with_mirror_names(with_storage, design, answers)
+    managers = [machine for machine in planner.machines if machine.role == "manager"]
+    for cluster, model, guests in zip_longest(with_mirrors, models, lists.by_cluster):
         if cluster.running is None:
             cluster = place_guests(cluster, model, assign_waves(guests, model.rules, planner.allocator))
         if cluster.site == answers.headquarters.name and not cluster.is_further:
-            for manager in (machine for machine in planner.machines if machine.role == "manager"):
+            for manager in managers:
                 cluster = place_manager(cluster, model, manager.name, lists.manager_id)
         yield cluster
 
@@ -198,7 +206,8 @@ def _add_general_entries(allocator: AddressAllocator, project: Project, gateway:
 
 def _has_work(design: Design, clusters: Sequence[Installation]) -> bool:
     buys_parts = any(line.group != "kept" for line in design.bill)
-    changes_clusters = any(one.running and (one.running.converts or one.running.retired) for one in clusters)
+    running = [cluster.running for cluster in clusters if cluster.running is not None]
+    changes_clusters = any(state.converts or state.retired for state in running)
     return buys_parts or changes_clusters or design.standby is not None
 
 

@@ -23,6 +23,7 @@ from wizard.model.values.text import Text
 
 _WEEK: Final = timedelta(weeks=1)
 _STATED_WEEKS: Final = re.compile(r"(?<![\d.,])(\d{1,2})\s*(?:weeks?|Wochen?)\b", re.IGNORECASE)
+"""Whole weeks in the delivery terms: 6 in “4 to 6 weeks” or “6 Wochen”, but nothing in “1.5 weeks”."""
 
 
 def estimate_schedule(offer: Offer, project: Project) -> Schedule | None:
@@ -36,13 +37,17 @@ def estimate_schedule(offer: Offer, project: Project) -> Schedule | None:
         plan = build_handover_plan(offer, project.handover, bundled_sizer(), project)
     except InputFault:
         return None
-    per_cluster = (Counter(guest.wave for guest in one.guests if guest.wave) for one in plan.installations)
-    waves = [sizes for sizes in per_cluster if sizes]
+    waves = []
+    for cluster in plan.installations:
+        guests_per_wave = Counter(guest.wave for guest in cluster.guests if guest.wave)
+        if guests_per_wave:
+            waves.append(guests_per_wave)
     if not waves:
         return None
     delivery = _delivery_weeks(offer, plan.rules)
     milestones = list(_work_milestones(plan, waves, delivery))
-    if (until := offer.project.offer.costs.contract_until) is not None and until > offer.valid_until:
+    until = offer.project.offer.costs.contract_until
+    if until is not None and until > offer.valid_until:
         milestones.append(_contract_end(until, milestones[-1].day))
     basis = Text("Estimated, with delivery {n:week|weeks} after the order. We agree the dates with you.", n=delivery)
     return Schedule(
@@ -56,8 +61,10 @@ def _delivery_weeks(offer: Offer, rules: Rulebook) -> int:
     lines = [line for line in offer.lines if line.counted]
     stated = [line.lead_weeks for line in lines if line.lead_weeks is not None]
     in_terms = [int(weeks) for weeks in _STATED_WEEKS.findall(offer.particulars.delivery)]
-    is_open = not in_terms and any(line.goods and line.lead_weeks is None for line in lines)
-    return max(*stated, *in_terms, 0, rules.whole("schedule.delivery_weeks") * is_open)
+    lead_times = [*stated, *in_terms]
+    if not in_terms and any(line.goods and line.lead_weeks is None for line in lines):
+        lead_times.append(rules.whole("schedule.delivery_weeks"))
+    return max([*lead_times, 0])
 
 
 def _work_milestones(plan: HandoverPlan, waves: Sequence[Counter[int]], delivery_weeks: int) -> Iterator[Milestone]:

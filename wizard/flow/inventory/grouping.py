@@ -25,6 +25,7 @@ AVERAGED_DISKS_NOTE: Final = Text(
     most=MAX_GUEST_GROUPS,
 )
 GENERATED_NAME: Final = re.compile(r"\d+ vCPU, \d[\d.,]*\s\w+(,|$)")
+"""The start of a name that a group got from its size, such as “4 vCPU, 16 GiB”."""
 
 Edits = tuple[tuple[str, Any], ...]
 """The fields of a VM's group that the user has changed, with their values."""

@@ -87,8 +87,8 @@ def _new_hosts(inventory: Inventory, earlier: StoredInventory) -> list[SourceHos
 
 
 def _new_datastores(inventory: Inventory, earlier: StoredInventory) -> list[SourceDatastore]:
-    known = {(one.location, one.datastore.capacity) for one in earlier.datastores}
-    return [one for one in inventory.datastores if (one.location, one.datastore.capacity) not in known]
+    known = {(source.location, source.datastore.capacity) for source in earlier.datastores}
+    return [source for source in inventory.datastores if (source.location, source.datastore.capacity) not in known]
 
 
 def _file_notes(inventory: Inventory, corrections: Sequence[Text]) -> Iterator[ImportNote]:

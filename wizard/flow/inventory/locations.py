@@ -32,7 +32,11 @@ def locations_named(inventory: StoredInventory, name: str) -> list[Location]:
         If it selects nothing.
     """
     locations = _all_locations(inventory)
-    selected = [one for one in locations if name.casefold() in map(str.casefold, (*one, " / ".join(one)))]
+    selected = []
+    for location in locations:
+        spellings = (*location, " / ".join(location))
+        if name.casefold() in map(str.casefold, spellings):
+            selected.append(location)
     if not selected:
         known = _list_places([source_label(location) for location in locations])
         raise InputFault(Text("“{name}” is not a source site or cluster: {known}", name=name[:80], known=known))
@@ -84,7 +88,7 @@ def planned_datastores(inventory: StoredInventory, places: Mapping[Location, Pla
     datastores = inventory.datastores
     if inventory.choices.excluded:  # one that belongs to no single cluster also holds VMs that are not planned
         clusters = {vm.location for vm in inventory.vms}
-        datastores = tuple(one for one in datastores if one.location in clusters)
+        datastores = tuple(source for source in datastores if source.location in clusters)
     excluded = {place.location for place in inventory.choices.excluded}
     planned = []
     for source in datastores:
@@ -120,19 +124,24 @@ def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: 
         return tuple(servers)
     imported = set(map(server_model, before))
     templates = {server_model(server): server for server in after if server_model(server) not in imported}
-    own = [server for server in servers if server_model(server) in imported]
+    still_listed = [server for server in servers if server_model(server) in imported]
     dated = {(server_model(server), server.year) for server in before if server.year}
-    # A year that belongs to one source cluster is no detail of the model.
-    templates |= {
-        server_model(one): one.model_copy(update={"year": None}) if (server_model(one), one.year) in dated else one
-        for one in own
-    }
-    by_place = {(server_model(server), Place(server.site, server.cluster)): server for server in own}
+    for server in still_listed:
+        model = server_model(server)
+        # A year that belongs to one source cluster is no detail of the model.
+        if (model, server.year) in dated:
+            server = server.model_copy(update={"year": None})
+        templates[model] = server
+    by_place = {(server_model(server), Place(server.site, server.cluster)): server for server in still_listed}
 
     def replaced(row: _Row, count: int) -> Server:
         template = templates[row.model]
         is_reusable = by_place.get((row.model, row.place), template).reusable
-        load = mean_load([one.load for one in after if one.load and _row_of(one) == row for _ in range(one.count)])
+        host_loads = []
+        for server in after:
+            if server.load and _row_of(server) == row:
+                host_loads += [server.load] * server.count
+        load = mean_load(host_loads)
         fields = {"count": count, "year": row.year or template.year, "load": load or template.load}
         return template.model_copy(update=fields | row.place._asdict() | {"reusable": is_reusable})
 

@@ -83,7 +83,8 @@ def with_inventory(
     ]
     groups, average_disks = group_vms(profiles, inventory, language, _memory_shrinker(project))
     statements += describe_locations(inventory, vms)
-    statements += [Statement(AVERAGED_DISKS_NOTE)] * bool(average_disks)
+    if average_disks:
+        statements.append(Statement(AVERAGED_DISKS_NOTE))
     notes = tuple(as_import_note(text, is_doubt=is_doubt, key=key) for text, is_doubt, key in statements)
     obstacles = collect_obstacles((vm.source for vm in vms), project.workload.obstacles, earlier.vms_by_name())
     before = (*planned_servers(earlier, edits.places), *added_servers)
@@ -109,7 +110,10 @@ def _with_branches(
 ) -> tuple[SourceCluster, ...]:
     """Return the totals with the targets that the choice of separate sites amounts to."""
     branches = {location for location, source in sources.items() if source.role == "branch"}
-    return tuple(one.model_copy(update={"target": "branch"}) if one.location in branches else one for one in clusters)
+    return tuple(
+        cluster.model_copy(update={"target": "branch"}) if cluster.location in branches else cluster
+        for cluster in clusters
+    )
 
 
 def _memory_shrinker(project: Project) -> Callable[[int, int], int] | None:
@@ -232,13 +236,20 @@ def _find_changed_fields(
         name = vm.source.name
         is_same_disk = group.disk == vm.disk or group.disk in averages
         is_same_iops = group.iops is None if vm.source.iops is None else group.iops in iops
-        if (key := (id(group), profile, is_same_disk, is_same_iops)) not in known:
+        key = (id(group), profile, is_same_disk, is_same_iops)
+        if key not in known:
             is_same_name = GENERATED_NAME.match(group.name) or (group.name == name and name in unique)
             expected = _DEFAULTS | profile._asdict()
             changed = [column for column in _DEFAULTS if getattr(group, column) != expected[column]]
-            changed += ["disk"] * (not is_same_disk) + ["name"] * (not is_same_name)
+            if not is_same_disk:
+                changed.append("disk")
+            if not is_same_name:
+                changed.append("name")
+            if not is_same_iops:
+                changed.append("iops")
             is_cleared = group.disk_used is None and bool(vm.source.used and inventory.derived_used)
-            changed += ["iops"] * (not is_same_iops) + ["disk_used"] * (is_cleared or group.disk_used not in used)
+            if is_cleared or group.disk_used not in used:
+                changed.append("disk_used")
             known[key] = tuple((column, getattr(group, column)) for column in changed)
         by_vm[name] = known[key]
     return by_vm
@@ -258,10 +269,12 @@ def _without_earlier_places(
         for vm in inventory.vms
         if not is_same_layout or before.get(vm.location, "main") != after.get(vm.location, "main")
     }
-    return {
-        name: tuple(edit for edit in own if edit[0] not in Place._fields) if name in moved else own
-        for name, own in edits.items()
-    }
+    remaining = {}
+    for name, vm_edits in edits.items():
+        if name in moved:
+            vm_edits = tuple((field, value) for field, value in vm_edits if field not in Place._fields)
+        remaining[name] = vm_edits
+    return remaining
 
 
 def _with_planned_sites(
@@ -277,13 +290,15 @@ def _with_planned_sites(
     """
     sites = {site.name: site for site in project.sites}
     hosts = Counter[str | None]()
-    for one in inventory.hosts:
-        hosts[places.get(one.location, MAIN_PLACE).site] += one.server.count
+    for host_group in inventory.hosts:
+        hosts[places.get(host_group.location, MAIN_PLACE).site] += host_group.server.count
     has_targets = bool(inventory.choices.targets)
     for location, source in sources.items():
         name = places[location].site
-        site = sites.get(name or "")
-        if name is None or (site is not None and (not has_targets or source in current or site.role == source.role)):
+        if name is None:
+            continue
+        site = sites.get(name)
+        if site is not None and (not has_targets or source in current or site.role == source.role):
             continue
         role = source.role
         if not has_targets:

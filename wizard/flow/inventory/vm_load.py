@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fractions import Fraction
 from functools import cache
+from itertools import chain
 from typing import Any
 
 from wizard.model.imported.inventory import Guest
@@ -37,12 +38,14 @@ def measured_usage(guests: Sequence[Guest], hosts: Sequence[SourceHosts]) -> lis
     for row, guest in enumerate(guests):
         if guest.power not in ("off", "suspended"):
             rows.setdefault(Location(guest.site or "", guest.cluster or ""), []).append(row)
-    clusters = [(own, servers.get(location, [])) for location, own in rows.items()]
+    clusters = [(guest_rows, servers.get(location, [])) for location, guest_rows in rows.items()]
     if servers.keys().isdisjoint(rows):  # only one of the lists names sites and clusters
-        clusters = [([row for own in rows.values() for row in own], [group.server for group in hosts])]
+        all_rows = list(chain.from_iterable(rows.values()))
+        clusters = [(all_rows, [group.server for group in hosts])]
     usages: dict[int, Usage | None] = {}
-    for own, cluster in clusters:
-        usages.update(zip(own, _cluster_usage([guests[row] for row in own], cluster), strict=True))
+    for guest_rows, cluster_servers in clusters:
+        cluster_guests = [guests[row] for row in guest_rows]
+        usages.update(zip(guest_rows, _cluster_usage(cluster_guests, cluster_servers), strict=True))
     return [usages.get(row) for row in range(len(guests))]
 
 

@@ -44,8 +44,10 @@ from wizard.model.values.units import ceil_div
 
 ID_PREFIX: Final = "quoted-"
 _NOT_A_CONTROLLER: Final = re.compile(r"\bm\.2|\bno raid|\braid ?-?\d{1,2}\b(?!-)|unconfigured|on-?board|software")
+"""Rows that mention RAID but are no controller card, such as “raid 5”, “no raid” or “m.2 boot kit”."""
 _ONBOARD: Final = re.compile(r"\b(?:on-?board|lom)\b", re.IGNORECASE)
 _MAINBOARD: Final = re.compile(r"^.*(?:mother|main)board (?:with|mit) ", re.IGNORECASE)
+"""The start of “R660 Motherboard with Broadcom 5720”, up to the name of the onboard adapter."""
 _CHASSIS: Final = re.compile(r"chassis|gehäuse", re.IGNORECASE)
 CONTENT_GROUPS: Final = ("cpus", "memory", "drives", "boot_devices", "adapters", "controllers", "gpus")
 
@@ -98,11 +100,14 @@ def draft_content(text: str, server_name: str, catalogue: Catalogue) -> PartDraf
 def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], catalogue: Catalogue) -> PartDraft:
     """Return the server without its contents: the catalogue's model, or else what name and contents reveal."""
     installed = {part.group: part.values for part in parts.values() if part is not None}
-    processors = sum(row.count for row in quote.contents if (part := parts.get(row.text)) and part.group == "cpus")
+    recognised = [(row, part) for row in quote.contents if (part := parts.get(row.text))]
+    processors = sum(row.count for row, part in recognised if part.group == "cpus")
     stated = [_chassis_words(row.text) for row in quote.contents if _CHASSIS.search(row.text)]
-    text = " ".join(("Barebone", quote.name, *stated, "dual socket" * (processors == 2)))
+    sockets = "dual socket" if processors == 2 else ""
+    text = " ".join(("Barebone", quote.name, *stated, sockets))
     draft = draft_part(text, catalogue) or PartDraft("platforms", doubtful=("rack_units",))
-    if (family := installed.get("cpus", {}).get("family")) is not None:
+    family = installed.get("cpus", {}).get("family")
+    if family is not None:
         # The vendor's configurator has checked that processor and memory fit.
         families = tuple(dict.fromkeys((*draft.values.get("cpu_families", ()), family)))
         draft = with_cpu_families(draft.with_values({"cpu_families": None}), families, catalogue)
@@ -116,10 +121,21 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
     }
     stated_values = {name: value for name, value in values.items() if value}
     draft = draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})
-    counted = [
-        (part, row.count * describe_part(row.text).pieces) for row in quote.contents if (part := parts.get(row.text))
-    ]
+    counted = [(part, row.count * describe_part(row.text).pieces) for row, part in recognised]
     return _with_room_for(draft.with_values({"needs_drive_cage": None}), counted, catalogue)
+
+
+def _drive_interface(drive: Values) -> str:
+    if drive.get("kind") == "nvme":
+        return "nvme"
+    return "sas" if drive.get("sas") else "sata"
+
+
+def _bay_interfaces(bays: Sequence[Mapping[str, Any]]) -> set[str]:
+    interfaces: set[str] = set()
+    for bay in bays:
+        interfaces.update(bay["interfaces"])
+    return interfaces
 
 
 def _with_interfaces_of(bay: Values, drives: Iterable[tuple[str, str]]) -> Values:
@@ -139,34 +155,33 @@ def _with_room_for(chassis: PartDraft, contents: Sequence[tuple[PartDraft, int]]
     processors = sum(count for _, count in installed("cpus"))
     sockets = max(known.get("sockets", 1), processors)
     modules = sum(count for _, count in installed("memory"))
+    first_cpu, _ = installed("cpus")[0]
+    memory = sum(module.get("size", 0) * count for module, count in installed("memory"))
     needed = {
         "sockets": sockets,
         "dimm_slots": ceil_div(modules, processors) * sockets,
-        "channels_per_socket": installed("cpus")[0][0].get("memory_channels", 1),
-        "maximum_memory": sum(module.get("size", 0) * count for module, count in installed("memory"))
-        * sockets
-        // processors,
+        "channels_per_socket": first_cpu.get("memory_channels", 1),
+        "maximum_memory": memory * sockets // processors,
         "pcie_slots": sum(count for _, count in installed("adapters", "controllers", "gpus")),
         "ocp_slots": 0,
         "nvme_lanes": 1,
         "board_watts": max((server.board_watts for server in catalogue.platforms), default=None),
     }
     values = {name: value for name, value in needed.items() if value is not None and known.get(name, -1) < value}
-    values = {name: value for name, value in values.items() if name != "board_watts" or name not in known}
+    if "board_watts" in known:
+        values.pop("board_watts", None)
     drives = Counter[tuple[str, str]]()
     for drive, count in installed("drives"):
-        drives[
-            drive.get("form", "2.5in"), "nvme" if drive.get("kind") == "nvme" else "sas" if drive.get("sas") else "sata"
-        ] += count
+        drives[drive.get("form", "2.5in"), _drive_interface(drive)] += count
+    interfaces = {name for _, name in drives}
     bays = [bay for bay in known.get("bays", ()) if bay["interfaces"]]
-    taken = {interface for bay in bays for interface in bay["interfaces"]}
-    if not bays or {name for _, name in drives} - taken:
+    if not bays or interfaces - _bay_interfaces(bays):
         # The maker has checked that the drives fit, so the stated bays take their interface.
         bays = [_with_interfaces_of(bay, drives) for bay in known.get("bays", ())]
         bays = [bay for bay in bays if bay["interfaces"]]
-        taken = {interface for bay in bays for interface in bay["interfaces"]}
         values["bays"] = tuple(bays)
-    if not bays or drives.total() > sum(bay["count"] for bay in bays) or {name for _, name in drives} - taken:
+    bay_count = sum(bay["count"] for bay in bays)
+    if not bays or drives.total() > bay_count or interfaces - _bay_interfaces(bays):
         exact = tuple({"form": form, "count": count, "interfaces": (name,)} for (form, name), count in drives.items())
         values["bays"] = exact or ({"form": "2.5in", "count": 1, "interfaces": ("sata",)},)
     if not installed("controllers"):
@@ -177,10 +192,11 @@ def _with_room_for(chassis: PartDraft, contents: Sequence[tuple[PartDraft, int]]
 
 def _chassis_words(text: str) -> str:
     """Return the height, bays and interfaces in the description of a chassis, in the words of a price list."""
+    # Finds “2U”, “8 SFF” and “NVMe” in “2U chassis, 8 SFF NVMe”.
     words = re.findall(r"\b\d ?(?:U|HE)\b|\d{1,2} ?[SL]FF|nvme|sata|sas", text, re.IGNORECASE)
-    if bays := re.search(r"(\d{1,2}) ?x ?([23][.,]5)", text):
+    if bays := re.search(r"(\d{1,2}) ?x ?([23][.,]5)", text):  # “8x 2.5”
         words.append(f"{bays[1]}x {bays[2]}in")
-    elif bays := re.search(r"([23][.,]5).{0,30}(?:up to|bis zu) (\d{1,2})", text):
+    elif bays := re.search(r"([23][.,]5).{0,30}(?:up to|bis zu) (\d{1,2})", text):  # “2.5in chassis with up to 8”
         words.append(f"{bays[2]}x {bays[1]}in")
     return " ".join(words)
 
@@ -257,11 +273,13 @@ def _component_fields(counts: Mapping[Part, int]) -> dict[str, Any]:
 def _pools(drives: Sequence[dict[str, Any]]) -> list[PoolLayout]:
     if sum(drive["count"] for drive in drives) > MAX_POOL_DRIVES:
         raise InputFault(Text("A server can have at most {n:drive|drives}.", n=MAX_POOL_DRIVES))
-    by_medium = {
-        medium: tuple(Drives(**drive) for drive in drives if (drive["part"].kind == "hdd") == (medium == "disk"))
-        for medium in STORAGE_MEDIA
-    }
-    return [PoolLayout(medium=medium, layout="osd", drives=own) for medium, own in by_medium.items() if own]
+    pools = []
+    for medium in STORAGE_MEDIA:
+        holds_disks = medium == "disk"
+        pool_drives = tuple(Drives(**drive) for drive in drives if (drive["part"].kind == "hdd") == holds_disks)
+        if pool_drives:
+            pools.append(PoolLayout(medium=medium, layout="osd", drives=pool_drives))
+    return pools
 
 
 def stored_server(group: NodeGroup, heading: str, project: Project) -> ConfiguredServer | None:

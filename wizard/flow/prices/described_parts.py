@@ -50,6 +50,7 @@ _IDENTITY_FIELDS: Final = (
     "needs_drive_cage",
 )
 _CPU_NAME: Final = re.compile(r"(?:EPYC|Xeon)\b.{0,24}?\b\d\w{2}\d\w{0,2}\b\+?", re.IGNORECASE)
+"""A processor's family and model, such as “EPYC 9354P” or “Xeon Gold 6548Y+”."""
 _SERVER: Final = Server(count=1, cores=1, memory=GIB)
 """The hardware reference looks up servers, of which only a name is set here."""
 _CABLE_PORTS: Final = {"cat6a": ("RJ45", 10), "cat": ("RJ45", 1), "om4": ("FC", 64), "sas": ("SAS", 48)}
@@ -57,12 +58,13 @@ _CABLE_PORTS: Final = {"cat6a": ("RJ45", 10), "cat": ("RJ45", 1), "om4": ("FC", 
 _BORROWED_FIELDS: Final = ("typical_watts", "maximum_watts", "lanes")
 _INFERRED_FIELDS: Final = {"form": "form", "slot": "slots", "gigabytes": "bytes"}
 _SERVER_NUMBERS: Final = {
-    "dimm_slots": r"(\d{1,2}) ?x? ?(?:ddr\d[- ]?)?(?:r?dimms?|ddr\d)",
-    "ocp_slots": r"(\d) ?x ?(?:ocp|aiom)",
+    "dimm_slots": r"(\d{1,2}) ?x? ?(?:ddr\d[- ]?)?(?:r?dimms?|ddr\d)",  # “24x ddr5 dimms”
+    "ocp_slots": r"(\d) ?x ?(?:ocp|aiom)",  # “2x ocp”
 }
 _PCIE_SLOTS: Final = re.compile(
     r"\b(\d{1,2}) ?x? pci-?e[\w. ]{0,8}(?:x(?:4|8|16)\b(?! (?:aiom|ocp|m\.2|nvme))|slots?\b)"
 )
+"""Captures the number in “3x pcie 5.0 x16” or “2 pcie slots”, but not in “1x pcie 5.0 x16 aiom”."""
 _SUPPLY_WATTS: Final = r"2 ?x ?(\d{3,4}) ?w"
 _SINGLE_SOCKETS: Final = ("AM5", "SP6", "LGA1700")
 _DWPD: Final = {"read": Fraction(1), "mixed": Fraction(3)}
@@ -177,7 +179,8 @@ def _stated_values(described: PartDescription, text: str) -> dict[str, Any]:
         case "cpu":
             return {
                 "cores": described.cores,
-                "threads": _whole(r"(?:\d{1,3}c/)?(\d{1,3}) ?(?:t|threads)", text),
+                "threads": _whole(r"(?:\d{1,3}c/)?(\d{1,3}) ?(?:t|threads)", text),  # “32c/64t”
+                # “3.25 ghz”, or else “3 ghz”
                 "base_ghz": _number(r"(\d[.,]\d{1,2}) ?g(?:hz)?", text) or _number(r"([1-5])(?: ?ghz|g)", text),
                 "tdp_watts": _whole(r"(\d{2,3}) ?w", text),
             }
@@ -266,11 +269,14 @@ def _cpu_values(described: PartDescription, text: str, catalogue: Catalogue) -> 
 def _with_platform_values(draft: PartDraft, described: PartDescription, text: str, catalogue: Catalogue) -> PartDraft:
     """Add what the description states, what is known of the model, and what servers with its socket have."""
     values = _shared_by_variants(described, catalogue)
-    if (model := bundled_hardware().model(_SERVER.model_copy(update={"name": text}))) is not None:
-        known = {"sockets": model.sockets, "memory_type": model.memory_type, "pcie_slots": model.pcie_slots}
-        values |= known | ({"dimm_slots": model.memory_slots} if model.memory_slots else {})
+    model = bundled_hardware().model(_SERVER.model_copy(update={"name": text}))
+    if model is not None:
+        values |= {"sockets": model.sockets, "memory_type": model.memory_type, "pcie_slots": model.pcie_slots}
+        if model.memory_slots:
+            values["dimm_slots"] = model.memory_slots
     values |= {name: value for name, value in _stated_of_server(described, text).items() if value}
-    known_families = {*cpu_families(catalogue), *(one.family or "" for one in bundled_hardware().generations)}
+    known_families = set(cpu_families(catalogue))
+    known_families |= {generation.family or "" for generation in bundled_hardware().generations}
     families = sorted(name for name in known_families if name and name.partition("-")[0] == described.socket)
     draft = replace(draft.with_values(values), doubtful=() if "rack_units" in values else ("rack_units",))
     if "cpu_families" in values:

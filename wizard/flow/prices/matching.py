@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from functools import cached_property, lru_cache
-from itertools import pairwise
+from itertools import chain, pairwise
 from operator import attrgetter
 from typing import Any, NamedTuple
 
@@ -98,15 +98,20 @@ _MIXED_USE_DWPD = 3
 _SPECIFICATION_WORD = re.compile(
     r"\d+(?:x|x\d+|[gt]b?|gbaset|u|k|in|[sl]ff)|\d+x\d+\w*|(?:q?sfp|ddr|gen|lga|sff|rj|om|cat)\d+a?"
 )
+"""A word with digits that is a specification and no model, such as “64gb”, “12x3”, “sfp28” or “cat6a”."""
 _PROXMOX_PRODUCTS = {
     "pbs": r"\b(?:backup|pbs)\b",
     "pmg": r"\b(?:mail|pmg)\b",
     "pve": r"\b(?:p?ve|virtual environment)\b",
 }
 _SUBSCRIBED_SOCKETS = re.compile(r"\b(\d) ?(?:cpus?|sockets?|sockel)")
+"""Captures the number in “2 cpus” or “1 socket”."""
 _OTHER_TERM = re.compile(r"\b(?:[2-9] ?(?:y|yrs?|years?|jahren?)|(?!12)\d+ ?mon\w*|monthly|upgrade|training)\b")
+"""Anything but a subscription for one year: “3 years”, “36 months” or “upgrade”, but not “12 months”."""
 _CARTRIDGE = re.compile(r"cartridge|kassette|datenband|\bmedi(?:a|um)\b")
+"""A word for a tape, as in “lto-9 data cartridge” or “lto-9 media”."""
 _NO_SINGLE_CARTRIDGE = re.compile(r"clean|reinig|worm|pack|\d+ ?(?:x|pk|pcs|stück)\b|drive|laufwerk|library|label")
+"""Other tape products, such as “cleaning cartridge”, “20 pcs” or “tape drive”."""
 _UPS_RATING = re.compile(r"\d ?k?va\b")
 _CABLE_TYPES = {"RJ45": "cat6a", "FC": "om4", "SAS": "sas"}
 
@@ -226,8 +231,11 @@ def _drive_specification(drive: Drive) -> PartDescription:
     common = PartDescription("hdd", gigabytes=Fraction(drive.bytes, GB), interface=drive.interface, form=drive.form)
     if drive.kind == "hdd":
         return common
-    endurance = None if drive.dwpd is None else "mixed" if drive.dwpd >= _MIXED_USE_DWPD else "read"
-    return replace(common, kind="ssd", endurance=endurance, bus=describe_part(drive.name.partition("(")[0]).bus)
+    bus = describe_part(drive.name.partition("(")[0]).bus
+    ssd = replace(common, kind="ssd", bus=bus)
+    if drive.dwpd is None:
+        return ssd
+    return replace(ssd, endurance="mixed" if drive.dwpd >= _MIXED_USE_DWPD else "read")
 
 
 def _adapter_specification(adapter: Adapter) -> PartDescription:
@@ -292,7 +300,8 @@ def _differences(described: PartDescription, specification: PartDescription) -> 
         return
     yield from _objections(described)
     for name in _differing_attributes(described, specification):
-        theirs, ours = (_display(name, getattr(one, name)) for one in (described, specification))
+        theirs = _display(name, getattr(described, name))
+        ours = _display(name, getattr(specification, name))
         text = Text("{attribute}: {theirs} in the row, {ours} for the part")
         yield text.filled(attribute=_ATTRIBUTE_LABELS[name], theirs=theirs, ours=ours)
 
@@ -365,16 +374,18 @@ class PartMatcher:
             return ()
         groups = self._candidates.get(_index_key(described), {})
         specifications = [specification for specification in groups if _fits(described, specification)]
-        same_bus = [one for one in specifications if one.bus == described.bus] or specifications
-        fitting = [candidate for specification in same_bus for candidate in groups[specification]]
+        same_bus = [specification for specification in specifications if specification.bus == described.bus]
+        fitting: list[_Candidate] = []
+        for specification in same_bus or specifications:
+            fitting += groups[specification]
         names = _named_models(described) if has_model and fitting else set()
-        found = [one for one in fitting if not names.isdisjoint(one.models)]
+        found = [candidate for candidate in fitting if not names.isdisjoint(candidate.models)]
         # A model that the catalogue knows with other data is not replaced by one with these data.
         is_known = described.kind in _CARDS and any(
-            not names.isdisjoint(one.models) for alike in groups.values() for one in alike
+            not names.isdisjoint(candidate.models) for candidate in chain.from_iterable(groups.values())
         )
         if not found and is_complete and not is_known:
-            found = [one for one in fitting if one.is_class or described.kind not in _OWN_MODEL_ONLY]
+            found = [candidate for candidate in fitting if candidate.is_class or described.kind not in _OWN_MODEL_ONLY]
         return _closest(found, described)
 
 
@@ -382,8 +393,10 @@ def _is_complete(described: PartDescription) -> bool:
     """Return whether a description states enough to be proposed for a part whose model it does not name."""
     assert described.kind is not None
     needed = _ESSENTIAL_ATTRIBUTES[described.kind]
-    needed += ("gbps",) * (described.cable in ("dac", "aoc") or described.connector == "FC")
-    needed += ("cache",) * (described.mode == "raid")
+    if described.cable in ("dac", "aoc") or described.connector == "FC":
+        needed += ("gbps",)
+    if described.mode == "raid":
+        needed += ("cache",)
     return all(getattr(described, name) is not None for name in needed)
 
 
@@ -399,21 +412,22 @@ def _fits(described: PartDescription, specification: PartDescription) -> bool:
 def _closest(found: Sequence[_Candidate], described: PartDescription) -> tuple[Part, ...]:
     """Return the candidate with the product's slot, then with its chip maker, then a class, and its namesakes."""
     if len(found) < 2:
-        return tuple(one.part for one in found)
+        return tuple(candidate.part for candidate in found)
     if described.kind in _OWN_MODEL_ONLY:  # of “SR655 V3” and “SR655 V3, 12x 3.5in”, the first is the usual one
-        best = min(found, key=lambda one: len(one.part.name))
-        return (best.part,) if all(one.part.name.startswith(best.part.name) for one in found) else ()
+        best = min(found, key=lambda candidate: len(candidate.part.name))
+        are_variants_of_best = all(candidate.part.name.startswith(best.part.name) for candidate in found)
+        return (best.part,) if are_variants_of_best else ()
 
-    def distance(one: _Candidate) -> tuple[bool, ...]:
-        if not isinstance(one.part, Adapter):
-            return (not one.is_class,)
-        vendor = one.part.vendor.casefold()
+    def distance(candidate: _Candidate) -> tuple[bool, ...]:
+        if not isinstance(candidate.part, Adapter):
+            return (not candidate.is_class,)
+        vendor = candidate.part.vendor.casefold()
         spellings = (*vendor.split("/"), *_OTHER_MAKER_NAMES.get(vendor, ()))
         is_same_maker = any(word.startswith(spellings) for word in described.words)
-        return described.slot not in one.part.slots, not is_same_maker, not one.is_class
+        return described.slot not in candidate.part.slots, not is_same_maker, not candidate.is_class
 
     name = min(found, key=distance).part.name
-    return tuple(one.part for one in found if one.part.name == name)
+    return tuple(candidate.part for candidate in found if candidate.part.name == name)
 
 
 def _index_key(description: PartDescription) -> tuple[object, ...]:

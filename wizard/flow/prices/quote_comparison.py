@@ -71,10 +71,13 @@ def _describe(machines: NodeGroup) -> Text:
 def _compare_network_part(part: Switch | Cable, count: int, design: Design | None) -> BlockComparison:
     quoted = Text("{n} × {part}", n=count, part=_ports_of(part))
     asked = dict[Text, int]()
-    for other, quantity in _bought_like(part, design) if design else ():
-        asked[_ports_of(other)] = asked.get(_ports_of(other), 0) + quantity
+    if design is not None:
+        for other, quantity in _bought_like(part, design):
+            ports = _ports_of(other)
+            asked[ports] = asked.get(ports, 0) + quantity
     names = join_texts(Text("{n} × {part}", n=number, part=name) for name, number in asked.items())
-    return BlockComparison(names if asked else _NOTHING, quoted, (Text("quantity"),) * (count < sum(asked.values())))
+    shortfalls = (Text("quantity"),) if count < sum(asked.values()) else ()
+    return BlockComparison(names if asked else _NOTHING, quoted, shortfalls)
 
 
 def _bought_like(part: Switch | Cable, design: Design) -> Iterator[tuple[Switch | Cable, int]]:

@@ -43,20 +43,32 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
     for problem in report.problems:
         if not (is_counted and problem.kind == "unknown-part"):
             yield _problem_line(problem).render(language)
-    for price in report.prices if len(report.prices) <= _MAX_PRINTED_PRODUCTS else ():
-        if price.is_new or price.assumed:
-            text = Text("row {row}, {part}: imported as {id}", row=str(price.row), part=price.part[:60], id=price.id)
-            yield with_assumed(text, price.assumed).render(language)
+    for text in _product_lines(report):
+        yield text.render(language)
     if is_counted:
-        parts = sum(bool((found := describe_part(row.text)).kind and not found.unsuitable) for row in report.unmatched)
+        descriptions = (describe_part(row.text) for row in report.unmatched)
+        parts = sum(1 for described in descriptions if described.kind and not described.unsuitable)
         text = Text("rows that match no part: {n}, of which at least {parts} describe other server parts")
         yield text.filled(n=len(unmatched) + report.unlisted, parts=parts).render(language)
     incomplete = {problem.row for problem in report.problems if problem.kind == "incomplete"}
-    for question in [one for one in report.questions if one.row.number in incomplete][:_MAX_PRINTED_UNMATCHED]:
-        flags = " ".join(f"--data {shlex.quote(f'{row_key(question.row)}.{name}=')}…" for name in question.fields)
+    questions = [question for question in report.questions if question.row.number in incomplete]
+    for question in questions[:_MAX_PRINTED_UNMATCHED]:
+        arguments = (shlex.quote(f"{row_key(question.row)}.{name}=") for name in question.fields)
+        flags = " ".join(f"--data {argument}…" for argument in arguments)
         yield Text("row {row} needs: {flags}", row=str(question.row.number), flags=flags).render(language)
-    if best := sum(proposal.is_best for proposal in report.proposals):
-        yield Text("--accept imports {n:proposal|proposals}", n=best).render(language)
+    best = [proposal for proposal in report.proposals if proposal.is_best]
+    if best:
+        yield Text("--accept imports {n:proposal|proposals}", n=len(best)).render(language)
+
+
+def _product_lines(report: PriceReport) -> Iterator[Text]:
+    """Yield a line for each product that is new or has assumed data, unless the list is long."""
+    if len(report.prices) > _MAX_PRINTED_PRODUCTS:
+        return
+    for price in report.prices:
+        if price.is_new or price.assumed:
+            text = Text("row {row}, {part}: imported as {id}", row=str(price.row), part=price.part[:60], id=price.id)
+            yield with_assumed(text, price.assumed)
 
 
 def with_assumed(text: Text, fields: Iterable[str]) -> Text:

@@ -103,7 +103,9 @@ def propose_matches(
             fitting.setdefault(part.id, []).append(row)
         else:
             classless.append(row)
-    proposals = [proposal for id, own in fitting.items() for proposal in _proposals_for(state, id, own)]
+    proposals: list[ProposedMatch] = []
+    for part_id, class_rows in fitting.items():
+        proposals += _proposals_for(state, part_id, class_rows)
     unmatched = []
     new_parts = NewParts(state.catalogue, state.prices.mapping, with_checkpoints(classless))
     accepted = {normalise_name(key) for key, id in state.prices.mapping.accepted.items() if id == NEW_PART}
@@ -180,13 +182,13 @@ def _usable_price(state: ImportState, row: PriceRow, part: Part) -> Decimal | No
 def _proposals_for(state: ImportState, part_id: str, rows: Sequence[PriceRow]) -> Iterator[ProposedMatch]:
     """Yield the proposals for a class. A row with an unusual price is among the best only if the class has no other."""
     part = state.matcher.classes.parts[part_id]
-    is_unusual = {
-        row.number: unusual_price(part, row, price, state.catalogue) is not None
-        for row in rows
-        if (price := _usable_price(state, row, part))
-    }
+    is_unusual = {}
+    for row in rows:
+        price = _usable_price(state, row, part)
+        if price:
+            is_unusual[row.number] = unusual_price(part, row, price, state.catalogue) is not None
     priced = (state.products.get(id) or state.catalogue.parts[id] for id in state.new_prices)
-    are_all_unusual = all(is_unusual.values()) and not any(part_id in (one.id, one.class_id) for one in priced)
+    are_all_unusual = all(is_unusual.values()) and not any(part_id in (other.id, other.class_id) for other in priced)
     for row in rows:
         state.add_problem(row, "proposed", Text("proposed for {id}: {text}", id=part_id, text=row.text))
         yield ProposedMatch(row, part_id, is_unusual.get(row.number) == are_all_unusual)

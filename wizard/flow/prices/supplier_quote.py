@@ -89,9 +89,8 @@ def propose_roles(quotes: Sequence[ServerQuote], design: Design | None, catalogu
     """Return the blocks with their likely roles. The most numerous server is the nodes, unless it has only disks."""
     servers = [recognise_block(quote, catalogue) for quote in quotes]
     hardware = NO_HARDWARE if design is None else design.configuration
-    machines = sorted(
-        (one for one in servers if one.quote.contents), key=lambda one: (-one.quote.count, _has_disks(one))
-    )
+    machines = [server for server in servers if server.quote.contents]
+    machines.sort(key=lambda server: (-server.quote.count, _has_disks(server)))
     roles = list(_SERVER_ROLES if hardware.backup is not None else _SERVER_ROLES[:1])
     has_cluster = any(cluster.nodes > 1 for cluster in hardware.clusters)
     if len(machines) == 1 and machines[0].quote.count == 1 and _has_disks(machines[0]) and has_cluster:
@@ -235,18 +234,25 @@ def _with_prices(project: Project, design: Design, quotes: Mapping[str, QuoteBlo
     for part, block in quotes.items():
         quote = block.server.quote
         lines = {key: line for key, line in zip(line_keys(design.bill), design.bill, strict=True) if line.part == part}
-        spares = max(0, quote.count - sum(line.quantity for line in lines.values())) * (block.role in _NETWORK_ROLES)
+        spares = 0
+        if block.role in _NETWORK_ROLES:
+            needed = sum(line.quantity for line in lines.values())
+            spares = max(0, quote.count - needed)
         for key in dict.fromkeys(map(base_key, lines)):
             project = change_edit(
                 project, key, **_price_terms(quote, project), quantity=None, spares=Decimal(spares) or None
             )
-            spares = 0
+            spares = 0  # only the first line gets them
     return project
 
 
 def _with_item(project: Project, quote: ServerQuote) -> Project:
     terms = {name: value for name, value in _price_terms(quote, project).items() if value is not None}
-    others = (one for one in project.offer.positions if (one.text, one.number) != (quote.name, quote.number))
+    others = (
+        position
+        for position in project.offer.positions
+        if (position.text, position.number) != (quote.name, quote.number)
+    )
     project = replace_offer_lists(project, positions=tuple(others))
     note = "; ".join(f"{row.count} × {row.text}" for row in quote.contents)[:10_000]
     return add_position(
