@@ -243,7 +243,8 @@ def _adjusted_parts(before: Configuration, after: Configuration) -> Iterator[Tex
     """Yield the kinds of parts without a row of which other ones are bought."""
 
     def parts(configuration: Configuration, kind: type) -> Counter[tuple[str, int]]:
-        return Counter((one.part.id, one.count) for one in components_of(configuration) if isinstance(one, kind))
+        components = (component for component in components_of(configuration) if isinstance(component, kind))
+        return Counter((component.part.id, component.count) for component in components)
 
     has_other_nodes = [cluster.nodes for cluster in before.clusters] != [cluster.nodes for cluster in after.clusters]
     for kind, label in _FOLLOWING_PARTS.items():

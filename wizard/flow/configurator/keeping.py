@@ -134,17 +134,26 @@ def with_hardware(
 
     See :func:`with_kept_hardware` for ``fix``.
     """
-    earlier = {cluster.key: index for index, cluster in enumerate(before.clusters)}
-    for index, cluster in enumerate(after.clusters) if project.pinned else ():
-        if cluster.key in earlier:
-            own = scope._replace(cluster=cluster.key) if cluster.key else scope
-            old = _values(before, earlier[cluster.key])
-            new = _values(after, index)
-            pins = own.pins(project)
-            missed = (name for name in pins.pinned() if old.get(name) != new.get(name))
-            released = [name for name in missed if not _allows(name, getattr(pins, name), new.get(name))]
-            project = with_pins(project, dict.fromkeys(released), own)
+    if project.pinned:
+        project = _without_contradicted_pins(project, before, after, scope)
     return with_kept_hardware(project, after, relaxed, fix)
+
+
+def _without_contradicted_pins(
+    project: Project, before: Configuration, after: Configuration, scope: PinScope
+) -> Project:
+    earlier = {cluster.key: index for index, cluster in enumerate(before.clusters)}
+    for index, cluster in enumerate(after.clusters):
+        if cluster.key not in earlier:
+            continue
+        cluster_scope = scope._replace(cluster=cluster.key) if cluster.key else scope
+        old = _values(before, earlier[cluster.key])
+        new = _values(after, index)
+        pins = cluster_scope.pins(project)
+        changed = (name for name in pins.pinned() if old.get(name) != new.get(name))
+        released = [name for name in changed if not _allows(name, getattr(pins, name), new.get(name))]
+        project = with_pins(project, dict.fromkeys(released), cluster_scope)
+    return project
 
 
 def _allows(pin: str, asked: object, value: object) -> bool:

@@ -79,8 +79,8 @@ def _part_without_source(line: BillLine, design: Design) -> DesignPart:
     if not clusters or line.group == "backup" or is_on_backup_server or line.part.startswith("pbs-"):
         return BACKUP_PART
     name = line.server.cluster if line.server else None
-    own = (one for one in clusters if line.location in (one.site, None) and one.name == name)
-    return DesignPart("servers", next(own, clusters[0]).key)
+    matching = (cluster for cluster in clusters if line.location in (cluster.site, None) and cluster.name == name)
+    return DesignPart("servers", next(matching, clusters[0]).key)
 
 
 def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
@@ -88,19 +88,26 @@ def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
     old = before.configuration
     new = after.configuration
     changes: list[Text] = []
-    pairs = [(0, 0)] if len(old.clusters) == len(new.clusters) == 1 else list(_same_sites(before, after))
+    are_single_clusters = len(old.clusters) == len(new.clusters) == 1
+    pairs = [(0, 0)] if are_single_clusters else list(_same_sites(before, after))
     parts = old.parts() | new.parts()
-    for first, second in pairs:
-        site = new.clusters[second].key if len(new.clusters) > 1 else None
-        values = _cluster_values(before, first), _cluster_values(after, second)
-        if main_nodes(old.clusters[first]).owned != main_nodes(new.clusters[second]).owned:
+    for old_index, new_index in pairs:
+        site = new.clusters[new_index].key if len(new.clusters) > 1 else None
+        old_values = _cluster_values(before, old_index)
+        new_values = _cluster_values(after, new_index)
+        if main_nodes(old.clusters[old_index]).owned != main_nodes(new.clusters[new_index]).owned:
             # One side describes the existing servers, and the other those that are added.
-            values = _only_counts(values[0]), _only_counts(values[1])
-        texts = _changed_values(*values, parts)
+            old_values = _only_counts(old_values)
+            new_values = _only_counts(new_values)
+        texts = _changed_values(old_values, new_values, parts)
         changes.extend(Text("{site}: {reason}", site=site, reason=text) if site else text for text in texts)
-    if added := [one.key or "" for n, one in enumerate(new.clusters) if n not in {second for _, second in pairs}]:
+    paired_old = {old_index for old_index, _ in pairs}
+    paired_new = {new_index for _, new_index in pairs}
+    added = [cluster.key or "" for index, cluster in enumerate(new.clusters) if index not in paired_new]
+    removed = [cluster.key or "" for index, cluster in enumerate(old.clusters) if index not in paired_old]
+    if added:
         changes.append(Text("Servers added: {sites}", sites=abbreviate_names(added)))
-    if removed := [one.key or "" for n, one in enumerate(old.clusters) if n not in {first for first, _ in pairs}]:
+    if removed:
         changes.append(Text("Servers removed: {sites}", sites=abbreviate_names(removed)))
     if old.backup is not None and new.backup is not None:
         changes.extend(_changed_values(backup_values(old), backup_values(new), parts))
@@ -126,8 +133,10 @@ def _same_sites(before: Design, after: Design) -> Iterator[tuple[int, int]]:
     """Yield the indices of each cluster that both designs have; the only cluster is a fleet's main one."""
 
     def keys(design: Design) -> dict[str | None, int]:
-        clusters = design.clusters if design.configuration.clusters else ()
-        return {None if one.role == "main" else one.key: index for index, one in enumerate(clusters)}
+        if not design.configuration.clusters:
+            return {}
+        clusters = design.clusters
+        return {None if cluster.role == "main" else cluster.key: index for index, cluster in enumerate(clusters)}
 
     old = keys(before)
     return ((old[key], index) for key, index in keys(after).items() if key in old)

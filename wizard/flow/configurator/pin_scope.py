@@ -29,7 +29,7 @@ class PinScope(NamedTuple):
     @classmethod
     def of(cls, design: Design, cluster: str | None = None) -> PinScope:
         """Return the scope of a cluster of a design; that of the main one if it has no such cluster."""
-        roles = {one.key: one.role for one in design.per_site}
+        roles = {site.key: site.role for site in design.per_site}
         default = min(roles, key=lambda name: _ROLE_ORDER.index(roles[name]), default=None)
         return cls(cluster if cluster in roles else default, roles)
 
@@ -40,7 +40,9 @@ class PinScope(NamedTuple):
     def cluster_of(self, design: Design | None) -> ClusterDesign | None:
         """Return this cluster of a design, or else its main one."""
         clusters = design.clusters if design else ()
-        return min(clusters, key=lambda one: (one.key != self.cluster, _ROLE_ORDER.index(one.role)), default=None)
+        return min(
+            clusters, key=lambda cluster: (cluster.key != self.cluster, _ROLE_ORDER.index(cluster.role)), default=None
+        )
 
     def index_in(self, configuration: Configuration) -> int:
         """Return the index of this cluster in a configuration, or else that of its main one."""
@@ -53,7 +55,7 @@ class PinScope(NamedTuple):
         name = self.cluster or main_site_name(project)
         if self.role == "further":
             default_site = default_site_name(project) or ""
-            keys = [cluster_key(one.site or default_site, one.name) for one in project.clusters]
+            keys = [cluster_key(cluster.site or default_site, cluster.name) for cluster in project.clusters]
             return f"clusters.{keys.index(name)}.preferences" if name in keys else None
         rows = (row for row, site in enumerate(project.sites) if site.name == name)
         return next((f"sites.{row}.preferences" for row in rows), None)
@@ -76,17 +78,20 @@ def with_pins(project: Project, pins: Mapping[str, object], scope: PinScope = WH
     A new pin is for the search, so it also releases its part.
     """
     project = release_parts(project, (part_of_pin(name, scope.cluster) for name, value in pins.items() if value))
-    for cluster in further_clusters(project) if scope.roles else ():
-        project, _ = with_cluster_settings(project, cluster.site, cluster.name)
+    if scope.roles:
+        for cluster in further_clusters(project):
+            project, _ = with_cluster_settings(project, cluster.site, cluster.name)
     path = scope.own_path(project)
     for name, value in with_contradicted_released(pins).items():
-        own = f"{path}.{name}"
+        cluster_field = f"{path}.{name}"
         if name not in CLUSTER_PINS or path is None:
             changes = {f"preferences.{name}": value}
         elif scope.cluster is None or (name == "topology" and (scope.role == "main" or value is Topology.FLEET)):
-            changes = {f"preferences.{name}": value, own: None}
+            changes = {f"preferences.{name}": value, cluster_field: None}
+        elif value is None:
+            changes = {**_handed_down(project, name, scope), cluster_field: None}
         else:
-            changes = {**(_handed_down(project, name, scope) if value is None else {}), own: value}
+            changes = {cluster_field: value}
         project = with_answers(project, changes)
     return project
 

@@ -62,6 +62,7 @@ HARDWARE_ROWS: Final = (
 
 
 _DESCRIPTION: Final = re.compile(r"( class\b|,| \().*")
+"""What follows the model in a part's name: “, 12x 3.5in” in “SR655 V3, 12x 3.5in”."""
 
 
 def shown_cluster(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> ClusterConfiguration | None:
@@ -78,8 +79,9 @@ def shown_site(design: Design, scope: PinScope) -> tuple[str | None, Design]:
 
 def site_choices(design: Design | None) -> list[tuple[str, str]]:
     """Return the name and label of each site of a fleet that the rows can describe."""
-    clusters = design.clusters if design is not None and design.per_site else ()
-    return [(one.key or "", site_label(one.name, one.count)) for one in clusters]
+    if design is None or not design.per_site:
+        return []
+    return [(cluster.key or "", site_label(cluster.name, cluster.count)) for cluster in design.clusters]
 
 
 def design_values(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[str, Any]:
@@ -190,9 +192,12 @@ def row_details(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[
     elif nodes.chassis is not None and nodes.pools:
         bays = free_bays(nodes.chassis.part, nodes, nodes.pools[0].drives[-1].part)
         details["drives"] = Text("{n:bay|bays} free", n=max(0, bays))
-    if switches := [one for one in cluster.switch_sets if one.networks != ("corosync",)]:
-        details["switches"] = Text("{n:switch|switches}", n=sum(total_count(one.switches) for one in switches))
-    if design is not None and design.backup is not None and (backup := design.configuration.backup) is not None:
+    switch_sets = [switch_set for switch_set in cluster.switch_sets if switch_set.networks != ("corosync",)]
+    if switch_sets:
+        switches = sum(total_count(switch_set.switches) for switch_set in switch_sets)
+        details["switches"] = Text("{n:switch|switches}", n=switches)
+    backup = None if design is None else design.configuration.backup
+    if design is not None and design.backup is not None and backup is not None:
         text = Text("{n:drive|drives}, {size:size}", n=backup.servers.pools[0].drive_count)
         details["backup"] = text.filled(size=design.backup.usable_bytes)
     return details

@@ -21,7 +21,7 @@ from wizard.flow.configurator.keeping import with_hardware
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import design_values
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
-from wizard.model.inputs.design_parts import cluster_parts
+from wizard.model.inputs.design_parts import DesignPart, cluster_parts
 from wizard.model.inputs.pins import SIZE_PINS
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import LoweredRules
@@ -98,18 +98,21 @@ class OwnDesign:
 
     def removals(self) -> Iterator[PricedChange]:
         """Yield the changes that remove what the fixed parts have, but the answers no longer ask for."""
-        own = offered_hardware(self.design)
+        hardware = offered_hardware(self.design)
         findings = {finding.key: finding for finding in self.design.findings}
         projects = {}
-        if UNWANTED_KEY in findings and own.backup is not None:
-            backup = without_items(own.backup, unwanted_items(own, self.context.answers))
+        if UNWANTED_KEY in findings and hardware.backup is not None:
+            backup = without_items(hardware.backup, unwanted_items(hardware, self.context.answers))
             projects[UNWANTED_KEY] = with_kept_hardware(
-                self.project, with_backup(own, backup, self.context), self.relaxed
+                self.project, with_backup(hardware, backup, self.context), self.relaxed
             )
         if IDLE_SERVERS_KEY in findings:
-            requests = requests_of(own, self.context.answers, self.context.rules)
-            idle = (part for one in requests if not one.needs_servers for part in cluster_parts(one.key))
-            projects[IDLE_SERVERS_KEY] = release_parts(self.project, idle)
+            requests = requests_of(hardware, self.context.answers, self.context.rules)
+            idle_parts: list[DesignPart] = []
+            for request in requests:
+                if not request.needs_servers:
+                    idle_parts += cluster_parts(request.key)
+            projects[IDLE_SERVERS_KEY] = release_parts(self.project, idle_parts)
         for key, project in projects.items():
             finding = findings[key]
             yield from self._priced(Change.to(project, key, Text("Remove"), finding.text), (finding,))

@@ -68,9 +68,10 @@ class PaymentSchedule:
 
     def __init__(self, inputs: Mapping[str, CostInput]) -> None:
         self.inputs = inputs
-        self.values = {
-            name: one.value if isinstance(one.value, int) else Fraction(one.value) for name, one in inputs.items()
-        }
+        self.values: dict[str, int | Fraction] = {}
+        for name, cost_input in inputs.items():
+            value = cost_input.value
+            self.values[name] = value if isinstance(value, int) else Fraction(value)
         self.months = int(self.values["months"])
         self.factors = [
             (1 + Decimal(inputs["rise"].value) / 100) ** year for year in range(self.months // MONTHS_PER_YEAR)
@@ -132,13 +133,14 @@ class PaymentSchedule:
 
     def _evaluated(self, payment: Payment) -> Payment | None:
         formulas = (payment.amount, payment.first, payment.last)
-        if any(name not in self.values for formula in formulas for name in compile_formula(formula).names):
-            return None
+        for formula in formulas:
+            if any(name not in self.values for name in compile_formula(formula).names):
+                return None
         names = compile_formula(payment.amount).names
-        if any(
-            one.headings and not one.value and one.basis != "missing" for one in map(self.inputs.__getitem__, names)
-        ):
-            return None
+        for name in names:
+            cost_input = self.inputs[name]
+            if cost_input.headings and not cost_input.value and cost_input.basis != "missing":
+                return None
         amount, first, last = map(self.evaluate, formulas)
         return replace(payment, names=names, values=(amount, int(first), int(last)))
 

@@ -95,7 +95,8 @@ def _site_changes(before: tuple[Site, ...], after: tuple[Site, ...], part_names:
         yield Text("{site}: {text}", site=names, text=Text("{name} changed", name=FIELDS["sites"].name))
         return
     for old, new in changed:
-        was, now = ({**dict(site), **dict(site.preferences), "preferences": None} for site in (old, new))
+        was = _site_fields(old)
+        now = _site_fields(new)
         texts = [
             _describe_change(f"sites.{field}", was[field], now[field], part_names)
             for field in now
@@ -104,9 +105,15 @@ def _site_changes(before: tuple[Site, ...], after: tuple[Site, ...], part_names:
         yield Text("{site}: {text}", site=new.name, text=join_texts(texts))
 
 
+def _site_fields(site: Site) -> dict[str, Any]:
+    """Return the fields of a site, with each of its pins as a field of its own."""
+    return {**dict(site), **dict(site.preferences), "preferences": None}
+
+
 def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Text]) -> Text:
     spec = FIELDS.get(path) or FIELDS[path.replace("sites.", "preferences.")]
-    was, now = (format_answer(spec, value, part_names) for value in (old, new))
+    was = format_answer(spec, old, part_names)
+    now = format_answer(spec, new, part_names)
     if was is None or now is None:
         return Text("{name} changed", name=spec.name)
     if old is None:

@@ -40,7 +40,8 @@ def application_size(project: Project, app: Application) -> str | None:
 def application_group(app: Application, size: str, name: str) -> GuestGroup:
     """Return the guest group for an application, reading GB and TB as binary units."""
     _, values = app.sizes[size]
-    (memory,), (disk,) = (parse_size_input(values[field], binary=True) for field in ("memory", "disk"))
+    (memory,) = parse_size_input(values["memory"], binary=True)
+    (disk,) = parse_size_input(values["disk"], binary=True)
     return GuestGroup.model_validate({"name": name, **values, "memory": memory, "disk": disk})
 
 

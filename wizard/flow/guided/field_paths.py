@@ -32,6 +32,7 @@ _FIELD_LABELS: Final = {
 }
 """Labels of table columns. A field that is neither here nor in ``FIELDS`` appears under its name in the file."""
 _ERROR_LINE: Final = re.compile(r"(?P<place>[a-z_]+(?:\.[^\s.:]+)*): (?P<said>.+)", re.DOTALL)
+"""A field path and its message, such as “workload.groups.0.count: must be at least 1”."""
 
 
 def describe_field_error(line: str, language: Language) -> str:

@@ -40,11 +40,17 @@ def load_glossary() -> tuple[GlossaryTerm, ...]:
             term_id,
             {code: entry[code] for code in LANGUAGES if code in entry},
             {code: entry[f"text_{code}"] for code in LANGUAGES if code in entry},
-            re.compile(rf"\b({'|'.join(map(_word_pattern, [entry['en'], *entry.get('words', [])]))})s?\b"),
+            _term_pattern([entry["en"], *entry.get("words", [])]),
         )
         for term_id, entry in data.items()
     ]
     return tuple(sorted(terms, key=lambda term: term.names["en"].casefold()))
+
+
+def _term_pattern(words: list[str]) -> re.Pattern[str]:
+    """Return the regex for any of a term's words or its plural: that of “node” matches “Nodes”."""
+    alternatives = "|".join(map(_word_pattern, words))
+    return re.compile(rf"\b({alternatives})s?\b")
 
 
 def _word_pattern(word: str) -> str:

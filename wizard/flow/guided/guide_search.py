@@ -10,6 +10,7 @@ from typing import Final
 _HEADING: Final = re.compile(r"^#+ +(.+)$", re.MULTILINE)
 _IMAGE: Final = re.compile(r"!\[.*?\]\(.*?\)")
 _MARKUP: Final = re.compile(r"[*`|]|\]\(.*?\)|\[")
+"""Emphasis, code marks, table bars and all of a link but its text: “**[Sites](sites.md)**” leaves “Sites”."""
 _NON_ANCHOR_CHARS: Final = re.compile(r"[^\w\s-]")
 
 

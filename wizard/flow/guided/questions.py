@@ -306,13 +306,18 @@ def main_answers(project: Project) -> list[tuple[Text, Text]]:
     downtime = selected_option(questionnaire.question_by_id("downtime"), project)
     # A project does not store its mode, but these answers are typical of the plain one.
     is_self_assessed = project.survey or project.unknown or (downtime is not None and downtime.id != "days")
+    if not is_self_assessed:
+        return []
     pairs = []
-    for question in questionnaire.questions if is_self_assessed else ():
+    for question in questionnaire.questions:
         if not question.is_main or is_marked_unknown(question, project):
             continue
-        if question.key == "budget.net" and (net := project.budget.net) is not None:
-            pairs.append((question.text, Text("{net:money} {currency}", net=net, currency=project.budget.currency)))
-        elif (option := selected_option(question, project)) is not None:
+        budget = project.budget
+        if question.key == "budget.net" and budget.net is not None:
+            pairs.append((question.text, Text("{net:money} {currency}", net=budget.net, currency=budget.currency)))
+            continue
+        option = selected_option(question, project)
+        if option is not None:
             pairs.append((question.text, option.text))
         elif not has_custom_answer(question, project):
             pairs.append((question.text, Text("not answered")))

@@ -63,12 +63,13 @@ def remove_sites(project: Project, rows: set[int]) -> Project:
 
 def _without_clusters_at(project: Project, sites: set[str]) -> Project:
     """Return the project whose stored hardware has no cluster at these sites; the last one is no fleet."""
-    if (hardware := project.configuration) is None or sites.isdisjoint(one.site or "" for one in hardware.clusters):
+    hardware = project.configuration
+    if hardware is None or sites.isdisjoint(cluster.site or "" for cluster in hardware.clusters):
         return project
     clusters = tuple(cluster for cluster in hardware.clusters if cluster.site not in sites)
     if not clusters:
         return without_stored_hardware(project)
-    project = without_part_marks(project, {one.key for one in hardware.clusters if one.site in sites})
+    project = without_part_marks(project, {cluster.key for cluster in hardware.clusters if cluster.site in sites})
     if len(clusters) == 1:
         clusters = (clusters[0].unplaced(),)
         project = project.model_copy(update=renamed_part_marks(project, lambda _: None))

@@ -114,11 +114,13 @@ def rename_all(project: Project, rename: Renamer) -> Project:
     )
     servers = tuple(rename_server(server, rename) for server in project.existing.servers)
     existing = project.existing
-    datastores = tuple(one.model_copy(update=renamed_place(one, rename)) for one in existing.datastores)
-    storage = tuple(one.model_copy(update=renamed_place(one, rename)) for one in existing.storage)
+    datastores = tuple(store.model_copy(update=renamed_place(store, rename)) for store in existing.datastores)
+    storage = tuple(array.model_copy(update=renamed_place(array, rename)) for array in existing.storage)
     clusters = tuple(
-        one.model_copy(update={"name": rename("cluster", one.name), "site": one.site and rename("site", one.site)})
-        for one in project.clusters
+        cluster.model_copy(
+            update={"name": rename("cluster", cluster.name), "site": cluster.site and rename("site", cluster.site)}
+        )
+        for cluster in project.clusters
     )
     renamed = project.model_copy(
         update={

@@ -28,22 +28,29 @@ def find_running_clusters(
     known = {site.name for site in project.sites}
     for cluster in hardware.clusters:
         kept = _kept_nodes(cluster)
-        own = existing
-        sites = {site or main_site for site in _site_names(cluster)} if cluster.site is None else _site_names(cluster)
+        sites = _site_names(cluster)
+        if cluster.site is None:
+            sites = {site or main_site for site in sites}
         names = {other.name for other in hardware.clusters if other.site == cluster.site}
-        stated = [
-            one
-            for one in existing.servers
-            if (one.site if one.site in known else main_site) in sites
-            if (one.cluster if one.cluster in names else None) == cluster.name
-        ]
+        stated = []
+        for server in existing.servers:
+            server_site = server.site if server.site in known else main_site
+            server_cluster = server.cluster if server.cluster in names else None
+            if server_site in sites and server_cluster == cluster.name:
+                stated.append(server)
+
+        described = existing
         if kept and cluster.site is not None:
-            own = described_for(existing, kept, rules, is_first=cluster is first)
+            described = described_for(existing, kept, rules, is_first=cluster is first)
         if existing.servers or cluster.site is not None:
-            own = own.model_copy(update={"retire": max(0, sum(one.count for one in stated) - kept)})
-        running = _running_cluster(cluster, own) if kept else None
-        retired = without_servers(stated, existing_servers_of(cluster.groups)) if own.retire else ()
-        yield running and replace(running, retired_servers=retired)
+            stated_count = sum(server.count for server in stated)
+            described = described.model_copy(update={"retire": max(0, stated_count - kept)})
+        running = _running_cluster(cluster, described) if kept else None
+        if running is None:
+            yield None
+            continue
+        retired = without_servers(stated, existing_servers_of(cluster.groups)) if described.retire else ()
+        yield replace(running, retired_servers=retired)
 
 
 def _kept_nodes(hardware: ClusterConfiguration) -> int:
@@ -61,17 +68,19 @@ def _running_cluster(hardware: ClusterConfiguration, existing: Existing) -> Runn
         return None
     delivered = existing.configuration.clusters if existing.configuration else ()
     # A cluster that was delivered alone has no site, even if it is now part of a fleet.
-    current = next((one.topology for one in delivered if one.key in (hardware.key, None)), existing.topology)
-    current = None if current is Topology.FLEET else current
+    topologies = (cluster.topology for cluster in delivered if cluster.key in (hardware.key, None))
+    current = next(topologies, existing.topology)
+    if current is Topology.FLEET:
+        current = None
     kept = _kept_nodes(hardware)
     converts = is_rebuild(
         existing.model_copy(update={"topology": current}), hardware.topology, adds_nodes=kept < hardware.nodes
     )
     same_storage = current is not None and storage_family(current) == storage_family(hardware.topology)
     replaces_storage = converts and (not same_storage or existing.replication == "none")
-    keeps_storage = not hardware.storage_specified or not (
-        replaces_storage or _has_only_new_storage(hardware, same_storage=same_storage)
-    )
+    keeps_storage = True
+    if hardware.storage_specified:
+        keeps_storage = not (replaces_storage or _has_only_new_storage(hardware, same_storage=same_storage))
     return RunningCluster(
         clustered=not current.startswith("single") if current else kept + existing.retire > 1,
         converts=converts,

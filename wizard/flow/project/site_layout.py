@@ -203,7 +203,9 @@ def link_value(project: Project, kind: LinkKind, field: LinkField) -> Fraction |
     """Return the worst known latency or bandwidth of the links of a kind; None if none is known."""
     values = (getattr(project.site_links[row], field) for row in _link_rows(project, kind))
     known: list[Fraction] = [value for value in values if value is not None]
-    return (max if field == "rtt_ms" else min)(known) if known else None
+    if not known:
+        return None
+    return max(known) if field == "rtt_ms" else min(known)
 
 
 def with_link_value(project: Project, value: Fraction | None, kind: LinkKind, field: LinkField) -> Project:

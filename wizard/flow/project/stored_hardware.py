@@ -22,13 +22,16 @@ def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
     """Return the project in which some parts are searched again, and follow the answers."""
     main = project.main_cluster
     released = {part.at(main) for part in parts}
-    if (hardware := project.configuration) is None or not released:
+    hardware = project.configuration
+    if hardware is None or not released:
         return project
     fixed = project.fixed_parts - released
     kept_for = project.kept_for
     if kept_for is not None:
         kept = {
-            name: one for name, one in kept_for.requirements.items() if DesignPart.named(name).at(main) not in released
+            name: digest
+            for name, digest in kept_for.requirements.items()
+            if DesignPart.named(name).at(main) not in released
         }
         kept_for = validated_copy(kept_for, requirements=kept)
     if not fixed and not (kept_for and kept_for.requirements):

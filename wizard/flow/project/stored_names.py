@@ -69,9 +69,11 @@ def renamed_part_marks(
 
 
 def _rename_answers(answers: DesignAnswers, rename: Renamer) -> DesignAnswers:
-    site = partial(rename, "site")
-    sites = tuple(one.model_copy(update={"name": site(one.name)}) for one in answers.sites)
-    links = tuple(link.model_copy(update={"between": tuple(map(site, link.between))}) for link in answers.site_links)
+    rename_site = partial(rename, "site")
+    sites = tuple(site.model_copy(update={"name": rename_site(site.name)}) for site in answers.sites)
+    links = tuple(
+        link.model_copy(update={"between": tuple(map(rename_site, link.between))}) for link in answers.site_links
+    )
     groups = tuple(
         group.model_copy(update={**renamed_place(group, rename), "apart": group.apart and rename("apart", group.apart)})
         for group in answers.site_groups
@@ -126,7 +128,7 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
             hosts.model_copy(update={"server": rename_server(hosts.server, rename), **location(hosts)})
             for hosts in inventory.hosts
         ),
-        datastores=tuple(one.model_copy(update=location(one)) for one in inventory.datastores),
+        datastores=tuple(datastore.model_copy(update=location(datastore)) for datastore in inventory.datastores),
         file_notes=tuple(map(renamed_note, inventory.file_notes)),
         choice_notes=tuple(map(renamed_note, inventory.choice_notes)),
     )

@@ -47,10 +47,15 @@ def has_other_sites(project: Project, design: StoredDesign) -> bool:
 
 def with_answers_of(project: Project, design: StoredDesign) -> Project:
     """Return the project with a design's sites, and with the answers in which the stored designs differ."""
-    if (stored := design.answers) is None:
+    stored = design.answers
+    if stored is None:
         return _with_sites_of_hardware(project, design.configuration)
-    others = [one.answers for one in project.options if one.answers is not None]
-    paths = [path for path in _COMPARED_PATHS if len({_answer(one, path) for one in others}) > 1]
+    option_answers = [option.answers for option in project.options if option.answers is not None]
+    paths = []
+    for path in _COMPARED_PATHS:
+        values = {_answer(answers, path) for answers in option_answers}
+        if len(values) > 1:
+            paths.append(path)
     if _site_roles(stored) != _site_roles(project):
         project = _with_sites(project, stored)
         paths += _SITE_PATHS

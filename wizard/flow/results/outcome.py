@@ -123,5 +123,10 @@ def describe_misses(assessment: Assessment) -> Iterator[Text]:
 
 def main_savings(assessment: Assessment) -> list[Text]:
     """Return what less strict answers would save on the recommendation, without that of giving up HA."""
-    assumptions = assessment.assumptions if assessment.offers_recommendation else ()
-    return [one.saves for one in reversed(assumptions) if one.saves is not None and one.key != "availability.ha"]
+    if not assessment.offers_recommendation:
+        return []
+    return [
+        assumption.saves
+        for assumption in reversed(assessment.assumptions)
+        if assumption.saves is not None and assumption.key != "availability.ha"
+    ]

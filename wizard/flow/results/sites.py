@@ -48,25 +48,26 @@ def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Te
     design = assessment.chosen
     if design is None or design.missed_requirements:
         reasons = _layout_reasons(project, assessment)
-        missed = design.missed_requirements if design else () if reasons else (assessment.recommendation,)
-        return join_texts((*missed, *reasons), "\n"), False
+        if design is not None:
+            return join_texts((*design.missed_requirements, *reasons), "\n"), False
+        return join_texts(reasons or (assessment.recommendation,), "\n"), False
     if design.blockers:
         return design.blockers[0].text, False
     summary = Text("{name}.", name=design_label(design))
     if design.per_site:
-        counts = Counter(
-            cluster.topology for cluster in design.clusters for _ in range(cluster.count * max(1, len(cluster.rooms)))
-        )
+        counts = Counter[Topology]()
+        for cluster in design.clusters:
+            counts[cluster.topology] += cluster.count * max(1, len(cluster.rooms))
         text = Text("{topology}: {n:site|sites}.")
         if design.has_further_clusters:
             text = Text("{topology}: {n:cluster|clusters}.")
         summary = join_texts((text.filled(topology=TOPOLOGY_LABELS[kind], n=n) for kind, n in counts.items()), " ")
-    if design.standby is not None and (links := design.standby.links):
+    if design.standby is not None and design.standby.links:
         summary = Text(
             "{method}: needs {mbps:number} Mbit/s; the first copy takes {hours:number} h.",
             method=REPLICATION_LABELS[design.standby.method],
             mbps=design.standby.total_mbps_needed,
-            hours=max(link.first_copy_hours for link in links),
+            hours=max(link.first_copy_hours for link in design.standby.links),
         )
     return join_texts(filter(None, (summary, describe_site_recovery(design))), " "), True
 

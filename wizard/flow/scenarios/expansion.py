@@ -133,14 +133,15 @@ def _expansion_step(forecast: Expansion, grown: Design, horizon: int, offer: Off
         "For the design to last {years:year|years}, the following parts are added, at current prices:", years=horizon
     )
     remarks = []
-    before, after = (sum(cluster.nodes for cluster in design.configuration.clusters) for design in (offer.sized, grown))
+    before = sum(cluster.nodes for cluster in offer.sized.configuration.clusters)
+    after = sum(cluster.nodes for cluster in grown.configuration.clusters)
     if after > before:
         remarks.append(Text("The expansion takes it from {before} to {after:node|nodes}.", before=before, after=after))
     if after > before and grown.licence_cost_net > offer.sized.licence_cost_net:
         remarks.append(Text("Microsoft licences for the added nodes are extra."))
-    if (backup := grown.configuration.backup) is not None and (
-        added := sum(build.added_servers for build in backup.builds)
-    ):
+    backup = grown.configuration.backup
+    added = 0 if backup is None else sum(build.added_servers for build in backup.builds)
+    if added:
         remark = Text("Backups also grow: the parts include {n:additional backup server|additional backup servers}.")
         remarks.append(remark.filled(n=added))
     if grown.topology is not None and grown.topology is not offer.sized.topology:

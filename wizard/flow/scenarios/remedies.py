@@ -147,19 +147,27 @@ def _undercuts_own_parts(before: Offer, after: Offer) -> bool:
 
 def _is_comparable(before: Offer, after: Offer) -> bool:
     """Return whether the price difference covers everything the sizing adds and reveals no purchase price."""
-    old, new = (
-        {key: sum(line.quantity for line in shares.values()) for key, shares in shares_by_base(bill).items()}
-        for bill in (before.sized.bill, after.sized.bill)
-    )
+    if after.at_cost or before.design.keeps_servers != after.design.keeps_servers:
+        return False
+    if _keys_on_request(after) - _keys_on_request(before):
+        return False
+    old = _sized_quantities(before)
+    new = _sized_quantities(after)
     counted = {base_key(line.key) for line in after.lines if line.counted and not line.on_request}
     auto_sized = counted - {base_key(edit.key) for edit in after.project.offer.edits if edit.quantity is not None}
-    return (
-        not after.at_cost
-        and {base_key(line.key) for line in after.lines if line.on_request}
-        <= {base_key(line.key) for line in before.lines if line.on_request}
-        and before.design.keeps_servers == after.design.keeps_servers
-        and all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
-    )
+    return all(key in auto_sized for key, quantity in new.items() if quantity > old.get(key, 0))
+
+
+def _keys_on_request(offer: Offer) -> set[str]:
+    return {base_key(line.key) for line in offer.lines if line.on_request}
+
+
+def _sized_quantities(offer: Offer) -> dict[str, int]:
+    """Return the quantity of each sized line at all locations together, by its base key."""
+    quantities = {}
+    for key, shares in shares_by_base(offer.sized.bill).items():
+        quantities[key] = sum(line.quantity for line in shares.values())
+    return quantities
 
 
 def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offer) -> Remedy:

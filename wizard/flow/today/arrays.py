@@ -84,7 +84,7 @@ def _datastores_that_stay(project: Project) -> Iterator[Datastore]:
     merged = [cluster.site for cluster in inventory.clusters if cluster.target == "main"]
     remaining = {*merged[:1], *(cluster.site for cluster in inventory.clusters if cluster.target != "main")}
     given_up = set(merged) - remaining - {""}
-    left = Counter(one.datastore.capacity for one in inventory.datastores if one.location.site in given_up)
+    left = Counter(source.datastore.capacity for source in inventory.datastores if source.location.site in given_up)
     for datastore in project.existing.datastores:
         if left[datastore.capacity]:
             left[datastore.capacity] -= 1

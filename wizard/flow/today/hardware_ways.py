@@ -123,14 +123,22 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
     places = ClusterPlaces(project)
     clusters = planned_clusters(project)
     if not clusters and MAIN_PLACE in ways:  # a running cluster
-        return with_answers(project, {"existing.keep_nodes": ways[MAIN_PLACE] == "keep" or None, "existing.way": None})
+        keep_nodes = True if ways[MAIN_PLACE] == "keep" else None
+        return with_answers(project, {"existing.keep_nodes": keep_nodes, "existing.way": None})
     keeping = {cluster.place for cluster in clusters if ways.get(cluster.place, cluster.way) == "keep"}
-    replacing = {cluster.place for cluster in clusters} - keeping if keeping else set()
-    servers = tuple(one.model_copy(update={"reusable": places.of(one) not in replacing}) for one in existing.servers)
+    replacing = set()
+    if keeping:
+        replacing = {cluster.place for cluster in clusters} - keeping
+    servers = tuple(
+        server.model_copy(update={"reusable": places.of(server) not in replacing}) for server in existing.servers
+    )
     imported = imported_arrays(project)
     storage = [array for array in existing.storage if places.of(array) not in ways]
-    for cluster in (cluster for cluster in clusters if cluster.place in ways):
+    for cluster in clusters:
+        if cluster.place not in ways:
+            continue
         keeps = ways[cluster.place] != "new"
-        storage += (one.model_copy(update={"keep": keeps}) for one in cluster.arrays if keeps or one not in imported)
+        arrays = (array for array in cluster.arrays if keeps or array not in imported)
+        storage += (array.model_copy(update={"keep": keeps}) for array in arrays)
     changes = {"servers": servers, "storage": tuple(storage), "keep_nodes": bool(keeping), "way": None}
     return project.model_copy(update={"existing": existing.model_copy(update=changes)})

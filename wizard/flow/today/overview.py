@@ -70,15 +70,25 @@ class SourceRow(NamedTuple):
 def source_rows(project: Project) -> list[SourceRow]:
     """Return the source clusters, the largest first; nothing if there is only one."""
     proposals = propose_targets(project.inventory) if project.inventory and project.uses_inventory else []
-    mains = [one.cluster for one in proposals if one.cluster.target == "main" and vm_count(one.cluster)]
+    clusters = [proposal.cluster for proposal in proposals]
+    mains = [cluster for cluster in clusters if cluster.target == "main" and vm_count(cluster)]
     rows = []
     for (cluster, proposed, reason), current in zip(proposals, current_clusters(project), strict=False):
         estate = sum_estate(current.servers, (), ())
         vms = Text("{n}", n=vm_count(cluster))
-        vms = Text("{n:replica|replicas}", n=cluster.replicas) if is_recovery(cluster) else vms
-        loads = (estate.cpu_share, estate.memory_share)
-        is_last = mains == [cluster]
-        rows.append(SourceRow(cluster.location, current.servers, vms, loads, cluster.target, proposed, reason, is_last))
+        if is_recovery(cluster):
+            vms = Text("{n:replica|replicas}", n=cluster.replicas)
+        row = SourceRow(
+            location=cluster.location,
+            servers=current.servers,
+            vms=vms,
+            loads=(estate.cpu_share, estate.memory_share),
+            target=cluster.target,
+            proposed=proposed,
+            reason=reason,
+            is_last_main=mains == [cluster],
+        )
+        rows.append(row)
     return rows
 
 

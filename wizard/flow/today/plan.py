@@ -77,7 +77,7 @@ def with_targets(
     """
     inventory = project.inventory or StoredInventory()
     targets = current_targets(inventory) | dict(changed)
-    if not any(targets[one.location] == "main" and vm_count(one) for one in source_clusters(inventory)):
+    if not any(targets[cluster.location] == "main" and vm_count(cluster) for cluster in source_clusters(inventory)):
         raise InputFault(Text("At least one cluster with VMs must go to the main cluster."))
     ways = {cluster.place: cluster.way for cluster in planned_clusters(project)}
     is_reusing = any(way != "new" for way in ways.values())
@@ -89,11 +89,15 @@ def with_targets(
     planned = with_choices(_without_imported_arrays(project), language, **choices)
     if not is_reusing:
         return planned
-    carried = {
-        place: ways.get(sources.get(source, place), "new") for source, place in _places_by_source(planned).items()
-    }
-    wanted = {one: ways.get(one.place) or carried.get(one.place, "new") for one in planned_clusters(planned)}
-    return with_ways(planned, {one.place: way if way in one.ways else "new" for one, way in wanted.items()})
+    carried = {}
+    for source, place in _places_by_source(planned).items():
+        earlier_place = sources.get(source, place)
+        carried[place] = ways.get(earlier_place, "new")
+    new_ways: dict[Place, HardwareWay] = {}
+    for cluster in planned_clusters(planned):
+        wanted = ways.get(cluster.place) or carried.get(cluster.place, "new")
+        new_ways[cluster.place] = wanted if wanted in cluster.ways else "new"
+    return with_ways(planned, new_ways)
 
 
 def _as_choices(targets: Mapping[Location, ClusterTarget]) -> dict[str, object]:
@@ -127,13 +131,13 @@ def _without_imported_arrays(project: Project) -> Project:
 def with_purchase_year(project: Project, source: Location | None, year: int | None, language: Language) -> Project:
     """Return the project with the year of the imported hosts of one source cluster, or of all."""
     inventory = project.inventory or StoredInventory()
-    hosts = tuple(
-        one.model_copy(update={"server": validated_copy(one.server, year=year)})
-        if source in (None, one.location)
-        else one
-        for one in inventory.hosts
-    )
-    return with_inventory(project, inventory.model_copy(update={"hosts": hosts}), language)
+    hosts = []
+    for host_group in inventory.hosts:
+        if source in (None, host_group.location):
+            server = validated_copy(host_group.server, year=year)
+            host_group = host_group.model_copy(update={"server": server})
+        hosts.append(host_group)
+    return with_inventory(project, inventory.model_copy(update={"hosts": tuple(hosts)}), language)
 
 
 def with_proposals_followed(project: Project, before: Project, size: SizeFunction, on: date) -> Project:

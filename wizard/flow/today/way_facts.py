@@ -21,7 +21,7 @@ def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | No
     design = price.design if price else None
     pending = Text("{text}", text="…" if price is None else "–")
     owned = sum(server.count for server in cluster.servers) if way == "keep" else 0
-    nodes = sum(one.count for one in design.cluster_nodes) if design else owned
+    nodes = sum(node_set.count for node_set in design.cluster_nodes) if design else owned
     kept = [Text("{n} existing", n=min(owned, nodes))] if owned else []
     added = [Text("{n} new", n=nodes - owned)] if nodes > owned else []
     yield Text("Servers"), join_texts((*kept, *added)) if nodes else pending
@@ -71,8 +71,7 @@ def unlisted_datastores(project: Project) -> Iterator[tuple[Text, Place | None]]
                 continue
             located = Text("{location}: {text}", location=cluster.label, text=text) if len(clusters) > 1 else text
             yield located, cluster.place if rows else None
-    if local := sum(one.capacity for one in project.existing.datastores if one.kind != "shared"):
-        yield (
-            Text("{size:size} on the hosts’ own drives: enter the drives with the servers to reuse them", size=local),
-            None,
-        )
+    local = sum(datastore.capacity for datastore in project.existing.datastores if datastore.kind != "shared")
+    if local:
+        text = Text("{size:size} on the hosts’ own drives: enter the drives with the servers to reuse them", size=local)
+        yield text, None

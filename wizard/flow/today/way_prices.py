@@ -69,11 +69,11 @@ def way_change(cluster: PlannedCluster, way: HardwareWay) -> Change:
 def design_of(cluster: PlannedCluster, design: Design, project: Project) -> Design | None:
     """Return the part of a design that is a planned cluster."""
     site, name = cluster.place
-    named = [one for one in design.clusters if one.cluster == name]
+    named = [other for other in design.clusters if other.cluster == name]
     if site is not None:
-        return next((one.design for one in named if site in (one.site, *one.rooms)), None)
+        return next((other.design for other in named if site in (other.site, *other.rooms)), None)
     elsewhere = {other.name for other in project.sites} - {default_site_name(project)}
-    return next((one.design for one in named if one.site not in elsewhere or one.role == "main"), None)
+    return next((other.design for other in named if other.site not in elsewhere or other.role == "main"), None)
 
 
 def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
