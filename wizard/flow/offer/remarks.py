@@ -188,15 +188,30 @@ def check_customer_prices(offer: Offer, lines: Sequence[PricedLine], validity: O
 
 
 def _check_bid_validity(terms: OfferTerms, validity: OfferValidity) -> Iterator[Remark]:
-    if terms.binding_until is None:
-        yield Remark("note", Text("The bid validity date is missing."))
-    elif validity.first_expiring is not None and validity.until < validity.requested:
+    is_shortened = validity.until < validity.requested
+    if terms.binding_until is not None and validity.first_expiring is not None and is_shortened:
         line = validity.first_expiring.line
         text = Text(
             "{position}: the price expires before the bid validity period ends, and no reason is given.",
             position=line.position,
         )
         yield Remark("blocker", text, line.key)
+    if terms.binding_until is None:
+        yield Remark("note", Text("The bid validity date is missing."))
+
+
+def _check_unused_and_removed(terms: OfferTerms, bill: Sequence[BillLine]) -> Iterator[Remark]:
+    lines_by_edit_key = {}
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        for edit_key in (key, base_key(key), share_key(key, line.location)):
+            lines_by_edit_key[edit_key] = line
+    unused = [edit for edit in terms.edits if edit.key.removesuffix(SPARES_SUFFIX) not in lines_by_edit_key]
+    if unused:
+        yield Remark("note", Text("Your changes to items that have left the design apply again if these return."))
+    for edit in terms.edits:
+        if edit.removed and edit not in unused:
+            name = lines_by_edit_key[edit.key.removesuffix(SPARES_SUFFIX)].text
+            yield Remark("note", Text("You removed this item: {name}", name=name), edit.key)
 
 
 def check_edits_against_sizing(
@@ -220,20 +235,6 @@ def check_edits_against_sizing(
             )
     for priced in lines:
         yield from _check_manual_quantity(priced)
-
-
-def _check_unused_and_removed(terms: OfferTerms, bill: Sequence[BillLine]) -> Iterator[Remark]:
-    lines_by_edit_key = {}
-    for key, line in zip(line_keys(bill), bill, strict=True):
-        for edit_key in (key, base_key(key), share_key(key, line.location)):
-            lines_by_edit_key[edit_key] = line
-    unused = [edit for edit in terms.edits if edit.key.removesuffix(SPARES_SUFFIX) not in lines_by_edit_key]
-    if unused:
-        yield Remark("note", Text("Your changes to items that have left the design apply again if these return."))
-    for edit in terms.edits:
-        if edit.removed and edit not in unused:
-            name = lines_by_edit_key[edit.key.removesuffix(SPARES_SUFFIX)].text
-            yield Remark("note", Text("You removed this item: {name}", name=name), edit.key)
 
 
 def _check_manual_quantity(priced: PricedLine) -> Iterator[Remark]:

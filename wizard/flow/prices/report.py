@@ -43,13 +43,23 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
     for problem in report.problems:
         if not (is_counted and problem.kind == "unknown-part"):
             yield _problem_line(problem).render(language)
-    for text in _product_lines(report):
-        yield text.render(language)
+    if len(report.prices) <= _MAX_PRINTED_PRODUCTS:
+        for price in report.prices:
+            if price.is_new or price.assumed:
+                text = Text(
+                    "row {row}, {part}: imported as {id}", row=str(price.row), part=price.part[:60], id=price.id
+                )
+                yield with_assumed(text, price.assumed).render(language)
     if is_counted:
         descriptions = (describe_part(row.text) for row in report.unmatched)
         parts = sum(1 for described in descriptions if described.kind and not described.unsuitable)
         text = Text("rows that match no part: {n}, of which at least {parts} describe other server parts")
         yield text.filled(n=len(unmatched) + report.unlisted, parts=parts).render(language)
+    yield from _next_step_lines(report, language)
+
+
+def _next_step_lines(report: PriceReport, language: Language) -> Iterator[str]:
+    """Yield the options with which the incomplete and the proposed rows can be imported."""
     incomplete = {problem.row for problem in report.problems if problem.kind == "incomplete"}
     questions = [question for question in report.questions if question.row.number in incomplete]
     for question in questions[:_MAX_PRINTED_UNMATCHED]:
@@ -59,16 +69,6 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
     best = [proposal for proposal in report.proposals if proposal.is_best]
     if best:
         yield Text("--accept imports {n:proposal|proposals}", n=len(best)).render(language)
-
-
-def _product_lines(report: PriceReport) -> Iterator[Text]:
-    """Yield a line for each product that is new or has assumed data, unless the list is long."""
-    if len(report.prices) > _MAX_PRINTED_PRODUCTS:
-        return
-    for price in report.prices:
-        if price.is_new or price.assumed:
-            text = Text("row {row}, {part}: imported as {id}", row=str(price.row), part=price.part[:60], id=price.id)
-            yield with_assumed(text, price.assumed)
 
 
 def with_assumed(text: Text, fields: Iterable[str]) -> Text:
