@@ -50,6 +50,7 @@ _SWITCH_PORTS = re.compile(
 _CONNECTOR_GBPS = {"SFP+": 10, "SFP28": 25, "QSFP28": 100}
 _GBPS_CONNECTOR = {1: "RJ45", 25: "SFP28", 100: "QSFP28"}
 _LENGTH = re.compile(r"(?<![\w.])(?<!\d,)(\d{1,5}(?:[.,]\d{1,2})?)[ -]?(m|meters?|metres?|cm)\b")
+_BREAKOUT_END = re.compile(r"\b[24] ?x ?(?:\d{2,3} ?g|q?sfp)|(?<!q)sfp")
 _RACK_UNITS = re.compile(r"\b(\d) ?(?:u|he)\b")
 _SOCKETS = re.compile(
     r"\b(\d) ?x ?(?:sp\d|am\d|lga)|\b(single|dual)[- ](?:so(?:cket|ckel)|sp\d|am\d|lga|cpu|processor)"
@@ -273,15 +274,24 @@ def _read_switch(text: str) -> Fields:
 
 
 def _read_cable(text: str) -> Fields:
-    match = _LENGTH.search(text)
-    metres = None if match is None else _fraction(match[1]) / (100 if match[2] == "cm" else 1)
-    fields = {"cable": attribute_value("cable", text), "metres": metres}
+    fields = {"cable": attribute_value("cable", text), "metres": _metres(text)}
     if fields["cable"] not in ("dac", "aoc"):
         return fields
     connector = attribute_value("connector", text)
-    fields |= {"connector": connector, "gbps": _speed(text) or _CONNECTOR_GBPS.get(connector)}
-    is_breakout = "qsfp" in text and re.search(r"\b[24] ?x ?(?:\d{2,3} ?g|q?sfp)|(?<!q)sfp", text)
-    return fields | ({"unsuitable": "accessory"} if is_breakout else {})
+    fields["connector"] = connector
+    fields["gbps"] = _speed(text) or _CONNECTOR_GBPS.get(connector)
+    is_breakout = "qsfp" in text and _BREAKOUT_END.search(text)
+    if is_breakout:
+        fields["unsuitable"] = "accessory"
+    return fields
+
+
+def _metres(text: str) -> Fraction | None:
+    match = _LENGTH.search(text)
+    if match is None:
+        return None
+    length = _fraction(match[1])
+    return length / 100 if match[2] == "cm" else length
 
 
 def _read_server(text: str) -> Fields:

@@ -97,18 +97,18 @@ def _describe(description: str, maker: str) -> PartDescription:
     vocabulary = part_vocabulary()
     text = normalise_description(description)
     product = _without_extras(text)
-    own = _TARGET.split(product, maxsplit=1)[0]  # “RAM for PowerEdge R760” is no server
-    kind = _kind(own)
-    unsuitable = _unsuitability(kind, own, product, text)
-    if unsuitable in (None, "accessory", "service") and (fields := _accessory(own, text, maker)):
-        return PartDescription(words=model_words(own), **fields, **_read_servers(text, maker, None))
+    head = _TARGET.split(product, maxsplit=1)[0]  # “RAM for PowerEdge R760” is no server
+    kind = _kind(head)
+    unsuitable = _unsuitability(kind, head, product, text)
+    if unsuitable in (None, "accessory", "service") and (fields := _accessory(head, text, maker)):
+        return PartDescription(words=model_words(head), **fields, **_read_servers(text, maker, None))
     if kind is None:
         may_be_gpu = unsuitable == "device" or "nvidia" in text  # a catalogue's graphics cards are matched by name
-        if vocabulary.named_products.search(own):
+        if vocabulary.named_products.search(head):
             return PartDescription(unsuitable=unsuitable, words=model_words(text))
-        return PartDescription(unsuitable=unsuitable, words=model_words(own) if may_be_gpu else ())
-    aliases = [name for name, words in vocabulary.models.items() if words.search(own)] if kind == "nic" else []
-    fields = {"kind": kind, "unsuitable": unsuitable, "words": (*model_words(own), *aliases)}
+        return PartDescription(unsuitable=unsuitable, words=model_words(head) if may_be_gpu else ())
+    aliases = [name for name, words in vocabulary.models.items() if words.search(head)] if kind == "nic" else []
+    fields = {"kind": kind, "unsuitable": unsuitable, "words": (*model_words(head), *aliases)}
     return PartDescription(**fields | read_attributes(kind, text) | _read_servers(text, maker, kind))
 
 
@@ -124,35 +124,35 @@ def _without_extras(text: str) -> str:
     return product
 
 
-def _kind(own: str) -> DescribedKind | None:
+def _kind(head: str) -> DescribedKind | None:
     kinds = part_vocabulary().kinds
-    kind: DescribedKind | None = first_match(kinds, own)
-    if kind == "server" and not _is_server(own):
-        kind = first_match({name: words for name, words in kinds.items() if name != "server"}, own)
-    return "ssd" if kind == "hdd" and _SOLID_STATE.search(own) else kind
+    kind: DescribedKind | None = first_match(kinds, head)
+    if kind == "server" and not _is_server(head):
+        kind = first_match({name: words for name, words in kinds.items() if name != "server"}, head)
+    return "ssd" if kind == "hdd" and _SOLID_STATE.search(head) else kind
 
 
-def _is_server(own: str) -> bool:
+def _is_server(head: str) -> bool:
     """Return whether a description that names a server is of that server; those of its options often name it too."""
     vocabulary = part_vocabulary()
-    if processor_model(own):
-        return bool(capacities(own)) or not _PROCESSOR_OPTION.search(own)
-    if vocabulary.option_nouns.search(own.partition(",")[0]):
+    if processor_model(head):
+        return bool(capacities(head)) or not _PROCESSOR_OPTION.search(head)
+    if vocabulary.option_nouns.search(head.partition(",")[0]):
         return False
-    if vocabulary.whole_server.search(own) or vocabulary.server_nouns.search(own):
+    if vocabulary.whole_server.search(head) or vocabulary.server_nouns.search(head):
         return True
-    return not re.search(r"[^\W\d]{2}", vocabulary.server_filler.sub("", vocabulary.kinds["server"].sub("", own)))
+    return not re.search(r"[^\W\d]{2}", vocabulary.server_filler.sub("", vocabulary.kinds["server"].sub("", head)))
 
 
-def _unsuitability(kind: DescribedKind | None, own: str, product: str, text: str) -> Unsuitability | None:
+def _unsuitability(kind: DescribedKind | None, head: str, product: str, text: str) -> Unsuitability | None:
     vocabulary = part_vocabulary()
-    if kind in ("cpu", "memory", "ssd", "hdd") and _is_computer(kind, own):
+    if kind in ("cpu", "memory", "ssd", "hdd") and _is_computer(kind, head):
         return "device"
-    if kind not in (None, "server", "switch") and "chassis" in own:  # it lists the drives and controllers that fit
+    if kind not in (None, "server", "switch") and "chassis" in head:  # it lists the drives and controllers that fit
         return "accessory"
-    if kind in ("nic", "controller", "host-adapter") and _KIT_FOR_A_CARD.search(own):
+    if kind in ("nic", "controller", "host-adapter") and _KIT_FOR_A_CARD.search(head):
         return "accessory"
-    if kind == "server" and (vocabulary.whole_server.search(own) or capacities(own)):
+    if kind == "server" and (vocabulary.whole_server.search(head) or capacities(head)):
         product = product.partition(",")[0]  # a list of what the server has follows
     for name, words in vocabulary.unsuitable.items():
         if words.search(product if name in ("accessory", "service") else text):
@@ -169,15 +169,15 @@ def _is_computer(kind: DescribedKind, text: str) -> bool:
     return "gb ram" in text
 
 
-def _accessory(own: str, text: str, maker: str) -> Fields | None:
-    """Return the fields of a server's accessory; ``own`` is its description without what it has or is for."""
+def _accessory(head: str, text: str, maker: str) -> Fields | None:
+    """Return the fields of a server's accessory; ``head`` is its description without what it has or is for."""
     vocabulary = part_vocabulary()
-    name: str | None = vocabulary.any_accessory.search(own) and first_match(vocabulary.accessories, own)
+    name: str | None = vocabulary.any_accessory.search(head) and first_match(vocabulary.accessories, head)
     if name is None or vocabulary.other_equipment.search(f"{maker.casefold()} {text}"):
         return None
     exceptions = vocabulary.accessory_exceptions.get(name)
     evidence = vocabulary.accessory_evidence.get(name)
-    if vocabulary.whole_server.search(own) or drive_capacity(own) or (exceptions and exceptions.search(own)):
+    if vocabulary.whole_server.search(head) or drive_capacity(head) or (exceptions and exceptions.search(head)):
         return None
     if evidence and not (evidence.search(text) or _SERVER_FAMILY.search(text) or _server_models(text)):
         return None
@@ -209,15 +209,27 @@ def _server_models(text: str) -> tuple[str, ...]:
         if dell_model:
             found.append(dell_model[0].upper() + dell_model[1:])
         elif model:
-            is_wildcard = model.startswith("dl") and "x" in model
-            names = [name for name in _HPE_MODELS if re.fullmatch(model.replace("x", "."), name)]
-            models = [*([] if has_generation else models), *map(str.upper, names if is_wildcard else [model])]
+            if has_generation:
+                models = []
+            models += _expand_model(model)
             has_generation = False
         elif _is_generation(text[: match.start()], match[0], bool(models)):
-            suffix = version.upper() if version else f"Gen{generation}{' Plus' * bool(plus)}"
+            suffix = version.upper() if version else f"Gen{generation}"
+            if plus:
+                suffix += " Plus"
             found += [f"{name} {suffix}" for name in models] or [suffix]
             has_generation = True
-    return tuple(dict.fromkeys(found if has_generation else (*found, *models)))
+    if not has_generation:
+        found += models
+    return tuple(dict.fromkeys(found))
+
+
+def _expand_model(model: str) -> list[str]:
+    """Return the upper-case names that a model stands for; in HPE's “DL3x0”, the x is any digit."""
+    if not (model.startswith("dl") and "x" in model):
+        return [model.upper()]
+    pattern = model.replace("x", ".")
+    return [name.upper() for name in _HPE_MODELS if re.fullmatch(pattern, name)]
 
 
 def _is_generation(before: str, word: str, follows_a_model: bool) -> bool:

@@ -57,7 +57,10 @@ def _whole_words(patterns: Iterable[str]) -> Words:
 
 
 def _compiled(entry: Any) -> Any:
-    return _whole_words(entry) if isinstance(entry, list) else {name: _compiled(one) for name, one in entry.items()}
+    """Return the pattern for a list of words, or a table of such patterns for a table of lists."""
+    if isinstance(entry, list):
+        return _whole_words(entry)
+    return {name: _compiled(words) for name, words in entry.items()}
 
 
 @cache

@@ -156,22 +156,24 @@ def read_prices(opened: PriceTable, mapping: PriceMapping, is_wanted: RowFilter 
 
 def _select_rows(table: RawTable, mapping: PriceMapping, is_wanted: RowFilter) -> RawTable:
     headings = [normalise_heading(heading) for heading in table.header]
-    positions = {
-        field: headings.index(name)
-        for field, heading in mapping.columns.items()
-        if (name := normalise_heading(heading)) in headings
-    }
+    positions = {}
+    for field, heading in mapping.columns.items():
+        name = normalise_heading(heading)
+        if name in headings:
+            positions[field] = headings.index(name)
 
     fields: tuple[PriceField, ...] = ("part", "number", "ean", "text")
+    # A field without a column lies beyond the end of every row, so it reads as empty.
     columns = [positions.get(field, sys.maxsize) for field in fields]
     rows = []
     for row in iter_with_progress(table.rows):
-        cells = row[1]
-        width = len(row[1])
-        part, number, ean, text = [
-            "" if column >= width else cell if isinstance(cell := cells[column], str) else _number_text(cell)
-            for column in columns
-        ]
+        _, cells = row
+        width = len(cells)
+        texts = []
+        for column in columns:
+            cell = cells[column] if column < width else ""
+            texts.append(cell if isinstance(cell, str) else _number_text(cell))
+        part, number, ean, text = texts
         if is_wanted((part, number, ean), text):
             rows.append(row)
     return replace(table, rows=tuple(rows))
@@ -436,9 +438,13 @@ def _read_date_cell(
 
 def read_date(text: str, *, month_first: bool = False) -> date | None:
     """Parse a date in a common written or workbook format, or return None."""
-    for date_format in (_MONTH_FIRST, *_DATE_FORMATS) if month_first else _DATE_FORMATS:
+    date_formats = list(_DATE_FORMATS)
+    if month_first:
+        date_formats.insert(0, _MONTH_FIRST)
+    without_time = text.strip().partition(" ")[0][:10]
+    for date_format in date_formats:
         try:
-            return datetime.strptime(text.strip().partition(" ")[0][:10], date_format).date()  # noqa: DTZ007 - a day has no zone
+            return datetime.strptime(without_time, date_format).date()  # noqa: DTZ007 - a day has no zone
         except ValueError:
             continue
     return None

@@ -90,7 +90,8 @@ def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
     if len(table.cells) > _MAX_ROWS:
         raise FileFault(table.file, [Text("a quote can have at most {n:row|rows}", n=_MAX_ROWS)])
     read = _read_table(table)
-    if not (servers := list(_at_one_price(read)) or list(_added_up(read)) or list(_with_unknown_contents(read))):
+    servers = list(_at_one_price(read)) or list(_added_up(read)) or list(_with_unknown_contents(read))
+    if not servers:
         text = Text(
             "no configured server was found: this needs columns for description, quantity and price, and a priced "
             "row with its contents in the rows below"
@@ -99,7 +100,7 @@ def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
     first = replace(servers[0].quote, notes=(*read.notes, *_notes_on_counts(servers), *_notes_on_sum(read, servers)))
     others = (*(server.quote for server in servers[1:]), *_other_items(read, servers))
     currency = first.currency or _currency_below_headings(table)
-    return tuple(replace(one, currency=one.currency or currency, source=table.file) for one in (first, *others))
+    return tuple(replace(quote, currency=quote.currency or currency, source=table.file) for quote in (first, *others))
 
 
 def is_quote(table: PriceTable) -> bool:

@@ -174,5 +174,9 @@ def infer_unit(field: str, numbers: Sequence[Fraction]) -> str | None:
     if high >= 1 << 28:
         return "B"
     if field == "memory":
-        return "MB" if high > 2048 else "GB" if low < 128 else None
-    return "MB" if high > 1 << 17 else "GB" if low < 4096 and high > 16 else None
+        if high > 2048:
+            return "MB"
+        return "GB" if low < 128 else None
+    if high > 1 << 17:
+        return "MB"
+    return "GB" if low < 4096 and high > 16 else None

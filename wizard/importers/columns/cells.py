@@ -77,7 +77,11 @@ def parse_bool(cell: Cell) -> bool | None:
     if isinstance(cell, bool):
         return cell
     folded = str(cell).strip().casefold()
-    return True if folded in _TRUE else False if folded in _FALSE else None
+    if folded in _TRUE:
+        return True
+    if folded in _FALSE:
+        return False
+    return None
 
 
 def map_distinct(convert: Callable[[T], R], values: Sequence[T]) -> list[R]:
@@ -339,5 +343,7 @@ def parse_cell_number(cell: Cell, mark: str) -> Number | None:
             return int(cell)
         return Fraction(str(cell)) if math.isfinite(cell) else None
     candidates = parse_numbers(cell)
+    if not candidates:
+        return None
     # An ambiguous cell (thousands or a fraction) follows its column's decimal mark.
-    return None if not candidates else candidates[-1 if mark in cell else 0]
+    return candidates[-1] if mark in cell else candidates[0]

@@ -57,7 +57,8 @@ _PLAIN_ROW = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"')
 _ROW_TAG = re.compile(rb"<(?:[\w.-]+:)?row\s[^<>]*>")
 _HIDDEN = re.compile(rb"""\shidden\s*=\s*["'](?:1|true)["']""")
 _ROW_NUMBER = re.compile(rb"""\sr\s*=\s*["'](\d{1,7})["']""")
-_SHEET_INDEX_PARTS = ("xl/workbook.xml", "xl/_rels/workbook.xml.rels")
+_WORKBOOK_PART = "xl/workbook.xml"
+_WORKBOOK_LINKS_PART = "xl/_rels/workbook.xml.rels"
 _SHEET_INDEX_TAG = re.compile(rb"""<(?:[\w.-]+:)?(?:sheet|Relationship)\s(?:[^<>"']++|"[^"<]*+"|'[^'<]*+')*+>""")
 _ATTRIBUTE = re.compile(rb"""(?:[\w.-]+:)?(\w+)\s*=\s*("[^"<]*+"|'[^'<]*+')""")
 _DECLARATION = re.compile(rb"<!(?:DOCTYPE|ENTITY)", re.IGNORECASE)
@@ -127,7 +128,8 @@ def _validate_entries(entries: list[zipfile.ZipInfo], main_part: str) -> None:
 
 def sheet_parts(archive: zipfile.ZipFile) -> dict[str, str]:
     """Map each sheet name to the archive part that holds the sheet."""
-    sheets, links = (_read_index(archive, name) for name in _SHEET_INDEX_PARTS)
+    sheets = _read_index(archive, _WORKBOOK_PART)
+    links = _read_index(archive, _WORKBOOK_LINKS_PART)
     parts = {link.get(b"Id"): link[b"Target"].decode() for link in links if b"Target" in link}
     return {
         unescape(sheet[b"name"].decode()): "xl/" + parts[sheet[b"id"]].removeprefix("/xl/")
@@ -140,7 +142,7 @@ def hidden_sheets(archive: zipfile.ZipFile) -> list[str]:
     """Return the names of the hidden sheets."""
     return [
         unescape(sheet[b"name"].decode())
-        for sheet in _read_index(archive, _SHEET_INDEX_PARTS[0])
+        for sheet in _read_index(archive, _WORKBOOK_PART)
         if b"name" in sheet and sheet.get(b"state", b"visible") != b"visible"
     ]
 

@@ -50,10 +50,15 @@ def parse_report(text: str) -> NodeReport:
     """Return the hardware sections of a ``pvereport``."""
     text = text.replace("\r\n", "\n")
     host = _HOST_NAME.search(text)
-    items = _YAML_ITEM.split(_command_output(text, _NODE_LIST))[1:]
-    cpu, packages = (_parse_properties(_command_output(text, command)) for command in ("lscpu", "pveversion"))
-    ceph = (_command_output(text, command) for command in ("ceph osd df tree", "ceph df"))
-    return NodeReport(host[1] if host else "", list(map(_parse_properties, items)), cpu, packages, *ceph)
+    node_items = _YAML_ITEM.split(_command_output(text, _NODE_LIST))[1:]
+    return NodeReport(
+        node=host[1] if host else "",
+        nodes=[_parse_properties(item) for item in node_items],
+        cpu=_parse_properties(_command_output(text, "lscpu")),
+        packages=_parse_properties(_command_output(text, "pveversion")),
+        osd_tree=_command_output(text, "ceph osd df tree"),
+        ceph_usage=_command_output(text, "ceph df"),
+    )
 
 
 def _command_output(text: str, command: str) -> str:

@@ -11,7 +11,6 @@ from wizard.model.values.units import TIB
 
 _NUMBERED_STATES = {"2": "running", "3": "off", "6": "saved", "9": "paused"}
 """The power states as ``ConvertTo-Json`` writes them."""
-_MEMORY_FIELDS = ("memory", "assigned_memory", "most_memory")
 
 
 def _adjust_rows(sheet: MachineTable, audit: ImportAudit) -> None:
@@ -25,9 +24,13 @@ def _adjust_rows(sheet: MachineTable, audit: ImportAudit) -> None:
 
 def _apply_dynamic_memory(sheet: MachineTable, audit: ImportAudit) -> None:
     """Size a guest with dynamic memory at its maximum if one is configured, else at what it has been assigned."""
+    if sheet.columns.is_mapped_by_user("memory"):
+        return
     unlimited = []
-    for machine in () if sheet.columns.is_mapped_by_user("memory") else sheet.machines:
-        startup, assigned, maximum = (machine.amounts.get(name) or 0 for name in _MEMORY_FIELDS)
+    for machine in sheet.machines:
+        startup = machine.amounts.get("memory") or 0
+        assigned = machine.amounts.get("assigned_memory") or 0
+        maximum = machine.amounts.get("most_memory") or 0
         is_dynamic = parse_bool(machine.texts.get("dynamic", ""))
         if is_dynamic and 0 < maximum < TIB:  # 1 TiB is the unchanged default
             machine.amounts["memory"] = maximum

@@ -184,13 +184,17 @@ def _read_report(source: ImportSource) -> InventoryPart:
 
 def _report_status(report: NodeReport) -> dict[str, Any]:
     """Return the report's own node in the form of ``/nodes/NAME/status``."""
-    sockets, per_socket = (_int_field(report.cpu, name) or 0 for name in ("Socket(s)", "Core(s) per socket"))
-    cpu = {"model": report.cpu.get("Model name"), "cpus": report.cpu.get("CPU(s)")}
+    sockets = _int_field(report.cpu, "Socket(s)") or 0
+    cores_per_socket = _int_field(report.cpu, "Core(s) per socket") or 0
+    memory = next((node.get("maxmem") for node in report.nodes if node.get("node") == report.node), None)
     return {
-        "cpuinfo": cpu | {"sockets": sockets, "cores": sockets * per_socket},
-        "memory": {
-            "total": next((node.get("maxmem") for node in report.nodes if node.get("node") == report.node), None)
+        "cpuinfo": {
+            "model": report.cpu.get("Model name"),
+            "cpus": report.cpu.get("CPU(s)"),
+            "sockets": sockets,
+            "cores": sockets * cores_per_socket,
         },
+        "memory": {"total": memory},
         "pveversion": report.packages.get("pve-manager"),
     }
 
@@ -213,7 +217,9 @@ def _parse_resources(source: ImportSource) -> list[dict[str, Any]]:
     """Return the resource records, unwrapping the API's ``data`` envelope."""
     data = extract_json(source.text, source.name)
     records = data.get("data", data) if isinstance(data, dict) else data
-    return [row for row in (records if isinstance(records, list) else [records]) if isinstance(row, dict)]
+    if not isinstance(records, list):
+        records = [records]
+    return [record for record in records if isinstance(record, dict)]
 
 
 def _note_unknown_types(rows: list[dict[str, Any]], audit: ImportAudit) -> None:

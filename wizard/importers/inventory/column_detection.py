@@ -184,16 +184,19 @@ def _assign_by_content(columns: ColumnDetection) -> None:
 
 def _smaller_column(columns: ColumnDetection, first: int, second: int) -> int | None:
     """Return the column with the smaller size in every row, if any: memory never exceeds disk size."""
-    first_parser, second_parser = (SizeParser(columns.sample_cells(column), "GB") for column in (first, second))
-    comparisons = {
-        size < other_size
-        for _, cells in columns.table.rows[:SAMPLE_ROWS]
-        if max(first, second) < len(cells)
-        and (size := first_parser.parse_bytes(cells[first])) is not None
-        and (other_size := second_parser.parse_bytes(cells[second])) is not None
-        and size != other_size
-    }
-    return None if len(comparisons) != 1 else first if comparisons.pop() else second
+    first_parser = SizeParser(columns.sample_cells(first), "GB")
+    second_parser = SizeParser(columns.sample_cells(second), "GB")
+    smaller_columns = set()
+    for _, cells in columns.table.rows[:SAMPLE_ROWS]:
+        if max(first, second) >= len(cells):
+            continue
+        first_size = first_parser.parse_bytes(cells[first])
+        if first_size is None:
+            continue
+        second_size = second_parser.parse_bytes(cells[second])
+        if second_size is not None and first_size != second_size:
+            smaller_columns.add(first if first_size < second_size else second)
+    return smaller_columns.pop() if len(smaller_columns) == 1 else None
 
 
 def _assign_os_version(columns: ColumnDetection) -> None:
@@ -208,7 +211,9 @@ def _assign_os_version(columns: ColumnDetection) -> None:
 
 def _use_assigned_memory(columns: ColumnDetection) -> None:
     """Read the memory assigned to running VMs as their size if the list has no other figure."""
-    for column in () if columns.may_have_field("memory") else columns.columns_for("memory_used"):
+    if columns.may_have_field("memory"):
+        return
+    for column in columns.columns_for("memory_used"):
         meaning = columns.assignments[column]
         if "assigned" in heading_words(meaning.heading):
             columns.assign(column, "memory", Text("the only memory column"), ColumnCertainty.LIKELY, meaning.unit)

@@ -75,15 +75,9 @@ def _has_word(columns: ColumnDetection, column: int, *kinds: str) -> bool:
 
 def _find_pair(columns: ColumnDetection) -> tuple[int, int] | None:
     """Return the column of CPUs or sockets, and that of cores."""
-    vcpus, sockets = (next(iter(columns.columns_for(name)), None) for name in ("vcpus", "sockets"))
-    free = [
-        column
-        for column in (() if columns.has_fixed_layout else columns.free_columns())
-        if _has_word(columns, column, "vcpus", "cores")
-        and not _has_word(columns, column, "unrelated", "threads")
-        and columns.sample_cells(column)
-        and columns.accepts_field("vcpus", column)
-    ]
+    vcpus = next(iter(columns.columns_for("vcpus")), None)
+    sockets = next(iter(columns.columns_for("sockets")), None)
+    free = _free_cpu_columns(columns)
     plain = [column for column in free if _is_plain(columns, column)]
     cores = [column for name in _PER_CPU_FIELDS for column in columns.columns_for(name)]
     if vcpus is not None and _has_word(columns, vcpus, "cores") and not cores:
@@ -91,9 +85,26 @@ def _find_pair(columns: ColumnDetection) -> tuple[int, int] | None:
         cpus = next(processors, None) if sockets is None else sockets
         return None if cpus is None else (cpus, vcpus)
     totals = [column for column in plain if _has_word(columns, column, "total")]
-    cores = [*totals, *cores, *(column for column in (*plain, *free) if _has_word(columns, column, "cores"))]
+    named_cores = [column for column in (*plain, *free) if _has_word(columns, column, "cores")]
+    candidates = [*totals, *cores, *named_cores]
     cpus = sockets if vcpus is None else vcpus
-    return None if cpus is None or not cores else (cpus, cores[0])
+    if cpus is None or not candidates:
+        return None
+    return cpus, candidates[0]
+
+
+def _free_cpu_columns(columns: ColumnDetection) -> list[int]:
+    """Return the unassigned columns that count CPUs or cores."""
+    if columns.has_fixed_layout:
+        return []
+    return [
+        column
+        for column in columns.free_columns()
+        if _has_word(columns, column, "vcpus", "cores")
+        and not _has_word(columns, column, "unrelated", "threads")
+        and columns.sample_cells(column)
+        and columns.accepts_field("vcpus", column)
+    ]
 
 
 def _is_per_cpu(columns: ColumnDetection, cores: int) -> bool:

@@ -93,16 +93,21 @@ def _parse_datastore(sheet: FieldSheet, row: SheetRow) -> ImportedDatastore | No
     def folded(field: str) -> str:
         return (sheet.text(row, field) or "").casefold()
 
-    capacity, used, free = (_read_size(sheet, row, field) for field in ("size", "used", "free"))
+    capacity = _read_size(sheet, row, "size")
+    used = _read_size(sheet, row, "used")
+    free = _read_size(sheet, row, "free")
     if not capacity or (folded("accessible") and parse_bool(folded("accessible")) is False):
         return None
     if used is None and free is not None and free <= capacity:
         used = capacity - free
     hosts = frozenset(host_lookup_name(name) for name in re.findall(r"[^,;\s]+", folded("hosts") or folded("host")))
-    host_count = sheet.number(row, "host_count") or (len(hosts) if folded("hosts") else None)
+    host_count = sheet.number(row, "host_count")
+    if not host_count and folded("hosts"):
+        host_count = len(hosts)
     name = folded("name")
     kind = _classify(folded("type"), name, has_one_host=host_count == 1)
-    if has_url := folded("url").startswith("ds://"):
+    has_url = folded("url").startswith("ds://")
+    if has_url:
         key = folded("url")
     elif sheet.has_field("host"):
         # Each host numbers its devices itself, and every cluster's vSAN has the same default name.
@@ -111,18 +116,19 @@ def _parse_datastore(sheet: FieldSheet, row: SheetRow) -> ImportedDatastore | No
     else:
         is_named = bool(name and (hosts or kind != "local"))
         key = f"{folded('vcenter')} {name} {'' if is_named else row.number}"
-    location = Location(*(location_name(sheet.text(row, field) or "") for field in ("site", "cluster")))
+    site = location_name(sheet.text(row, "site") or "")
+    cluster = location_name(sheet.text(row, "cluster") or "")
     access: ArrayAccess | None = "nfs" if folded("type").startswith("nfs") else None
     vms = sheet.number(row, "vms")
     return ImportedDatastore(
-        key,
-        has_url,
-        kind,
-        capacity,
-        used and min(used, capacity),
-        hosts,
-        location,
-        access,
+        key=key,
+        is_key_global=has_url,
+        kind=kind,
+        capacity=capacity,
+        used=None if used is None else min(used, capacity),
+        hosts=hosts,
+        location=Location(site, cluster),
+        access=access,
         name=location_name(sheet.text(row, "name") or ""),
         vms=None if vms is None else max(0, round(vms)),
     )

@@ -64,8 +64,11 @@ def _common_location(known: set[Location], stated: Location) -> Location:
     """Return what the locations that match the stated one have in common."""
     known = {location for location in known if stated.site and location.site == stated.site} or known
     known = {location for location in known if stated.cluster and location.cluster == stated.cluster} or known
+    if len(known) == 1:
+        return next(iter(known))
     sites = {location.site for location in known}
-    return next(iter(known)) if len(known) == 1 else Location(sites.pop() if len(sites) == 1 else "", "")
+    common_site = sites.pop() if len(sites) == 1 else ""
+    return Location(site=common_site, cluster="")
 
 
 def sum_datastores(datastores: Iterable[ImportedDatastore]) -> tuple[SourceDatastore, ...]:

@@ -139,7 +139,9 @@ class ColumnDetection:
             cells = list(map(itemgetter(column), map(itemgetter(1), self.table.rows)))
         except IndexError:
             cells = [row[column] if column < len(row) else "" for _, row in self.table.rows]
-        return [str(cell) if type(cell) is bool else cell for cell in cells] if bool in set(map(type, cells)) else cells
+        if bool not in set(map(type, cells)):
+            return cells
+        return [str(cell) if type(cell) is bool else cell for cell in cells]
 
     def size_parser(self, column: int) -> SizeParser:
         """Return the parser for an assigned column of sizes."""

@@ -26,6 +26,7 @@ _MIN_DISK: Final = 10
 _MAX_USUAL_THOUSANDS: Final = 30
 """From this many thousand GB on, two disks are more likely than one."""
 _MIN_DIGITS_IN_BYTES: Final = 10
+_DIGITS_PER_THOUSAND: Final = 3
 _ONE_OF_SEVERAL: Final = Text("one of several disks")
 _Reading = Literal["number", "disks", "either"]
 
@@ -33,10 +34,8 @@ _Reading = Literal["number", "disks", "either"]
 def assign_extra_disks(columns: ColumnDetection) -> None:
     """Assign columns such as “Disk 1” and “Disk 2”, or “SSD” and “HDD”, to the disk field to be summed."""
     taken = columns.columns_for("disk")
-    for column in columns.free_columns() if taken else ():
-        is_repeated = columns.heading(column) == columns.heading(taken[0]) and columns.accepts_field("disk", column)
-        if is_repeated and columns.column_cells(column) != columns.column_cells(taken[0]):
-            columns.assign(column, "disk", _ONE_OF_SEVERAL, ColumnCertainty.LIKELY, columns.assignments[taken[0]].unit)
+    if taken:
+        _assign_repeated_headings(columns, taken[0])
     extra = [
         column
         for column in columns.free_columns()
@@ -51,6 +50,14 @@ def assign_extra_disks(columns: ColumnDetection) -> None:
     for column in extra:
         unit = split_unit(_DISK_NUMBER.sub("", columns.heading(column))).unit
         columns.assign(column, "disk", _ONE_OF_SEVERAL, ColumnCertainty.CERTAIN, unit)
+
+
+def _assign_repeated_headings(columns: ColumnDetection, first: int) -> None:
+    """Assign the columns with the same heading as the first disk column, unless they only repeat its cells."""
+    for column in columns.free_columns():
+        is_repeated = columns.heading(column) == columns.heading(first) and columns.accepts_field("disk", column)
+        if is_repeated and columns.column_cells(column) != columns.column_cells(first):
+            columns.assign(column, "disk", _ONE_OF_SEVERAL, ColumnCertainty.LIKELY, columns.assignments[first].unit)
 
 
 def _is_first_disk(columns: ColumnDetection, first: int, extra: Sequence[int]) -> bool:
@@ -110,17 +117,22 @@ def detect_disk_lists(columns: ColumnDetection, answer: str | None) -> None:
 def _read_column(joined: Sequence[str], cells: Sequence[Cell], unit: str) -> _Reading:
     """Return how a column's joined numbers must be read, judging by all of them."""
     parts = [re.split("[, ]", text) for text in joined]
-    if any(part.startswith("0") for numbers in parts for part in numbers):
-        return "number"
+    for numbers in parts:
+        if any(number.startswith("0") for number in numbers):
+            return "number"
     if any(not parse_numbers(text) for text in joined):
         return "disks"
     if any(map(_is_one_number, parts)):
         return "number"
     has_plain_cells = len(joined) < len(cells)
-    is_in_gb = (bytes_per_unit(unit) or 0) >= GIB if unit else has_plain_cells
+    is_in_gb = has_plain_cells
+    if unit:
+        is_in_gb = (bytes_per_unit(unit) or 0) >= GIB
     has_fixed_decimals = not has_plain_cells and len({len(numbers[-1]) for numbers in parts}) == 1
     readings = {_read_cell(numbers, is_in_gb=is_in_gb, has_fixed_decimals=has_fixed_decimals) for numbers in parts}
-    return "disks" if "disks" in readings else "either" if "either" in readings else "number"
+    if "disks" in readings:
+        return "disks"
+    return "either" if "either" in readings else "number"
 
 
 def _is_one_number(numbers: Sequence[str]) -> bool:
@@ -129,8 +141,12 @@ def _is_one_number(numbers: Sequence[str]) -> bool:
     last = numbers[-1]
     if not "".join(numbers).isdigit() or int(first) < _MIN_DISK or int(last) < _MIN_DISK:
         return True
-    is_odd_size = len(last) == len("00") and int(last) % 10 != 0 and int(last) % 16 != 0
-    return is_odd_size or len(last) > len(first) + len("000")
+    # Disk sizes are usually multiples of 10 or 16 GB, so “23,47” is one number with two decimals.
+    if len(last) == 2:
+        is_usual_size = int(last) % 10 == 0 or int(last) % 16 == 0
+        return not is_usual_size
+    # Far more digits after the comma than before it are a long fraction.
+    return len(last) > len(first) + _DIGITS_PER_THOUSAND
 
 
 def _read_cell(numbers: Sequence[str], *, is_in_gb: bool, has_fixed_decimals: bool) -> _Reading:
@@ -138,13 +154,18 @@ def _read_cell(numbers: Sequence[str], *, is_in_gb: bool, has_fixed_decimals: bo
     last = numbers[-1]
     if min(map(len, numbers)) >= _MIN_DIGITS_IN_BYTES:
         return "disks"
-    if len(last) == len("000") and len(first) <= len(last):  # may be thousands
+    if len(last) == _DIGITS_PER_THOUSAND and len(first) <= len(last):  # may be thousands
         if not is_in_gb:
             return "number"
         if len(numbers) > 2:
             return "disks"
         return "either" if int(first) >= _MAX_USUAL_THOUSANDS else "number"
     # Only a format with a fixed number of decimals writes a zero at the end of a fraction.
-    if last.endswith("0") and not (has_fixed_decimals and len(last) <= len("00")):
-        return "disks" if len(last) > len("00") else "either"
-    return "either" if len(last) == len("1024") and int(last) % 512 == 0 else "number"
+    if last.endswith("0"):
+        if len(last) > 2:
+            return "disks"
+        if not has_fixed_decimals:
+            return "either"
+    # “50,1024” may be a fraction, but its second part is also a round disk size.
+    is_binary_size = len(last) == 4 and int(last) % 512 == 0
+    return "either" if is_binary_size else "number"

@@ -112,13 +112,16 @@ def _ask_if_sizes_differ(
     machines: Sequence[MachineRow], sums: _SumsByVm, columns: ColumnDetection, audit: ImportAudit
 ) -> bool:
     """Ask what the sheet lists if it disagrees with the VMs' own disk sizes, and return whether it does."""
-    pairs = [
-        (own, listed)
-        for machine in machines
-        if (own := _disk_size(machine.amounts)) and (listed := _disk_size(sums.get(machine.name.casefold(), {})))
-    ]
-    differing = [(own, listed) for own, listed in pairs if not is_about_equal(own, listed)]
-    larger = sum(listed > own for own, listed in differing)
+    pairs = []
+    for machine in machines:
+        vm_size = _disk_size(machine.amounts)
+        if not vm_size:
+            continue
+        listed_size = _disk_size(sums.get(machine.name.casefold(), {}))
+        if listed_size:
+            pairs.append((vm_size, listed_size))
+    differing = [(vm_size, listed_size) for vm_size, listed_size in pairs if not is_about_equal(vm_size, listed_size)]
+    larger = sum(1 for vm_size, listed_size in differing if listed_size > vm_size)
     if not larger and 2 * len(differing) <= len(pairs):
         return False
     sheet = columns.table.name

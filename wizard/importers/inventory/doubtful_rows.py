@@ -81,7 +81,8 @@ def read_vm_rows(
             continue
         choices = tuple(map(Choice, ROW_OPTION_FIELDS[doubt.option], doubt.labels))
         columns.questions.append(Question(doubt.option, doubt.question, choices, is_blocking=False))
-        toggled = [one for one in doubts if (one in applied) != (one is doubt)]
+        # The other reading reverses this doubt and leaves the rest as they are.
+        toggled = [candidate for candidate in doubts if (candidate in applied) != (candidate is doubt)]
         other_machines = [_corrected(toggled, machine) for machine in written.machines]
         audit.add(
             "warning", sheet.name, describe_readings(doubt.question, chosen, sheet.machines, other, other_machines)

@@ -63,24 +63,28 @@ def read_host_ports(sheet: FieldSheet) -> dict[tuple[str, str], tuple[ServerPort
     """Return the ports by management server and host. A port without a link has no speed and is skipped."""
     speeds: dict[tuple[str, str], dict[str | int, Fraction]] = {}
     for row in sheet:
-        vcenter, host, device = ((sheet.text(row, field) or "").casefold() for field in ("vcenter", "host", "device"))
+        vcenter = (sheet.text(row, "vcenter") or "").casefold()
+        host = (sheet.text(row, "host") or "").casefold()
+        device = (sheet.text(row, "device") or "").casefold()
         speed = sheet.number(row, "speed") or 0
         if _MBPS_PER_GBPS <= speed <= _MBPS_PER_GBPS * _MBPS_PER_GBPS and "usb" not in device:
             speeds.setdefault((vcenter, host), {})[device or row.number] = Fraction(speed) / _MBPS_PER_GBPS
-    counts_by_host = {
-        host: Counter(sorted(ports.values(), reverse=True)[:_MAX_DEVICES]) for host, ports in speeds.items()
-    }
-    return {
-        host: tuple(ServerPorts(count=n, gbps=gbps) for gbps, n in counts.items())
-        for host, counts in counts_by_host.items()
-    }
+    return {host: _group_ports(ports.values()) for host, ports in speeds.items()}
+
+
+def _group_ports(speeds: Iterable[Fraction]) -> tuple[ServerPorts, ...]:
+    """Return the ports of one host by speed, fastest first."""
+    fastest = sorted(speeds, reverse=True)[:_MAX_DEVICES]
+    return tuple(ServerPorts(count=count, gbps=gbps) for gbps, count in Counter(fastest).items())
 
 
 def read_host_drives(sheet: FieldSheet) -> dict[str, tuple[ServerDrives, ...]]:
     """Return each host's local drives, identified by name because the list also includes array LUNs."""
     drives_by_host: dict[str, list[ServerDrives]] = {}
     for row in sheet:
-        host, name, model = (sheet.text(row, field) or "" for field in ("host", "name", "model"))
+        host = sheet.text(row, "host") or ""
+        name = sheet.text(row, "name") or ""
+        model = sheet.text(row, "model") or ""
         size = round((sheet.number(row, "size") or 0) * MIB)
         flash = parse_bool(sheet.cell(row, "flash"))
         if GIB <= size <= MAX_BYTES and _LOCAL_DRIVE.match(name) and not _NOT_A_DATA_DRIVE.search(f"{name} {model}"):

@@ -61,13 +61,14 @@ def _build_guest(machine: MachineRow, digest: str) -> ImportedGuest:
     exact = machine.amounts
     texts = machine.texts
     is_whole = Fraction not in map(type, exact.values())
-    rounded: Mapping[str, Any] = (
-        exact if is_whole else {name: None if amount is None else round(amount) for name, amount in exact.items()}
-    )
+    rounded: Mapping[str, Any] = exact
+    if not is_whole:
+        rounded = {name: None if amount is None else round(amount) for name, amount in exact.items()}
     vcpus = rounded.get("vcpus")
     used = rounded.get("used")
     provisioned = "provisioned" if "provisioned" in rounded else "disk"
     power = parse_power_state(texts.get("power", ""))
+    utilisation = {} if power in ("off", "suspended") else _utilisation_fields(machine)
     guest = Guest(
         name=machine.name,
         key=f"{digest}/{machine.row}",
@@ -88,7 +89,7 @@ def _build_guest(machine: MachineRow, digest: str) -> ImportedGuest:
         kind="container" if texts.get("kind", "").casefold() in _CONTAINER_TYPES else "vm",
         ha=False if machine.declines_ha else None,
         description=machine.description,
-        **({} if power in ("off", "suspended") else _utilisation_fields(machine)),
+        **utilisation,
     )
     errors = {} if is_whole else _rounding_errors(exact, provisioned)
     return ImportedGuest(guest, machine.row, machine.excluded, used, rounding_errors=errors)

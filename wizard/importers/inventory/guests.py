@@ -329,7 +329,9 @@ class _RowIssues:
     ) -> None:
         """Record the cells of a row that are invalid for their column."""
         for name, amount in machine.amounts.items():
-            for column in columns.columns_for(name) if amount is None and name not in LOAD_FIELDS else ():
+            if amount is not None or name in LOAD_FIELDS:
+                continue
+            for column in columns.columns_for(name):
                 if column < len(cells) and not is_unknown(cells[column]) and str(cells[column]) not in ("0", "0.0"):
                     self.unreadable.setdefault(columns.assignments[column].heading, []).append(number)
 
@@ -426,11 +428,18 @@ def _add_sizes(first: Number | None, second: Number | None) -> Number | None:
 
 def _build_row(number: int, texts: dict[str, str], amounts: dict[str, Number | None]) -> MachineRow:
     name = sanitise_name(texts["name"])
-    if amounts.get("vcpus") is None and (sockets := amounts.get("sockets")):
+    sockets = amounts.get("sockets")
+    if sockets and amounts.get("vcpus") is None:
         amounts["vcpus"] = sockets * (amounts.get("cores_per_socket") or 1)
-    if (cores := amounts.get("cores_per_vcpu")) and (vcpus := amounts.get("vcpus")):
-        amounts["vcpus"] = vcpus * cores
-    is_template = "template" in texts and parse_bool(texts["template"])
-    excluded: ExclusionReason | None = "template" if is_template else "vcls" if is_vcls(name) else None
-    count = 1 if (quantity := amounts.get("count")) is None else min(int(quantity), _MAX_GUESTS_PER_ROW)
-    return MachineRow(number, name, texts, amounts, excluded, count)
+    vcpus = amounts.get("vcpus")
+    cores_per_vcpu = amounts.get("cores_per_vcpu")
+    if vcpus and cores_per_vcpu:
+        amounts["vcpus"] = vcpus * cores_per_vcpu
+    excluded: ExclusionReason | None = None
+    if "template" in texts and parse_bool(texts["template"]):
+        excluded = "template"
+    elif is_vcls(name):
+        excluded = "vcls"
+    quantity = amounts.get("count")
+    count = 1 if quantity is None else min(int(quantity), _MAX_GUESTS_PER_ROW)
+    return MachineRow(row=number, name=name, texts=texts, amounts=amounts, excluded=excluded, count=count)

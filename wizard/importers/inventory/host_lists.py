@@ -80,18 +80,17 @@ def read_host_list(columns: ColumnDetection, measurement: Measurement, audit: Im
 
 def build_host(row: MachineRow) -> ImportedHost:
     """Convert a row of a host list."""
-    sockets, cores, per_socket, memory, threads = (
-        None if amount is None else round(amount)
-        for amount in map(row.amounts.get, ("sockets", "cores", "cores_per_socket", "memory", "threads"))
-    )
-    if cores is None and per_socket and sockets and sockets <= MAX_SOCKETS:
-        cores = sockets * per_socket
+    sockets = _whole_amount(row, "sockets")
+    cores = _whole_amount(row, "cores")
+    cores_per_socket = _whole_amount(row, "cores_per_socket")
+    if cores is None and cores_per_socket and sockets and sockets <= MAX_SOCKETS:
+        cores = sockets * cores_per_socket
     return ImportedHost(
-        hashed_key("host", row.name.casefold(), row.texts.get("site", "")),
-        sockets,
-        cores,
-        memory,
-        threads,
+        key=hashed_key("host", row.name.casefold(), row.texts.get("site", "")),
+        sockets=sockets,
+        cores=cores,
+        memory_bytes=_whole_amount(row, "memory"),
+        threads=_whole_amount(row, "threads"),
         cpu=sanitise_name(row.texts.get("cpu", "")),
         model=sanitise_name(row.texts.get("model", "")),
         name=short_host_name(row.name),
@@ -100,6 +99,11 @@ def build_host(row: MachineRow) -> ImportedHost:
         load=read_host_load(row),
         lookup_name=host_lookup_name(row.name),
     )
+
+
+def _whole_amount(row: MachineRow, field: str) -> int | None:
+    amount = row.amounts.get(field)
+    return None if amount is None else round(amount)
 
 
 def read_host_load(row: MachineRow) -> HostLoad | None:

@@ -245,7 +245,8 @@ def _note_other_sheets(source: ImportSource, kinds: SortedLists, origin: ListOri
     if kinds.storage:
         storage = join_first([columns.table.name for columns in kinds.storage])
         audit.add("info", "", Text("left out because they list datastores or arrays: {names}", names=storage))
-    if hidden := [columns.table.name for columns in (*kinds.hosts, *kinds.disks) if columns.table.is_hidden]:
+    hidden = [columns.table.name for columns in (*kinds.hosts, *kinds.disks) if columns.table.is_hidden]
+    if hidden:
         audit.add("warning", "", Text("hidden sheets that are read: {sheets}", sheets=join_first(hidden)))
     lists = (*kinds.vms, *kinds.hosts, *kinds.disks, *kinds.storage, *kinds.doubtful)
     read = {*origin.other_sheets, *origin.measurement.sheets, *(columns.table.name for columns in lists)}
@@ -255,9 +256,12 @@ def _note_other_sheets(source: ImportSource, kinds: SortedLists, origin: ListOri
     chosen = [name for name in names if sheet_answer(source.column_overrides, name) == IGNORED_SHEET]
     if chosen:
         audit.add("info", "", Text("left out as you specified: {names}", names=join_first(chosen)))
-    if others := [name for name in names if name not in chosen]:
+    others = [name for name in names if name not in chosen]
+    if others:
         audit.add("info", "", Text("sheets left out: {names}", names=join_first(others)))
-    for table in () if any(columns.has_fixed_layout for columns in lists) else unread:
+    if any(columns.has_fixed_layout for columns in lists):
+        return
+    for table in unread:
         fields = {match.field for match in match_headings(table.header, GUEST_HEADINGS) if match}
         if table.rows and table.name in others and fields >= {"vcpus", "memory"}:
             audit.add("warning", table.name, NO_NAMES)

@@ -72,18 +72,22 @@ def holds_load(columns: ColumnDetection, name: str, column: int) -> bool:
 def assign_load_columns(columns: ColumnDetection, fields: Collection[str] = tuple(LOAD_FIELDS)) -> None:
     """Assign those of ``fields`` that have no column yet."""
     headings = {column: parse_load_heading(columns.heading(column)) for column in columns.free_columns()}
-    for name in (name for name in fields if not columns.columns_for(name)):
+    for name in fields:
+        if columns.columns_for(name):
+            continue
         by_statistic: dict[Statistic, list[int]] = {}
         for column, heading in headings.items():
             is_candidate = heading.field == name and (name == "iops" or _has_percentages(columns, column, heading))
             if is_candidate and holds_load(columns, name, column):
                 by_statistic.setdefault(heading.statistic or "average", []).append(column)
+        if not by_statistic:
+            continue
         choices = [
             _without_overlap(by_statistic[statistic], headings) for statistic in STATISTICS if statistic in by_statistic
         ]
         # The average of all operations says more than the peak of the reads alone.
         choices.sort(key=lambda choice: {headings[column].direction for column in choice} < _DIRECTIONS)
-        for column in choices[0] if choices else ():
+        for column in choices[0]:
             columns.assign(column, name, REASON_HEADING, ColumnCertainty.CERTAIN)
 
 

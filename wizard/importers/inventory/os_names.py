@@ -123,14 +123,18 @@ def likely_sql_edition(name: str, system: str, notes: str) -> Literal["standard"
     >>> [likely_sql_edition("sql1", "Windows", notes) for notes in ("SQL Server 2019 Enterprise", "SQL Express", "")]
     ['enterprise', None, 'unknown']
     """
-    if "sql" not in (text := f"{notes};{name};{system}".lower()):
+    text = f"{notes};{name};{system}".lower()
+    if "sql" not in text:
         return None
     may_be_windows = not system or "win" in system.lower() or is_windows_server(system)
-    if not (
-        _GUEST_PATTERNS["sql_notes"].search(text) or (may_be_windows and _GUEST_PATTERNS["sql_names"].search(name))
-    ):
+    is_mentioned = _GUEST_PATTERNS["sql_notes"].search(text)
+    if not is_mentioned and not (may_be_windows and _GUEST_PATTERNS["sql_names"].search(name)):
         return None
     editions = set(_SQL_EDITION.findall(text))
     if editions & {"enterprise", "ent"}:
         return "enterprise"
-    return "standard" if editions & {"standard", "std"} else None if editions else "unknown"
+    if editions & {"standard", "std"}:
+        return "standard"
+    if editions:  # Express and Developer are free.
+        return None
+    return "unknown"

@@ -66,10 +66,15 @@ def apply_overrides(columns: ColumnDetection, overrides: Mapping[str, str]) -> N
     """Assign the columns that the user has mapped."""
     header = columns.table.header
     for name, answer in column_answers(overrides, header):
-        free = ["" if column in columns.assignments else heading for column, heading in enumerate(header)]
-        if (name in MULTI_COLUMN_FIELDS or not columns.columns_for(name)) and (match := find_column(free, answer)):
-            column, unit = match
-            columns.assign(column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, unit * (name in SIZE_FIELDS))
+        if name not in MULTI_COLUMN_FIELDS and columns.columns_for(name):
+            continue
+        free_headings = ["" if column in columns.assignments else heading for column, heading in enumerate(header)]
+        match = find_column(free_headings, answer)
+        if match is None:
+            continue
+        column, unit = match
+        size_unit = unit if name in SIZE_FIELDS else ""
+        columns.assign(column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, size_unit)
 
 
 def sheet_answer(overrides: Mapping[str, str], sheet: str) -> str | None:
@@ -116,7 +121,9 @@ def _check_options(overrides: Mapping[str, str]) -> Iterator[Text]:
 def _check_sheets(overrides: Mapping[str, str], sheets: Collection[str]) -> Iterator[Text]:
     parts = {part.strip().casefold() for sheet in sheets for part in sheet.split(HEADING_SEPARATOR)}
     for name in SHEET_FIELDS:
-        for sheet in overrides[name].split(HEADING_SEPARATOR) if name in overrides else ():
+        if name not in overrides:
+            continue
+        for sheet in overrides[name].split(HEADING_SEPARATOR):
             if sheet.strip().casefold() not in parts:
                 yield Text("has no sheet “{sheet}”; found {found}", sheet=sheet[:60], found=_join(sorted(sheets)))
 

@@ -332,11 +332,16 @@ def _repeats_read_sizes(columns: ColumnDetection, column: int) -> bool:
 
 def _have_equal_sums(columns: ColumnDetection, first: Sequence[int], second: Sequence[int]) -> bool:
     """Whether two sets of columns have about the same sum in every row."""
-    sums = (
-        [sum(sizes) for sizes in zip(*(sample_sizes(columns, column) for column in group), strict=True)]
-        for group in (first, second)
-    )
-    return bool(second) and all(is_about_equal(one, other) for one, other in zip(*sums, strict=True))
+    if not second:
+        return False
+    pairs = zip(_row_sums(columns, first), _row_sums(columns, second), strict=True)
+    return all(is_about_equal(first_sum, second_sum) for first_sum, second_sum in pairs)
+
+
+def _row_sums(columns: ColumnDetection, group: Sequence[int]) -> list[Number]:
+    """Return the bytes that some columns add up to in each of the first rows."""
+    sizes_by_column = [sample_sizes(columns, column) for column in group]
+    return [sum(sizes) for sizes in zip(*sizes_by_column, strict=True)]
 
 
 def is_about_equal(size: Number, other: Number) -> bool:

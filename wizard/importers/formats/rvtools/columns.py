@@ -85,33 +85,37 @@ def find_added_columns(header: Sequence[str]) -> set[int]:
 def detect_vinfo_columns(table: RawTable, overrides: Mapping[str, str], *, has_disk_sheet: bool) -> ColumnDetection:
     """Map the columns of vInfo: by the user's mapping, the headings of RVTools, then common ones."""
     columns = ColumnDetection(table, tool_headings=_OWN_HEADINGS | _OTHER_HEADINGS, has_fixed_layout=True)
-    apply_overrides(
-        columns,
-        {
-            name: text
-            for name, text in overrides.items()
-            if name in (*_OWN_FIELDS, *_ADDED_LOADS, "description", IGNORED_COLUMN)
-        },
-    )
-    own = FieldSheet(replace(table, header=tuple(map(_heading_in_mib, table.header)), rows=()), VINFO, "vinfo").columns
-    for name, own_names in _OWN_FIELDS.items():
-        indices = [column for own_name in own_names for column in own[own_name] if column not in columns.assignments]
-        for column in () if columns.columns_for(name) else indices:
-            columns.assign(column, name, _REASON, ColumnCertainty.CERTAIN, split_unit(table.header[column]).unit)
-    for column, meaning in columns.assignments.items():
-        if meaning.field in SIZE_FIELDS and not meaning.unit and column in own[_OWN_FIELDS[meaning.field][0]]:
-            columns.assignments[column] = replace(meaning, unit="MB")
+    mappable = (*_OWN_FIELDS, *_ADDED_LOADS, "description", IGNORED_COLUMN)
+    apply_overrides(columns, {name: text for name, text in overrides.items() if name in mappable})
+    _assign_rvtools_headings(columns, table)
     assign_load_columns(columns, _ADDED_LOADS)
     has_storage = has_disk_sheet or any(map(columns.columns_for, ("provisioned", "disk")))
-    assign_by_heading(
-        columns, {name: words for name, words in _COMMON_HEADINGS.items() if name != "disk" or not has_storage}
-    )
+    common_headings = {name: words for name, words in _COMMON_HEADINGS.items() if name != "disk" or not has_storage}
+    assign_by_heading(columns, common_headings)
     if not has_storage:  # a plain list that shares some headings with RVTools
         assign_extra_disks(columns)
     detect_disk_lists(columns, overrides.get("commas"))
     assign_units(columns)
     assign_description_columns(columns)
     return columns
+
+
+def _assign_rvtools_headings(columns: ColumnDetection, table: RawTable) -> None:
+    """Assign the fields that the user has not mapped by the headings of RVTools, whose sizes are in MB by default."""
+    headings_only = replace(table, header=tuple(map(_heading_in_mib, table.header)), rows=())
+    vinfo_columns = FieldSheet(headings_only, VINFO, "vinfo").columns
+    for name, vinfo_fields in _OWN_FIELDS.items():
+        if columns.columns_for(name):
+            continue
+        for vinfo_field in vinfo_fields:
+            for column in vinfo_columns[vinfo_field]:
+                if column not in columns.assignments:
+                    unit = split_unit(table.header[column]).unit
+                    columns.assign(column, name, _REASON, ColumnCertainty.CERTAIN, unit)
+    for column, meaning in columns.assignments.items():
+        lacks_unit = meaning.field in SIZE_FIELDS and not meaning.unit
+        if lacks_unit and column in vinfo_columns[_OWN_FIELDS[meaning.field][0]]:
+            columns.assignments[column] = replace(meaning, unit="MB")
 
 
 def summarise_vinfo(columns: ColumnDetection, machines: int) -> TableInterpretation:

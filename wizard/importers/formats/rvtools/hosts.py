@@ -136,7 +136,9 @@ def _parse_host(sheet: FieldSheet, row: SheetRow, name: str, notes: dict[str, li
 
 def _thread_count(cores: int, threaded: bool | None) -> int | None:
     """Return a host's thread count: two per core if hyper-threading is active."""
-    return None if threaded is None else cores * 2 if threaded else cores
+    if threaded is None:
+        return None
+    return cores * 2 if threaded else cores
 
 
 def _positive_count(value: Number | None) -> int | None:

@@ -47,12 +47,14 @@ def _add_networks(sheet: FieldSheet, records: list[VmRecord]) -> None:
 
 def _mark_untested_hosts(sheet: FieldSheet, records: list[VmRecord]) -> None:
     oldest, newest = _TESTED_ESXI_VERSIONS
-    untested = {
-        host_lookup_name(name)
-        for name, text in zip(sheet.texts("name"), sheet.texts("version"), strict=True)
-        if name and (version := _VERSION.search(text)) and not oldest <= (int(version[1]), int(version[2])) <= newest
-    }
-    for record in records if untested else ():
+    untested = set()
+    for name, text in zip(sheet.texts("name"), sheet.texts("version"), strict=True):
+        version = _VERSION.search(text) if name else None
+        if version and not oldest <= (int(version[1]), int(version[2])) <= newest:
+            untested.add(host_lookup_name(name))
+    if not untested:
+        return
+    for record in records:
         if host_lookup_name(record.host) in untested:
             record.obstacles.add("untested-host")
 
@@ -60,6 +62,8 @@ def _mark_untested_hosts(sheet: FieldSheet, records: list[VmRecord]) -> None:
 def _mark_vsan(sheet: FieldSheet, records: list[VmRecord]) -> None:
     types = zip(sheet.texts("name"), sheet.texts("type"), strict=True)
     vsan = {f"[{name.casefold()}" for name, kind in types if kind.casefold() == "vsan"}
-    for record in records if vsan else ():
+    if not vsan:
+        return
+    for record in records:
         if any(path.partition("]")[0] in vsan for path in record.disk_paths):
             record.obstacles.add("vsan")

@@ -155,7 +155,9 @@ def read_vinfo_rows(sheet: FieldSheet, audit: ImportAudit) -> tuple[list[VmRecor
 
 def _total_value(sheet: FieldSheet, row: SheetRow, field: str) -> int | None:
     value = sheet.number(row, field)
-    return mib_to_bytes(value) if field != "vcpus" else None if value is None else int(value)
+    if field != "vcpus":
+        return mib_to_bytes(value)
+    return None if value is None else int(value)
 
 
 def _iter_records(sheet: FieldSheet) -> Iterator[VmRecord]:
@@ -336,9 +338,9 @@ def _cpu_percent(sheet: FieldSheet, row: SheetRow) -> Fraction | None:
 
 def _read_memory_use(record: VmRecord, sheet: FieldSheet, row: SheetRow) -> None:
     """Read a guest's consumed memory at export time, plus its swapped and ballooned memory."""
-    consumed, swapped, ballooned = (
-        mib_to_bytes(sheet.number(row, name)) or 0 for name in ("consumed", "swapped", "ballooned")
-    )
+    consumed = mib_to_bytes(sheet.number(row, "consumed")) or 0
+    swapped = mib_to_bytes(sheet.number(row, "swapped")) or 0
+    ballooned = mib_to_bytes(sheet.number(row, "ballooned")) or 0
     record.memory_used = consumed + swapped + ballooned if consumed else None
     record.is_short_of_memory = bool(swapped or ballooned)
 

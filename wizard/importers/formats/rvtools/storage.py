@@ -122,7 +122,8 @@ def _add_disk(sheet: FieldSheet, row: SheetRow, record: VmRecord, capacity: int,
 def _is_shared(sheet: FieldSheet, row: SheetRow) -> bool:
     if not (sheet.has_field("sharing") or sheet.has_field("bus")):
         return True
-    mode, bus = ((sheet.text(row, field) or "").casefold() for field in ("sharing", "bus"))
+    mode = (sheet.text(row, "sharing") or "").casefold()
+    bus = (sheet.text(row, "bus") or "").casefold()
     return "multi" in mode or bus.startswith(("physical", "virtual"))
 
 
