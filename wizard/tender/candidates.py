@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from itertools import islice
-from typing import Final, TypeVar
+from typing import Final, NamedTuple, TypeVar
 
 from wizard.documents.proofs.parts import cpu_kinds, drive_kinds
 from wizard.engine.compute.memory import platform_memory_sets
@@ -178,33 +178,64 @@ def _drives(situation: Situation) -> list[Drive]:
 
 def _drive_sets(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
     """Yield the wanted type or number of drives, then with the cheapest models of the wanted size."""
-    kind = "nvme" if "nvme" in condition.kinds else "sata-ssd" if "sata" in condition.kinds else None
-    is_minimum = condition.amount is not None and condition.comparison != "exactly"
-    count = _whole_amount(condition)
-    counts = [{"preferences.drives_per_node": n} for n in range(count, count + 1 + is_minimum) if condition.amount]
+    counts = _drive_count_pins(condition)
     if condition.size is None:
-        yield from ({**({"preferences.drive_kind": kind} if kind else {}), **pins} for pins in counts or [{}])
+        kind = _drive_kind_pin(condition)
+        if not counts:
+            yield kind
+        for count in counts:
+            yield {**kind, **count}
         return
     for drive in sorted(_drives(situation), key=lambda drive: drive.cents)[:_MAX_CANDIDATES]:
-        yield {"preferences.drive": drive.class_id or drive.id}
-        yield from ({"preferences.drive": drive.class_id or drive.id, **pins} for pins in counts)
+        model = drive.class_id or drive.id
+        yield {"preferences.drive": model}
+        for count in counts:
+            yield {"preferences.drive": model, **count}
+
+
+def _drive_kind_pin(condition: RequirementCondition) -> AnswerChanges:
+    if "nvme" in condition.kinds:
+        return {"preferences.drive_kind": "nvme"}
+    if "sata" in condition.kinds:
+        return {"preferences.drive_kind": "sata-ssd"}
+    return {}
+
+
+def _drive_count_pins(condition: RequirementCondition) -> list[AnswerChanges]:
+    """Return the pin for the wanted number of drives and, unless that number is exact, the pin for one more."""
+    if condition.amount is None:
+        return []
+    count = _whole_amount(condition)
+    pins: list[AnswerChanges] = [{"preferences.drives_per_node": count}]
+    if condition.comparison != "exactly":
+        pins.append({"preferences.drives_per_node": count + 1})
+    return pins
+
+
+class _DriveSet(NamedTuple):
+    drive_count: int
+    drive: Drive
 
 
 def _capacities(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
     """Yield the cheapest drives that scale the raw capacity of a node by the shortfall."""
     cluster = situation.design and shown_cluster(situation.design)
     shortfall = situation.shortfall(condition)
-    if not cluster or shortfall is None or not (pools := main_nodes(cluster).pools):
+    if not cluster or shortfall is None:
+        return
+    pools = main_nodes(cluster).pools
+    if not pools:
         return
     bays = max((platform.bay_count for platform in _platforms(situation)), default=0)
-    least = max(
-        (_whole_amount(one) for one in situation.conditions("drives") if one.comparison not in UPPER_LIMITS), default=1
-    )
-    sets = [
-        (max(least, ceil_exact(pools[0].raw_bytes * shortfall / drive.bytes)), drive) for drive in _drives(situation)
-    ]
-    by_price = sorted((one for one in sets if one[0] <= bays), key=lambda one: one[0] * one[1].cents)
-    fewest = sorted(by_price, key=lambda one: one[0])[:1]
+    minimums = [wanted for wanted in situation.conditions("drives") if wanted.comparison not in UPPER_LIMITS]
+    least = max(map(_whole_amount, minimums), default=1)
+    drive_sets = []
+    for drive in _drives(situation):
+        count = max(least, ceil_exact(pools[0].raw_bytes * shortfall / drive.bytes))
+        if count <= bays:
+            drive_sets.append(_DriveSet(count, drive))
+    by_price = sorted(drive_sets, key=lambda drive_set: drive_set.drive_count * drive_set.drive.cents)
+    fewest = sorted(by_price, key=lambda drive_set: drive_set.drive_count)[:1]
     for count, drive in (*by_price[:_MAX_CANDIDATES], *fewest):
         for drives in (count, count + 1):  # Mirrors need an even number.
             yield {"preferences.drive": drive.class_id or drive.id, "preferences.drives_per_node": drives}

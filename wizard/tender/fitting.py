@@ -200,13 +200,14 @@ class DesignFitter:
     def _goals(self, requirements: Iterable[Requirement]) -> list[_Goal]:
         """Return the distinct conditions of some requirements."""
         scoped = [answer for answer in self._project.tender if answer.scope]
-        rows = (
-            parse_requirement_row(
-                one, getattr(one.own_answer(scoped), "scope", None), chosen_machine(one, self._project)
-            )
-            for one in requirements
-        )
-        return list(dict.fromkeys(_Goal(one, ParsedRow((), (), row.topics)) for row in rows for one in row.conditions))
+        goals: list[_Goal] = []
+        for requirement in requirements:
+            answer = requirement.own_answer(scoped)
+            scope = None if answer is None else answer.scope
+            row = parse_requirement_row(requirement, scope, chosen_machine(requirement, self._project))
+            topics_only = ParsedRow(conditions=(), subjects=(), topics=row.topics)
+            goals += [_Goal(condition, topics_only) for condition in row.conditions]
+        return list(dict.fromkeys(goals))
 
     def _met_goals(self, answers: Iterable[Answer], trial: _Trial) -> list[_Goal]:
         """Return the conditions and links that prove the met requirements of any class."""
@@ -259,12 +260,14 @@ class DesignFitter:
         required = (*settled, goal)
         # Conditions that no part meets together must not prevent a fix for this one.
         candidates = self._candidates(goal, trial, (*goals, *settled)) or self._candidates(goal, trial, required)
-        for topology, pins in product((False, True) if self._run({}).design else (True,), _RELEASES):
+        topology_concessions = (False, True) if self._run({}).design else (True,)
+        for topology, pins in product(topology_concessions, _RELEASES):
             concessions = _Concessions(pins, topology)
             trials = self._try_candidates(goal, trial, candidates, concessions)
-            complete = (one for one in trials if all(map(one.meets, required)))
-            restored = (self._restore(one, required, concessions) for one in trials[:_MAX_RESTORED])
-            if (found := next(filter(None, chain(complete, restored)), None)) is not None:
+            complete = (tried for tried in trials if all(map(tried.meets, required)))
+            restored = (self._restore(tried, required, concessions) for tried in trials[:_MAX_RESTORED])
+            found = next(filter(None, chain(complete, restored)), None)
+            if found is not None:
                 return found
         return None
 
@@ -275,8 +278,10 @@ class DesignFitter:
             return trial
         met = list(filter(trial.meets, required))
         trials = self._try_candidates(lost, trial, self._candidates(lost, trial, required), concessions)
-        better = next((one for one in trials if all(map(one.meets, met))), None)
-        return better and self._restore(better, required, concessions)
+        for tried in trials:
+            if all(map(tried.meets, met)):
+                return self._restore(tried, required, concessions)
+        return None
 
     def _candidates(self, goal: _Goal, trial: _Trial, wanted: Sequence[_Goal]) -> list[AnswerChanges]:
         conditions = [other.condition for other in wanted]
@@ -289,7 +294,8 @@ class DesignFitter:
     ) -> list[_Trial]:
         """Return the trials of those candidates that meet a goal, cheapest first."""
         trials = (self._try_candidate(trial, changes, concessions) for changes in candidates)
-        return sorted((one for one in with_checkpoints(trials) if one is not None and one.meets(goal)), key=_price)
+        successful = [tried for tried in with_checkpoints(trials) if tried is not None and tried.meets(goal)]
+        return sorted(successful, key=_price)
 
     def _try_candidate(self, trial: _Trial, changes: AnswerChanges, concessions: _Concessions) -> _Trial | None:
         """Size a change. Unless the topology is conceded, it is pinned if the search would leave it."""

@@ -81,7 +81,7 @@ def chosen_machine(requirement: Requirement, project: Project) -> SectionMachine
 def choose_machine(project: Project, section: UnclearSection, machine: SectionMachine) -> Project:
     """Store which machine a section describes."""
     machines = _machines(project) | {section.headings: machine}
-    chosen = tuple(TenderSection(headings=headings, machine=one) for headings, one in machines.items())
+    chosen = tuple(TenderSection(headings=headings, machine=described) for headings, described in machines.items())
     return project.model_copy(update={"tender_sections": chosen})
 
 

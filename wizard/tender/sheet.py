@@ -85,7 +85,8 @@ def write_answer_sheet(offer: Offer, answers: tuple[Answer, ...], language: Lang
         written = answer.requirement.written
         as_written = written.words.get("answer", "") if written is not None and answer.own else ""
         status = as_written if answer.status is None else ANSWER_STATUS_LABELS[answer.status].render(language)
-        value, comment = ("" if text is None else text.render(language) for text in (answer.value, answer.comment))
+        value = "" if answer.value is None else answer.value.render(language)
+        comment = "" if answer.comment is None else answer.comment.render(language)
         number = requirement.id if requirement.sheet in numbered_sheets else str(requirement.row)
         return AnswerRow(requirement.headings, (number, requirement.full_text, status, value, comment, answer.evidence))
 
@@ -183,11 +184,23 @@ def _mark_cells(
         return
     heading: AnswerStatus = "fulfilled" if status == "equivalent" and status not in marks else status
     column = marks.get(heading)
-    allowed = (
-        () if validations is None or column is None else validations.allowed_values(answer.requirement.row, column)
-    )
-    yield (column or 0), (None if column is None or allowed is None else allowed[0] if allowed else _CROSS)
-    yield from ((marks[other], "") for other in crosses if other != heading)
+    if column is None:
+        yield 0, None  # The list has no column for this status; without a text, the column is not used.
+    else:
+        yield column, _cross_text(answer.requirement.row, column, validations)
+    for other in crosses:
+        if other != heading:
+            yield marks[other], ""
+
+
+def _cross_text(row: int, column: int, validations: _CellValidations | None) -> str | None:
+    """Return the mark that a cell accepts; None if its allowed values cannot be determined."""
+    if validations is None:
+        return _CROSS
+    allowed = validations.allowed_values(row, column)
+    if allowed is None:
+        return None
+    return allowed[0] if allowed else _CROSS
 
 
 def _status_text(answer: Answer, allowed: _AllowedValues | None, heading: str, language: Language) -> str | None:

@@ -95,23 +95,31 @@ def _warn_of_differences(before: str, now: str) -> Iterator[Text]:
         (_NUMBER, Text("The numbers differ: {before} then, {now} now.")),
         (_NEGATION, Text("The negation differs: {before} then, {now} now.")),
     ):
-        old, new = ([word for word in _folded(text) if pattern.fullmatch(word)] for text in (before, now))
+        old = [word for word in _folded(before) if pattern.fullmatch(word)]
+        new = [word for word in _folded(now) if pattern.fullmatch(word)]
         if old != new:
             yield message.filled(before=_quote(old, ", "), now=_quote(new, ", "))
 
 
 def _changed_words(before: str, now: str) -> tuple[Text, ...]:
     """Return the replaced passages, such as "GB" for "TB", unless a warning covers them."""
-    old, new = (_WORD.findall(text)[:_MAX_WORDS] for text in (before, now))
+    old = _WORD.findall(before)[:_MAX_WORDS]
+    new = _WORD.findall(now)[:_MAX_WORDS]
     matcher = SequenceMatcher(None, [word.lower() for word in old], [word.lower() for word in new], autojunk=False)
-    passages = ((old[a:b], new[c:d]) for kind, a, b, c, d in matcher.get_opcodes() if kind != "equal")
-    changes = [
-        Text("{before} → {now}", before=_quote(removed), now=_quote(added))
-        for removed, added in passages
-        if not all(_NUMBER.fullmatch(word.lower()) or _NEGATION.fullmatch(word.lower()) for word in removed + added)
-    ]
-    more = [Text("and {n} more", n=len(changes) - _MAX_CHANGES)] if len(changes) > _MAX_CHANGES else []
-    return (*changes[:_MAX_CHANGES], *more)
+    changes = []
+    for kind, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        if kind == "equal":
+            continue
+        removed = old[old_start:old_end]
+        added = new[new_start:new_end]
+        words = [word.lower() for word in removed + added]
+        has_warning = all(_NUMBER.fullmatch(word) or _NEGATION.fullmatch(word) for word in words)
+        if not has_warning:
+            changes.append(Text("{before} → {now}", before=_quote(removed), now=_quote(added)))
+    shown = changes[:_MAX_CHANGES]
+    if len(changes) > _MAX_CHANGES:
+        shown.append(Text("and {n} more", n=len(changes) - _MAX_CHANGES))
+    return tuple(shown)
 
 
 def _quote(words: Sequence[str], separator: str = " ") -> Text:

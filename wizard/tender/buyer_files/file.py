@@ -84,7 +84,8 @@ def fill_workbook(content: bytes, cells: Mapping[str, CellTexts]) -> FilledFile:
             changes = dict[str, list[ByteEdit]]()
             written = dict[str, list[tuple[int, int]]]()
             for name, texts in cells.items():
-                planned, changes[name] = _plan_cell_edits(sheets[name], texts, locked, f"{name}!" * (len(cells) > 1))
+                sheet_prefix = f"{name}!" if len(cells) > 1 else ""
+                planned, changes[name] = _plan_cell_edits(sheets[name], texts, locked, sheet_prefix)
                 written[name] = planned.cells
                 filled.cells += planned.cells
                 filled.refused += planned.refused

@@ -205,7 +205,11 @@ def _parse_range(reference: str, sheet: str) -> _CellRange | None:
     sheet_name = (match["sheet"] or sheet).strip("'").replace("''", "'").casefold()
     top = int(match["top"] or 1)
     left = column_number(match["left"].upper()) if match["left"] else 0
-    single = ":" not in reference.rpartition("!")[2]
-    bottom = top if single else int(match["bottom"] or _LAST_ROW)
-    right = left if single else column_number(match["right"].upper()) if match["right"] else _LAST_COLUMN
-    return _CellRange(sheet_name, min(top, bottom), max(top, bottom), min(left, right), max(left, right))
+    is_single_cell = ":" not in reference.rpartition("!")[2]
+    if is_single_cell:
+        return _CellRange(sheet_name, top=top, bottom=top, left=left, right=left)
+    bottom = int(match["bottom"] or _LAST_ROW)
+    right = column_number(match["right"].upper()) if match["right"] else _LAST_COLUMN
+    return _CellRange(
+        sheet_name, top=min(top, bottom), bottom=max(top, bottom), left=min(left, right), right=max(left, right)
+    )

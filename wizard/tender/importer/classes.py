@@ -62,13 +62,17 @@ def parse_class(text: str) -> RequirementClass | None:
     if (exact := _CLASS_BY_KEYWORD.get(_keyword_stem(value))) is not None:
         return exact
     words = [normalise_heading(word) for word in re.split(r"[^\w.\-]+", value)]
-    negated = bool(words) and words[0] in _NEGATIONS
-    words = [word for word in words[negated:] if word and word not in _NEUTRAL and not word.isdigit()]
+    is_negated = bool(words) and words[0] in _NEGATIONS
+    if is_negated:
+        words = words[1:]
+    words = [word for word in words if word and word not in _NEUTRAL and not word.isdigit()]
     classes = {_CLASS_BY_KEYWORD.get(_keyword_stem(word)) for word in words}
     if len(classes) != 1:
         return None
     klass = classes.pop()
-    return "evaluated" if negated and klass == "exclusion" else None if negated else klass
+    if not is_negated:
+        return klass
+    return "evaluated" if klass == "exclusion" else None
 
 
 def _keyword_stem(text: str) -> str:
@@ -84,19 +88,21 @@ def class_in_text(text: str) -> RequirementClass | None:
     folded = text.casefold()
     if declares_exclusion(text):
         return "exclusion"
-    first = re.match(r"\s*\[([^\]]{1,40})\]", folded)
-    if first is not None and (klass := parse_class(first[1])) is not None:
-        return klass
-    for marked in re.findall(r"[\[(]([^\])]{4,40})[\])]|^\s*([^:]{4,30}):", folded):
-        if (klass := parse_class("".join(marked))) is not None:
+    leading_bracket = re.match(r"\s*\[([^\]]{1,40})\]", folded)
+    if leading_bracket is not None:
+        klass = parse_class(leading_bracket[1])
+        if klass is not None:
             return klass
-    return (
-        "exclusion"
-        if _MANDATORY_WORDING.search(folded)
-        else "evaluated"
-        if _OPTIONAL_WORDING.fullmatch(folded)
-        else None
-    )
+    # Such as “(muss)”, “[muss]” or a leading “muss:”.
+    for marked in re.findall(r"[\[(]([^\])]{4,40})[\])]|^\s*([^:]{4,30}):", folded):
+        klass = parse_class("".join(marked))
+        if klass is not None:
+            return klass
+    if _MANDATORY_WORDING.search(folded):
+        return "exclusion"
+    if _OPTIONAL_WORDING.fullmatch(folded):
+        return "evaluated"
+    return None
 
 
 def declares_exclusion(text: str) -> bool:
@@ -224,4 +230,8 @@ def parse_tick(text: str) -> bool | None:
     folded = text.casefold()
     if not folded:
         return None
-    return True if folded in _TICKS else False if folded in _BLANKS else parse_bool(folded)
+    if folded in _TICKS:
+        return True
+    if folded in _BLANKS:
+        return False
+    return parse_bool(folded)

@@ -86,7 +86,9 @@ def parse_outline(paragraphs: Sequence[WordParagraph], *, is_wrapped: bool) -> I
     kept = [paragraph for paragraph in paragraphs if not _PAGE_NUMBER.fullmatch(paragraph.text.strip())]
     numbers = _serial_numbers([paragraph.text.strip() for paragraph in kept])
     marked = [_split_marker(paragraph, number) for paragraph, number in zip(kept, numbers, strict=True)]
-    lines = [line for line in (_join_wrapped(marked, kept) if is_wrapped else marked) if line.text]
+    if is_wrapped:
+        marked = list(_join_wrapped(marked, kept))
+    lines = [line for line in marked if line.text]
     parents: list[_Line] = []
     follows_heading = False
     for line, following in with_checkpoints(list(zip(lines, [*lines[1:], None], strict=False))):

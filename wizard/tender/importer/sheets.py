@@ -59,13 +59,16 @@ def read_sheets(file: str, tables: Sequence[RawTable], overrides: Mapping[str, s
     for key, heading in sorted(overrides.items(), key=lambda override: SHEET_SEPARATOR in override[0]):
         sheet, _, field = key.rpartition(SHEET_SEPARATOR)
         matches = [table.name == sheet if sheet else _has_column(table, field, heading) for table in tables]
-        for own, is_match in zip(applying, matches, strict=True):
-            if is_match or not (sheet or any(matches)):
-                own[field] = heading
-    return [
-        SheetResult(table, own, *read_table(file, table, own), f"{table.name}{SHEET_SEPARATOR}text" in overrides)
-        for table, own in with_checkpoints(zip(tables, applying, strict=True))
-    ]
+        applies_to_all = not sheet and not any(matches)
+        for sheet_overrides, is_match in zip(applying, matches, strict=True):
+            if is_match or applies_to_all:
+                sheet_overrides[field] = heading
+    results = []
+    for table, sheet_overrides in with_checkpoints(zip(tables, applying, strict=True)):
+        summary, listed = read_table(file, table, sheet_overrides)
+        is_chosen = f"{table.name}{SHEET_SEPARATOR}text" in overrides
+        results.append(SheetResult(table, sheet_overrides, summary, listed, is_chosen))
+    return results
 
 
 def _has_column(table: RawTable, field: str, heading: str) -> bool:
@@ -96,7 +99,7 @@ def _is_list(result: SheetResult, listed: RequirementList) -> bool:
     """Return whether a table with a text column is a list, rather than a glossary, a price sheet or a hidden one."""
     if result.is_chosen or result.table.is_hidden:
         return result.is_chosen
-    has_classes = any(one.class_words and one.klass != "unknown" for one in listed.requirements)
+    has_classes = any(requirement.class_words and requirement.klass != "unknown" for requirement in listed.requirements)
     if "answer" in listed.columns or listed.marks or has_classes:
         return True
     headings = [column.heading for column in result.summary.columns]
@@ -121,18 +124,17 @@ def _names_subject(title: str, sheet: str) -> bool:
 def _with_sheet_names(sheets: Sequence[tuple[SheetResult, RequirementList]]) -> list[RequirementList]:
     """Tie each requirement to its sheet. The sheet's name, and the titles that not all sheets share, head its rows."""
     titles = [table_titles(result.table, result.overrides) for result, _ in sheets]
-    shared = set(titles[0]).intersection(*titles[1:]) if titles[1:] else set()
+    shared: set[str] = set()
+    if len(titles) > 1:
+        shared = set(titles[0]).intersection(*titles[1:])
     longest = max((listed for _, listed in sheets), key=lambda listed: (listed.is_fillable, len(listed.requirements)))
     named = []
-    for (_, listed), own in zip(sheets, titles, strict=True):
-        headings = tuple(
-            dict.fromkeys(
-                (listed.sheet, *(title for title in own if title not in shared and _names_subject(title, listed.sheet)))
-            )
-        )
+    for (_, listed), sheet_titles in zip(sheets, titles, strict=True):
+        subjects = [title for title in sheet_titles if title not in shared and _names_subject(title, listed.sheet)]
+        headings = tuple(dict.fromkeys((listed.sheet, *subjects)))
         requirements = (
-            replace(under_headings(one, headings), sheet=listed.sheet, is_on_longest_sheet=listed is longest)
-            for one in listed.requirements
+            replace(under_headings(requirement, headings), sheet=listed.sheet, is_on_longest_sheet=listed is longest)
+            for requirement in listed.requirements
         )
         named.append(replace(listed, requirements=tuple(requirements)))
     return named

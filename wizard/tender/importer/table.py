@@ -95,17 +95,15 @@ def _summarise_columns(
             meanings[column], field="answer", reason=Text("tick-box column"), sure=ColumnCertainty.CERTAIN
         )
     for field, column in columns.items():
-        reason = (
-            REASON_HEADING
-            if by_heading.get(field) == column
-            else REASON_USER_CHOICE
-            if field in overrides
-            else REASON_CELLS
-        )
+        if by_heading.get(field) == column:
+            reason = REASON_HEADING
+        elif field in overrides:
+            reason = REASON_USER_CHOICE
+        else:
+            reason = REASON_CELLS
         meanings[column] = replace(meanings[column], field=field, reason=reason, sure=ColumnCertainty.CERTAIN)
-    return TableInterpretation(
-        table.name, tuple(meanings), tuple(cells_as_text(cells) for _, cells in table.rows[:_PREVIEW_ROWS])
-    )
+    preview = tuple(cells_as_text(cells) for _, cells in table.rows[:_PREVIEW_ROWS])
+    return TableInterpretation(table.name, tuple(meanings), preview)
 
 
 def _parse_list(
@@ -197,16 +195,16 @@ def _iter_requirements(
     ids = [_cell_text(cells, columns.get("id")).strip().rstrip(".") for _, cells in rows]
     for index, (number, cells) in enumerate(rows):
         row_id = ids[index]
-        next_id = "".join(ids[index + 1 : index + 2])
+        next_id = ids[index + 1] if index + 1 < len(ids) else ""
         text = _cell_text(cells, columns["text"])
         filled = _non_empty_texts(cells)
         if text.strip() and "id" in columns and "comment" in columns:  # a heading may have a remark
             filled = _non_empty_texts([cell for column, cell in enumerate(cells) if column != columns["comment"]])
         numbered = len(filled) == _NUMBERED_HEADING_CELLS and bool(row_id) and next_id.startswith(f"{row_id}.")
         if (len(filled) == 1 or numbered) and _is_section_heading(filled[-1], text, numbered="id" in columns):
-            section_number = _SECTION_NUMBER.match(filled[-1])
-            sections.add(filled[-1], row_id if numbered else section_number[1] if section_number else "")
-            section_class = class_from_section_heading(filled[-1]) or section_class
+            title = filled[-1]
+            sections.add(title, row_id if numbered else _section_number(title))
+            section_class = class_from_section_heading(title) or section_class
             reader.start_section()
             continue
         if text.strip() == header.headings[columns["text"]]:
@@ -218,21 +216,27 @@ def _iter_requirements(
             continue
         previous = text
         klass, class_text = classify_requirement(classes, cells, text, section_class)
+        if klass is None:
+            klass = "exclusion" if classless else "unknown"
+        answer_texts = {field: _cell_text(cells, columns.get(field)) for field in ANSWER_FIELDS}
+        status_texts = {status: _cell_text(cells, column) for status, column in header.status_columns.items()}
         yield Requirement(
-            number,
-            _cell_text(cells, columns.get("id")).strip(),
-            text,
-            klass or ("exclusion" if classless else "unknown"),
-            _cell_text(cells, columns.get("weight")).strip(),
-            class_text,
-            (*sections.above(row_id), *(other.text for other in others)),
-            read_bidder_answer(
-                {field: _cell_text(cells, columns.get(field)) for field in ANSWER_FIELDS},
-                {status: _cell_text(cells, column) for status, column in header.status_columns.items()},
-            ),
-            others,
-            bound,
+            row=number,
+            id=_cell_text(cells, columns.get("id")).strip(),
+            text=text,
+            klass=klass,
+            weight=_cell_text(cells, columns.get("weight")).strip(),
+            class_words=class_text,
+            beside=(*sections.above(row_id), *(other.text for other in others)),
+            written=read_bidder_answer(answer_texts, status_texts),
+            cells=others,
+            bound=bound,
         )
+
+
+def _section_number(title: str) -> str:
+    match = _SECTION_NUMBER.match(title)
+    return match[1] if match else ""
 
 
 def _cell_text(cells: Sequence[Cell], column: int | None) -> str:

@@ -228,8 +228,10 @@ def _with_implied_machine(
     """Decide whether an amount is that of a processor, of a server or of all equipment."""
     subject = condition.subject
     amount = condition.amount
-    if subject == "cores" and "total" not in clause.scopes and any(one.subject == "processors" for one in previous):
-        return replace(condition, subject="processor cores", is_certain="each" not in clause.scopes)
+    if subject == "cores" and "total" not in clause.scopes:
+        follows_processors = any(earlier.subject == "processors" for earlier in previous)
+        if follows_processors:
+            return replace(condition, subject="processor cores", is_certain="each" not in clause.scopes)
     if subject == "processor cores" and "per processor" not in clause.words:
         return replace(condition, is_certain="each" not in clause.scopes)
     if subject == "drives" and (amount or condition.size):
@@ -238,7 +240,7 @@ def _with_implied_machine(
     if subject == "height" and condition.scope == "each":
         return replace(condition, subject="form")
     if subject == "height" and not clause.scopes and "overall" not in clause.words:
-        is_per_server = any(one.subject == "form" or one.scope == "each" for one in previous)
+        is_per_server = any(earlier.subject == "form" or earlier.scope == "each" for earlier in previous)
         if is_per_server and amount is not None and amount.number <= _MAX_SERVER_UNITS:
             return replace(condition, subject="form", scope="each")
         return replace(condition, is_certain=False)

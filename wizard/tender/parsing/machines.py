@@ -53,7 +53,8 @@ def title_qualifiers(title: str) -> frozenset[str]:
 
 def holds_under_titles(conditions: Iterable[RequirementCondition], titles: Iterable[str]) -> bool:
     """Return False for a total under a heading that mentions a site, because the design's totals cover all sites."""
-    has_total = any(one.scope != "each" and one.subject not in (*SOFTWARE_SUBJECTS, "warranty") for one in conditions)
+    without_total = (*SOFTWARE_SUBJECTS, "warranty")
+    has_total = any(condition.scope != "each" and condition.subject not in without_total for condition in conditions)
     return not (has_total and any(map(_NAMES_SITE.search, titles)))
 
 
@@ -63,7 +64,11 @@ def of_one_node(
     """Return the conditions under "per node": even a total is that of one node, unless the row names the cluster."""
     if is_total or _NAMES_CLUSTER.search(text):
         return tuple(conditions)
-    return tuple(_for_one_node(one) if one.subject in _ADDED_UP and one.scope != "each" else one for one in conditions)
+    per_node = []
+    for condition in conditions:
+        is_sum = condition.subject in _ADDED_UP and condition.scope != "each"
+        per_node.append(_for_one_node(condition) if is_sum else condition)
+    return tuple(per_node)
 
 
 def _for_one_node(condition: RequirementCondition) -> RequirementCondition:
@@ -88,15 +93,16 @@ def of_backup_server(
     """
     is_of_every_device = all(condition.subject in _OF_EVERY_DEVICE for condition in conditions)
     chapter = "running" if is_of_every_device else "backup"
-    wanted = [{"backup", BACKUP_SERVER_CHAPTERS.get(condition.subject, chapter)} for condition in conditions]
+    chapters = frozenset((chapter,))
     has_parts = any(condition.subject in BACKUP_SERVER_CHAPTERS for condition in conditions)
-    if (has_parts and any(map(_NAMES_NODES.search, texts))) or not all(
-        one & topic for one in wanted for topic in topics
-    ):
-        conditions = ()
-    # The server may have further drives, such as special devices, which its figure does not count.
-    renamed = (
-        replace(one, subject=backup_subject(one.subject), is_certain=one.is_certain and one.subject != "drives")
-        for one in conditions
-    )
-    return tuple(renamed), frozenset((chapter,))
+    if has_parts and any(map(_NAMES_NODES.search, texts)):
+        return (), chapters
+    renamed = []
+    for condition in conditions:
+        suitable = {"backup", BACKUP_SERVER_CHAPTERS.get(condition.subject, chapter)}
+        if not all(suitable & topic for topic in topics):
+            return (), chapters
+        # The server may have further drives, such as special devices, which its figure does not count.
+        is_certain = condition.is_certain and condition.subject != "drives"
+        renamed.append(replace(condition, subject=backup_subject(condition.subject), is_certain=is_certain))
+    return tuple(renamed), chapters

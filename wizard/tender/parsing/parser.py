@@ -128,11 +128,9 @@ def _parse_cached(text: str) -> ParsedSentence:
         return ParsedSentence((), subjects)
     non_empty = [clause for clause in clauses if clause not in (Clause(), Clause(scopes={"total"}))]
     # A clause that only names the failure event or the VMs of a standalone condition is not a condition itself.
-    conditions = (
-        ()
-        if standalone and all(clause in (Clause(scopes={"failed"}), Clause({"guests"})) for clause in non_empty)
-        else build_conditions(non_empty, ())
-    )
+    context_clauses = (Clause(scopes={"failed"}), Clause({"guests"}))
+    has_only_context = bool(standalone) and all(clause in context_clauses for clause in non_empty)
+    conditions = () if has_only_context else build_conditions(non_empty, ())
     if conditions is None or not (conditions or standalone) or not _is_unambiguous((*conditions, *standalone), clauses):
         return ParsedSentence((), subjects)
     if has_shared_parts(conditions):
@@ -141,16 +139,22 @@ def _parse_cached(text: str) -> ParsedSentence:
     if is_service and any(condition.subject in _CLUSTER_SUBJECTS for condition in conditions):
         return ParsedSentence((), subjects)
     if _CAPABILITY.search(normalised):
-        conditions = tuple(replace(one, is_certain=False) if one.amount else one for one in conditions)
+        conditions = tuple(
+            replace(condition, is_certain=False) if condition.amount else condition for condition in conditions
+        )
     qualifiers = frozenset(qualifier for clause in clauses for qualifier in clause.qualifiers)
     return ParsedSentence((*_with_open_scopes(conditions), *standalone), subjects, qualifiers)
 
 
 def _with_open_scopes(conditions: Sequence[RequirementCondition]) -> Sequence[RequirementCondition]:
     """Return the conditions; none has an open scope if the sentence describes a server in other words."""
-    if any(one.subject == "servers" or (one.scope == "each" and not one.has_open_scope) for one in conditions):
+    if any(map(_describes_server, conditions)):
         return [replace(condition, has_open_scope=False) for condition in conditions]
     return conditions
+
+
+def _describes_server(condition: RequirementCondition) -> bool:
+    return condition.subject == "servers" or (condition.scope == "each" and not condition.has_open_scope)
 
 
 def _is_unambiguous(conditions: Sequence[RequirementCondition], clauses: Iterable[Clause]) -> bool:

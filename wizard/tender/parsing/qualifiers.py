@@ -47,10 +47,13 @@ def with_bound(
     """
     if bound is None or _EXACT.search(text):
         return tuple(conditions)
-    sized = [one for one in conditions if (one.amount or one.size) and one not in stated]
-    if bound == "at most" and (sized[1:] or any(one.size or one.comparison in ("at least", "more") for one in sized)):
-        return ()
-    return tuple(_bounded(one, bound) if one in sized else one for one in conditions)
+    sized = [condition for condition in conditions if (condition.amount or condition.size) and condition not in stated]
+    if bound == "at most":
+        if len(sized) > 1:
+            return ()
+        if any(condition.size or condition.comparison in ("at least", "more") for condition in sized):
+            return ()
+    return tuple(_bounded(condition, bound) if condition in sized else condition for condition in conditions)
 
 
 def _bounded(condition: RequirementCondition, bound: StatedBound) -> RequirementCondition:
@@ -68,19 +71,19 @@ def apply_qualifiers(
     conditions: Sequence[RequirementCondition], qualifiers: Collection[str]
 ) -> tuple[RequirementCondition, ...]:
     """Return the conditions with their stricter readings; none if no figure can prove such a reading."""
-    conditions = [_as_vm_share(one) if "usable" in one.kinds else one for one in conditions]
+    conditions = [_as_vm_share(condition) if "usable" in condition.kinds else condition for condition in conditions]
     sized = [condition for condition in conditions if condition.amount is not None]
     if _is_unprovable(conditions, sized, qualifiers):
         return ()
-    failures = _failure_count(conditions) or int("failure" in qualifiers)
+    failures = _failure_count(conditions)
+    if not failures and "failure" in qualifiers:
+        failures = 1
     if any(condition.scope == "failed" for condition in sized):
         qualifiers = {*qualifiers, "spare"}
-    stricter = (
-        replace(reading, is_certain=False)
-        for condition in sized
-        for reading in _stricter_readings(condition, qualifiers, failures)
-        if reading not in conditions
-    )
+    stricter: list[RequirementCondition] = []
+    for condition in sized:
+        readings = _stricter_readings(condition, qualifiers, failures)
+        stricter += [replace(reading, is_certain=False) for reading in readings if reading not in conditions]
     return (*conditions, *stricter)
 
 
@@ -88,25 +91,33 @@ def _is_unprovable(
     conditions: Sequence[RequirementCondition], sized: Sequence[RequirementCondition], qualifiers: Collection[str]
 ) -> bool:
     subjects = {condition.subject for condition in sized}
+    server_parts = _PART_SUBJECTS - {"servers", "backup servers", "backup space"}
+    if "guests" in subjects and subjects & server_parts:
+        return True
+    is_not_per_server = any(condition.scope != "each" and condition.subject != "warranty" for condition in sized)
+    if "apiece" in qualifiers and is_not_per_server:
+        return True
+    if "spare" in qualifiers and any(condition.subject in _REDUNDANT_PARTS for condition in conditions):
+        return True
+    if "available" in qualifiers and "ports" in subjects:
+        return True
+    if "remaining" in qualifiers and subjects and not _failure_count(conditions):
+        return True
     has_totals = any(
-        one.subject in _REDUCED_BY_FAILURE and (one.scope != "each" or one.has_open_scope) for one in sized
+        condition.subject in _REDUCED_BY_FAILURE and (condition.scope != "each" or condition.has_open_scope)
+        for condition in sized
     )
-    return any(
-        (
-            "guests" in subjects and bool(subjects & _PART_SUBJECTS - {"servers", "backup servers", "backup space"}),
-            "apiece" in qualifiers and any(one.scope != "each" and one.subject != "warranty" for one in sized),
-            "spare" in qualifiers and any(one.subject in _REDUNDANT_PARTS for one in conditions),
-            "available" in qualifiers and "ports" in subjects,
-            "remaining" in qualifiers and bool(subjects) and not _failure_count(conditions),
-            has_totals and any(one.subject.startswith("site") for one in conditions),
-        )
-    )
+    return has_totals and any(condition.subject.startswith("site") for condition in conditions)
 
 
 def _failure_count(conditions: Sequence[RequirementCondition]) -> int:
     """Return the number of failed servers that a requirement speaks of."""
-    counts = [one.failures for one in conditions if one.scope == "failed" or one.subject in ("restart", "loss")]
-    counts += [int(one.amount.number) for one in conditions if one.subject in ("failures", "quorum") and one.amount]
+    counts = []
+    for condition in conditions:
+        if condition.scope == "failed" or condition.subject in ("restart", "loss"):
+            counts.append(condition.failures)
+        if condition.subject in ("failures", "quorum") and condition.amount:
+            counts.append(int(condition.amount.number))
     return max(counts, default=0)
 
 
@@ -139,7 +150,8 @@ def _stricter_readings(
 
 def has_shared_parts(conditions: Sequence[RequirementCondition]) -> bool:
     """Return whether the same parts could count towards two amounts, which the buyer may want added up."""
-    minimums = [one for one in conditions if one.amount is not None and one.comparison not in UPPER_LIMITS]
+    sized = [condition for condition in conditions if condition.amount is not None]
+    minimums = [condition for condition in sized if condition.comparison not in UPPER_LIMITS]
     return any(_may_overlap(first, second) for first, second in combinations(minimums, 2))
 
 

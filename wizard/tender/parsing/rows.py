@@ -81,23 +81,24 @@ def parse_requirement_row(
     """
     row, cell_labels = _parse_cells(requirement)
     labels = [*map(_Label, requirement.headings), *cell_labels]
-    texts = [_OUTLINE_NUMBER.sub("", heading) for heading in requirement.headings] + [one.text for one in cell_labels]
+    texts = [_OUTLINE_NUMBER.sub("", heading) for heading in requirement.headings]
+    texts += [label.text for label in cell_labels]
     unclear = [index for index, text in enumerate(texts) if _is_unclear(text, row, texts)]
     if not all(labels[index].is_section for index in unclear):
         return replace(row, conditions=())
-    if unclear:
-        row = replace(row, section=tuple(label.text for label in labels[: unclear[-1] + 1]))
-        if machine is None or machine == "other":
-            return replace(row, conditions=(), asks_machine=machine is None and bool(row.conditions))
-        for index in unclear:
-            row = _with_title(row, texts[index])
-        titles = [texts[index] for index in unclear]
-        texts[unclear[-1]] = MACHINE_TOPICS[machine]
-        row = _under_topics(
-            row, [text for index, text in enumerate(texts) if index not in unclear[:-1]], requirement, scope
-        )
-        return row if holds_under_titles(row.conditions, titles) else replace(row, conditions=())
-    return _under_topics(row, texts, requirement, scope)
+    if not unclear:
+        return _under_topics(row, texts, requirement, scope)
+    *outer_unclear, innermost_unclear = unclear
+    row = replace(row, section=tuple(label.text for label in labels[: innermost_unclear + 1]))
+    if machine is None or machine == "other":
+        return replace(row, conditions=(), asks_machine=machine is None and bool(row.conditions))
+    titles = [texts[index] for index in unclear]
+    for title in titles:
+        row = _with_title(row, title)
+    texts[innermost_unclear] = MACHINE_TOPICS[machine]
+    clear_texts = [text for index, text in enumerate(texts) if index not in outer_unclear]
+    row = _under_topics(row, clear_texts, requirement, scope)
+    return row if holds_under_titles(row.conditions, titles) else replace(row, conditions=())
 
 
 def _parse_cells(requirement: Requirement) -> tuple[ParsedRow, list[_Label]]:

@@ -31,8 +31,25 @@ def _rule(
     scope: AmountScope | None = None,
 ) -> SubjectRule:
     """Build a rule; multi-word tokens are written with ``_``."""
-    needed, allowed = (frozenset(word.replace("_", " ") for word in words.split()) for words in (needs or subject, may))
-    return SubjectRule(subject, needed, allowed, tuple(units.split()), bare, scope)
+    return SubjectRule(
+        subject,
+        required=_tokens(needs or subject),
+        optional=_tokens(may),
+        units=tuple(units.split()),
+        amount_optional=bare,
+        default_scope=scope,
+    )
+
+
+def _tokens(words: str) -> frozenset[str]:
+    return frozenset(word.replace("_", " ") for word in words.split())
+
+
+def _software_rule(subject: str) -> SubjectRule:
+    may = "hypervisor guests"
+    if subject in _ACCESS:
+        may += " administration"
+    return _rule(subject, needs=subject.replace(" ", "_"), may=may, bare=True)
 
 
 SOFTWARE_SUBJECTS = (
@@ -59,15 +76,7 @@ SUMMED_SUBJECTS = ("cores", "threads", "memory")
 _ACCESS = ("web interface", "api", "command line", "directory", "two factors", "roles")
 
 SUBJECT_RULES = (
-    *(
-        _rule(
-            subject,
-            subject.replace(" ", "_"),
-            "hypervisor guests" + " administration" * (subject in _ACCESS),
-            bare=True,
-        )
-        for subject in SOFTWARE_SUBJECTS
-    ),
+    *map(_software_rule, SOFTWARE_SUBJECTS),
     _rule("storage type", "storage_type", "capacity store guests", bare=True),
     _rule("replicas", may="capacity store guests data", units="count"),
     _rule("servers", units="count"),

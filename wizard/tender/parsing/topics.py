@@ -108,8 +108,12 @@ def topic_scope(labels: Sequence[str]) -> StatedScope | None:
             return "each"
         is_total = _mentions(label, _CLUSTER)
         is_each = _mentions(label, f"{_SERVER}|{_PROCESSOR}")
-        if is_total or is_each:
-            return None if is_total and is_each else "total" if is_total else "each"
+        if is_total and is_each:
+            return None
+        if is_total:
+            return "total"
+        if is_each:
+            return "each"
     return None
 
 
