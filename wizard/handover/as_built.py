@@ -141,11 +141,18 @@ def _design_for_site(offer: Offer, site: str | None) -> Design:
     if not offer.design.per_site:
         return offer.sized
     clusters = offer.design.clusters
-    designs = {one.label: one.cluster.design for one in cluster_instances(offer.design)}
-    designs |= {room: one.design for one in clusters for room in one.rooms if one.role != "further"}
-    designs |= {one.name: one.design for one in clusters}
+    designs = {instance.label: instance.cluster.design for instance in cluster_instances(offer.design)}
+    for cluster in clusters:
+        if cluster.role != "further":
+            designs |= dict.fromkeys(cluster.rooms, cluster.design)
+    designs |= {cluster.name: cluster.design for cluster in clusters}
     if site is None or site not in designs:
-        labels = (f"{one.key} #1 … #{one.count}" if one.count > 1 else one.key or "" for one in clusters)
+        labels = []
+        for cluster in clusters:
+            if cluster.count > 1:
+                labels.append(f"{cluster.key} #1 … #{cluster.count}")
+            else:
+                labels.append(cluster.key or "")
         text = Text("Each site is a separate cluster. Specify the site these files belong to: {sites}")
         raise InputFault(text.filled(sites=", ".join(labels)))
     return designs[site]
@@ -153,7 +160,9 @@ def _design_for_site(offer: Offer, site: str | None) -> Design:
 
 def comparable_sites(design: Design) -> list[str]:
     """Return the label of each cluster of a fleet, with each identical branch on its own; none for a single cluster."""
-    return [one.label for one in cluster_instances(design)] if design.per_site else []
+    if not design.per_site:
+        return []
+    return [instance.label for instance in cluster_instances(design)]
 
 
 def _comparison_caveats(cluster: Cluster) -> Iterator[Text]:

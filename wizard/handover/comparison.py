@@ -129,20 +129,26 @@ def _compare_node(
     yield _build_point(Text("Memory"), _size_text(sold.memory_bytes), RESOURCES_COMMAND, observed)
     if level:
         actual = SUBSCRIPTION_LEVELS.get(node.level)
-        observed = (_plain_text(actual.title()) if actual else _NONE_FOUND, actual == level) if memory else None
+        found = _plain_text(actual.title()) if actual else _NONE_FOUND
+        observed = (found, actual == level) if memory else None
         yield _build_point(Text("Subscription"), _plain_text(level.title()), RESOURCES_COMMAND, observed)
-    if osds := _drive_sizes(sold, "osd"):
-        sizes = sorted({osd.id: osd.drive.size for osd in cluster.osds if osd.host == node.name}.values())
-        same = len(sizes) == len(osds) and all(
-            _within_tolerance(actual, size, sum(_drive_sizes(sold, "special")), rules)
-            for actual, size in (*zip(sizes, sorted(osds), strict=True), (sum(sizes), sum(osds)))
-        )
-        yield _build_point(
-            Text("OSDs up and in"),
-            _describe_drives(osds),
-            OSDS_COMMAND,
-            (_describe_drives(sizes), same) if cluster.osds else None,
-        )
+    sold_sizes = _drive_sizes(sold, "osd")
+    if sold_sizes:
+        size_by_osd = {osd.id: osd.drive.size for osd in cluster.osds if osd.host == node.name}
+        sizes = sorted(size_by_osd.values())
+        agrees = _osd_sizes_agree(sizes, sorted(sold_sizes), sum(_drive_sizes(sold, "special")), rules)
+        observed = (_describe_drives(sizes), agrees) if cluster.osds else None
+        yield _build_point(Text("OSDs up and in"), _describe_drives(sold_sizes), OSDS_COMMAND, observed)
+
+
+def _osd_sizes_agree(sizes: Sequence[int], sold_sizes: Sequence[int], db_bytes: int, rules: Rulebook) -> bool:
+    """Return whether a node's OSDs are as sold, both singly and in total. Both lists are sorted."""
+    if len(sizes) != len(sold_sizes):
+        return False
+    for size, sold_size in zip(sizes, sold_sizes, strict=True):
+        if not _within_tolerance(size, sold_size, db_bytes, rules):
+            return False
+    return _within_tolerance(sum(sizes), sum(sold_sizes), db_bytes, rules)
 
 
 def _compare_cpu(sold: NodeSet, node: Node, cluster: Cluster) -> ComparisonPoint:
@@ -211,19 +217,19 @@ def _compare_storage(storage: Storage, share: Fraction, node: Node, cluster: Clu
 
 
 def _compare_ceph_status(nodes: Sequence[NodeSet], cluster: Cluster, rules: Rulebook) -> Iterator[ComparisonPoint]:
-    raw, db_bytes = (sum(sum(_drive_sizes(node, use)) for node in nodes) for use in ("osd", "special"))
-    actual = cluster.raw[-1] if cluster.raw else sum({osd.id: osd.drive.size for osd in cluster.osds}.values())
-    observed = (
-        (_size_text(actual), _within_tolerance(actual, raw, db_bytes, rules)) if cluster.raw or cluster.osds else None
-    )
+    raw = sum(sum(_drive_sizes(node, "osd")) for node in nodes)
+    db_bytes = sum(sum(_drive_sizes(node, "special")) for node in nodes)
+    observed = None
+    if cluster.raw or cluster.osds:
+        size_by_osd = {osd.id: osd.drive.size for osd in cluster.osds}
+        actual = cluster.raw[-1] if cluster.raw else sum(size_by_osd.values())
+        observed = (_size_text(actual), _within_tolerance(actual, raw, db_bytes, rules))
     yield _build_point(Text("Ceph raw capacity"), _size_text(raw), HEALTH_COMMAND, observed)
-    observed = next(
-        (
-            (_plain_text(", ".join((health.status, *health.checks))), health.status == "HEALTH_OK")
-            for health in cluster.health
-        ),
-        None,
-    )
+    observed = None
+    if cluster.health:
+        health = cluster.health[0]
+        found = ", ".join((health.status, *health.checks))
+        observed = (_plain_text(found), health.status == "HEALTH_OK")
     yield _build_point(Text("Ceph health"), _plain_text("HEALTH_OK"), HEALTH_COMMAND, observed)
 
 

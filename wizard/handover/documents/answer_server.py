@@ -36,16 +36,25 @@ _WARNING = Text(
 
 def has_answer_server(plan: HandoverPlan) -> bool:
     """Return whether the plan has Datacenter Manager, and new servers with answer files."""
-    new_clusters = (cluster for cluster in plan.installations if cluster.running is None)
-    return bool(plan.offer.design.per_site) and any(not node.owned for one in new_clusters for node in one.nodes)
+    if not plan.offer.design.per_site:
+        return False
+    for cluster in plan.installations:
+        if cluster.running is None and any(not node.owned for node in cluster.nodes):
+            return True
+    return False
 
 
 def answer_server_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the step, if the sites have a Datacenter Manager."""
     if not has_answer_server(plan):
         return
-    address = next((manager.address for manager in plan.having("manager")), "$MANAGER_ADDRESS")
-    prompts = [*["MANAGER_ADDRESS"] * (not plan.having("manager")), "ISO", "FINGERPRINT"]
+    managers = plan.having("manager")
+    if managers:
+        address = managers[0].address
+        prompts = ["ISO", "FINGERPRINT"]
+    else:
+        address = "$MANAGER_ADDRESS"
+        prompts = ["MANAGER_ADDRESS", "ISO", "FINGERPRINT"]
     prepare = (
         'proxmox-auto-install-assistant prepare-iso "$ISO" --fetch-from http '
         f'--url "https://{address}:8443/api2/json/auto-install/answer" '

@@ -72,8 +72,10 @@ def _run_with_prompts(machine: Machine, *lines: str) -> ShellCommands:
 
 def with_variables_explained(actions: Sequence[StepAction]) -> list[StepAction]:
     """Return a step's actions, preceded by a note if they prompt for values of a running backup server."""
-    lines = (line for action in actions if isinstance(action, ShellCommands) for line in action.lines)
-    return [*[_UNKNOWN_VALUES_NOTE] * any(map(_UNKNOWN_VALUE.search, lines)), *actions]
+    for action in actions:
+        if isinstance(action, ShellCommands) and any(map(_UNKNOWN_VALUE.search, action.lines)):
+            return [_UNKNOWN_VALUES_NOTE, *actions]
+    return list(actions)
 
 
 def backup_steps(plan: HandoverPlan, clusters: Sequence[Installation]) -> Iterator[RunbookStep]:
@@ -182,12 +184,14 @@ def read_only_storage_actions(
     storage = f'{prefix}."$STORAGE"' if target.exists else f"{prefix}.{target.name}"
     add = f"pvesm add pbs {storage} {datastore.storage_options} --username '{user}@pbs!api' {_CREDENTIAL_OPTIONS}"
     yield _run_with_prompts(server, *api_token_commands(user, datastore.acl_path, "DatastoreReader"))
-    if (backup := plan.offer.design.backup) is not None and backup.encrypted:
+    prompts = list(_CREDENTIAL_PROMPTS)
+    backup = plan.offer.design.backup
+    if backup is not None and backup.encrypted:
         path = f"/etc/pve/priv/storage/{'STORAGE' if target.exists else target.name}.enc"
         yield Text("KEY_FILE is a copy of {path} from the other cluster. Delete the copy afterwards.", path=path)
-        add = f'{add} --encryption-key "$KEY_FILE"'
-    key_prompt = [prompt_command("KEY_FILE")] * ("KEY_FILE" in add)
-    yield _run_with_prompts(reader.first_node, *_CREDENTIAL_PROMPTS, *key_prompt, add)
+        prompts.append(prompt_command("KEY_FILE"))
+        add += ' --encryption-key "$KEY_FILE"'
+    yield _run_with_prompts(reader.first_node, *prompts, add)
 
 
 def _prune_job_command(store: str, plan: HandoverPlan) -> str:
@@ -197,7 +201,8 @@ def _prune_job_command(store: str, plan: HandoverPlan) -> str:
 
 def _create_datastore_command(store: str, plan: HandoverPlan) -> str:
     weekly = plan.rules("backup.gc_days") >= plan.rules("backup.days_per_week")
-    return f"{PBS_MANAGER} datastore create {store} /backup/{store} --gc-schedule '{'sat ' * weekly}13:00'"
+    schedule = "sat 13:00" if weekly else "13:00"
+    return f"{PBS_MANAGER} datastore create {store} /backup/{store} --gc-schedule '{schedule}'"
 
 
 def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]) -> RunbookStep:
@@ -258,7 +263,8 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
         ),
     ]
     fleecing = ""
-    if (cache := _fleecing_storage(cluster)) is not None:
+    cache = _fleecing_storage(cluster)
+    if cache is not None:
         fleecing = f" --fleecing enabled=1,storage={cache}"
         actions.append(
             Text("Fleecing buffers old data on “{pool}”, so a slow backup does not slow the VMs.", pool=cache)
@@ -273,8 +279,11 @@ def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: Handove
             f"pvesh create /cluster/backup --id {target.name} --storage "
             f"{target.name} --mode snapshot --schedule {schedule}{fleecing}"
         )
-        jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"] if uses_pools else [f"{job} --all 1"]
-        add += " --encryption-key autogen" * design.encrypted
+        jobs = [f"{job} --all 1"]
+        if uses_pools:
+            jobs = [f"pveum pool add {target.name}", f"{job} --pool {target.name}"]
+        if design.encrypted:
+            add += " --encryption-key autogen"
         token = api_token_commands(user, datastore.acl_path, "DatastoreBackup")
         actions.append(_run_with_prompts(target.server, _create_namespace_command(datastore), *token))
         actions.append(_run_with_prompts(first, *_CREDENTIAL_PROMPTS, add, *jobs))
@@ -339,12 +348,21 @@ def _sync_job_actions(
     failover = _failover_of(cluster, plan)
     assert replica is not None
     direction = "pull" if design.offsite_copy is None else design.offsite_copy.sync
-    ends = [(replica, "DatastoreBackup"), (target.server, "DatastoreReader")]
-    (initiator, initiator_role), (remote, remote_role) = ends if direction == "pull" else ends[::-1]
+    if direction == "pull":
+        initiator = replica
+        initiator_role = "DatastoreBackup"
+        remote = target.server
+        remote_role = "DatastoreReader"
+    else:
+        initiator = target.server
+        initiator_role = "DatastoreReader"
+        remote = replica
+        remote_role = "DatastoreBackup"
     here = _datastore(initiator, target)
     there = _datastore(remote, target)
     options = _HOURLY if _site_rpo_interval(cluster, plan) else _follow_up_schedule(design)
-    options += " --max-depth 0" * target.exists  # the root namespace would include those of the other clusters
+    if target.exists:  # the root namespace would include those of the other clusters
+        options += " --max-depth 0"
     read_ids = []
     if plan.syncs_standby_only and failover is not None and failover.is_partial:
         yield Text("This job copies only the VMs in standby.txt. Extend its group filter whenever you add one.")
@@ -357,9 +375,9 @@ def _sync_job_actions(
     endpoints = f"--store {here.store} --ns {here.namespace} --remote {job}"
     endpoints += f" --remote-store {there.store} --remote-ns {there.namespace}"
     sharing = (
-        one
-        for one in cluster.targets
-        if (one.copy, one.store, one.namespace) == (replica, target.store, target.namespace)
+        other
+        for other in cluster.targets
+        if (other.copy, other.store, other.namespace) == (replica, target.store, target.namespace)
     )
     if next(sharing) is target:  # several servers may copy into one namespace
         yield _run_with_prompts(replica, _create_namespace_command(_datastore(replica, target)))

@@ -82,9 +82,10 @@ def _monitors_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     storage = cluster.design.storage
     sizes = f"--size {storage.copies} --min_size {storage.min_size}"
     release = plan.values["ceph-release"]
-    offline = [Text("The offline mirror must hold the Ceph release {name}.", name=release)]
-    actions: list[StepAction] = [
-        *offline * plan.offer.project.air_gapped,
+    actions: list[StepAction] = []
+    if plan.offer.project.air_gapped:
+        actions.append(Text("The offline mirror must hold the Ceph release {name}.", name=release))
+    actions += [
         run_on(cluster.hosts, f"pveceph install --repository {ceph_repository(plan)} --version {release}"),
         run_on(first, f"pveceph init --network {first.leg('ceph').subnet.prefix} {sizes}"),
     ]
@@ -92,9 +93,11 @@ def _monitors_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
         if monitor not in cluster.members:
             actions += _external_monitor_actions(monitor, first)
             continue
+        commands = [f"pveceph mon create --mon-address {monitor.leg('ceph').address}"]
         # Creating the first monitor also creates its manager.
-        manager = ["pveceph mgr create"] if monitor is not first and monitor.role == "compute" else []
-        actions.append(run_on(monitor, f"pveceph mon create --mon-address {monitor.leg('ceph').address}", *manager))
+        if monitor is not first and monitor.role == "compute":
+            commands.append("pveceph mgr create")
+        actions.append(run_on(monitor, *commands))
     if cluster.rooms:  # keeps a stable leader while only the link between two rooms is down
         actions.append(run_on(first, "ceph mon set election_strategy connectivity"))
     expected = Text(
@@ -158,7 +161,11 @@ def _osds_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
 def _failure_domain(cluster: Installation) -> str:
     if cluster.rooms:
         return "room"
-    return "datacenter" if cluster.tie_breaker is not None else "rack" if cluster.design.racks > 1 else "host"
+    if cluster.tie_breaker is not None:
+        return "datacenter"
+    if cluster.design.racks > 1:
+        return "rack"
+    return "host"
 
 
 def _crush_bucket(node: Machine, cluster: Installation) -> str:
@@ -232,10 +239,14 @@ def pool_create_commands(
     coding = ""
     if held.erasure:
         chunks = chunks_of(held.erasure)
-        size, min_size = (count - chunks.data + 1 for count in (chunks.total, chunks.min_size))
-        coding = f"--erasure-coding k={chunks.data},m={chunks.coding},device-class={device_class} " * bool(device_class)
+        # With these numbers of copies, a replicated pool survives as many failures as the erasure code.
+        size = chunks.total - chunks.data + 1
+        min_size = chunks.min_size - chunks.data + 1
+        if device_class:
+            coding = f"--erasure-coding k={chunks.data},m={chunks.coding},device-class={device_class} "
+    rule = rule or f"{pool.name}_rule"
     create = f"pveceph pool create {name} {coding}--size {size} --min_size {min_size}"
-    create += f" --crush_rule {rule or f'{pool.name}_rule'}"
+    create += f" --crush_rule {rule}"
     if starts_small or held.placement_groups is None:
         return [f"{create} --pg_autoscale_mode on --pg_num 1 --pg_num_min 1 --add_storages 1"]
     create += f" --pg_num {held.placement_groups}"

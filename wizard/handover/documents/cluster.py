@@ -123,11 +123,12 @@ def qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
     actions: list[StepAction] = []
     if cluster.running is not None:
         actions.append(Text("Skip the commands if “pvecm status” already shows the Qdevice flag."))
-    setup = [prompt_command("QDEVICE_ADDRESS")] * qdevice.running
-    setup.append("pvecm qdevice setup " + ('"$QDEVICE_ADDRESS"' if qdevice.running else qdevice.address))
-    revoke = [prompt_command("SETUP_NODE_NAME")] * first.running
-    pattern = '"/ root@${SETUP_NODE_NAME:?}\\$/d"' if first.running else f"'/ root@{first.name}$/d'"
-    actions += [_QDEVICE_ON_STORAGE] * qdevice.on_storage
+    if qdevice.running:
+        setup = [prompt_command("QDEVICE_ADDRESS"), 'pvecm qdevice setup "$QDEVICE_ADDRESS"']
+    else:
+        setup = [f"pvecm qdevice setup {qdevice.address}"]
+    if qdevice.on_storage:
+        actions.append(_QDEVICE_ON_STORAGE)
     if qdevice.role == "qdevice" and not qdevice.running:
         actions.append(
             Text(
@@ -150,7 +151,7 @@ def qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
         run_on(cluster.members, "apt install corosync-qdevice"),
         run_on(first, *setup),
         Text("Revoke the root access left over from the setup:"),
-        run_on(qdevice, *revoke, f"sed -i --follow-symlinks {pattern} /root/.ssh/authorized_keys", *forbid_login),
+        run_on(qdevice, *_revoke_key_commands(first), *forbid_login),
     ]
     expected = Text(
         "The output shows Total votes: {votes}, Quorum: {needed} and the Qdevice flag.",
@@ -158,6 +159,16 @@ def qdevice_step(cluster: Installation, qdevice: Machine) -> RunbookStep:
         needed=votes.needed,
     )
     return RunbookStep(Text("Add the QDevice"), actions, expected, [run_on(first, "pvecm status")])
+
+
+def _revoke_key_commands(node: Machine) -> Iterator[str]:
+    """Yield the commands that remove a node's SSH key from root's authorised keys."""
+    if node.running:
+        yield prompt_command("SETUP_NODE_NAME")
+        pattern = '"/ root@${SETUP_NODE_NAME:?}\\$/d"'
+    else:
+        pattern = f"'/ root@{node.name}$/d'"
+    yield f"sed -i --follow-symlinks {pattern} /root/.ssh/authorized_keys"
 
 
 def redistribution_steps(cluster: Installation) -> Iterator[RunbookStep]:

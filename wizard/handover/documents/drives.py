@@ -35,12 +35,16 @@ def _select_commands(array: str, components: Sequence[Drives]) -> Iterator[str]:
     for drives in components:
         kind = "flash" if interface_unknown and drives.part.kind != "hdd" else drives.part.kind
         counts[drives.part.bytes, kind] += drives.count
-    selections = [
-        f"{array}{'+' * bool(number)}=($(bash {HANDOVER_DIR}/free-drives {count} {kind} {size}))"
-        for number, ((size, kind), count) in enumerate(sorted(counts.items(), reverse=True))
-    ]
-    if selections:
-        yield " && ".join(selections) + f" || {array}=()" * (len(selections) > 1)
+    selections: list[str] = []
+    for (size, drive_kind), count in sorted(counts.items(), reverse=True):
+        operator = "+=" if selections else "="
+        selections.append(f"{array}{operator}($(bash {HANDOVER_DIR}/free-drives {count} {drive_kind} {size}))")
+    if not selections:
+        return
+    command = " && ".join(selections)
+    if len(selections) > 1:
+        command += f" || {array}=()"
+    yield command
 
 
 def _select_pool_commands(pool: PoolLayout) -> Iterator[str]:
@@ -64,9 +68,12 @@ def _ashift_option(plan: HandoverPlan) -> str:
 
 def zpool_commands(name: str, pool: PoolLayout, plan: HandoverPlan) -> Iterator[str]:
     """Yield the commands that create a ZFS pool."""
-    vdevs = _vdevs(pool.layout, "D", pool.drive_count, pool.width) + ['special mirror "${M[@]}"'] * bool(pool.special)
+    vdevs = _vdevs(pool.layout, "D", pool.drive_count, pool.width)
+    force = ""
+    if pool.special:
+        vdevs.append('special mirror "${M[@]}"')
+        force = " -f"  # the special mirror's redundancy may differ from that of the data
     yield from _select_pool_commands(pool)
-    force = " -f" * bool(pool.special)  # the special mirror's redundancy may differ from that of the data
     yield f"zpool create{force} {_ashift_option(plan)} -O compression=on -O relatime=on {name} {' '.join(vdevs)}"
     yield f"systemctl enable zfs-import@{name}.service"
     yield from _spare_commands(name, pool)

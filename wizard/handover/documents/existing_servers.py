@@ -55,8 +55,13 @@ def _runs_ceph(cluster: Installation) -> bool:
 
 
 def _health_commands(cluster: Installation) -> list[str]:
-    clustered = cluster.running is not None and cluster.running.clustered
-    return ["pvecm status"] * clustered + ["pvesm status"] + ["ceph status"] * _runs_ceph(cluster)
+    commands = []
+    if cluster.running is not None and cluster.running.clustered:
+        commands.append("pvecm status")
+    commands.append("pvesm status")
+    if _runs_ceph(cluster):
+        commands.append("ceph status")
+    return commands
 
 
 def check_cluster_step(cluster: Installation) -> RunbookStep:
@@ -92,7 +97,15 @@ def maintenance_steps(cluster: Installation) -> Iterator[RunbookStep]:
     if not nodes:
         return
     clustered = cluster.running.clustered
-    ceph = _runs_ceph(cluster)
+    before_power_off = []
+    before_evacuation = []
+    resume = []
+    if _runs_ceph(cluster):
+        before_power_off.append("ceph osd set noout")
+        resume.append("ceph osd unset noout")
+    if clustered:
+        before_evacuation.append(_MAINTENANCE.format("enable"))
+        resume.append(_MAINTENANCE.format("disable"))
     evacuate = Text(
         "Complete this step, including its check, on one node before starting on the next. Maintenance mode moves "
         "only HA VMs: migrate the others. Shut down any VM that cannot move or has no room elsewhere. If “pvecm "
@@ -103,9 +116,9 @@ def maintenance_steps(cluster: Installation) -> Iterator[RunbookStep]:
     actions: list[StepAction] = [
         _parts_table(nodes),
         evacuate if clustered else Text("Agree on a downtime with the customer, and shut down the node’s VMs."),
-        run_on(nodes, *[_MAINTENANCE.format("enable")] * clustered, "qm list; pct list", in_turn=True),
+        run_on(nodes, *before_evacuation, "qm list; pct list", in_turn=True),
         Text("Continue only when no VM is running on the node."),
-        run_on(nodes, *["ceph osd set noout"] * ceph, "poweroff", in_turn=True),
+        run_on(nodes, *before_power_off, "poweroff", in_turn=True),
         Text(
             "Install the parts, connect the node’s cables from the cable list, if any, and power it on. A new card "
             "can change the names of the network ports: keep the BMC console open, and correct /etc/network/interfaces "
@@ -113,7 +126,7 @@ def maintenance_steps(cluster: Installation) -> Iterator[RunbookStep]:
             "other nodes throughout."
         ),
     ]
-    if resume := ["ceph osd unset noout"] * ceph + [_MAINTENANCE.format("disable")] * clustered:
+    if resume:
         actions.append(run_on(nodes, *resume, in_turn=True))
     yield RunbookStep(
         Text("Upgrade the nodes one at a time"),

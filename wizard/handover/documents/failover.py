@@ -43,7 +43,6 @@ def failover_steps(failover: Failover, standby: Standby) -> Iterator[RunbookStep
 
 
 def _planned_step(failover: Failover, standby: Standby) -> RunbookStep:
-    sync = Text("When “stop” has finished on all nodes, run the sync jobs under “Copy to the other server”.")
     actions: list[StepAction] = [
         StepWarning(EMERGENCY_ONLY),
         Text(
@@ -52,7 +51,11 @@ def _planned_step(failover: Failover, standby: Standby) -> RunbookStep:
             "rows of standby.txt in order. Append VM IDs to a command to limit it to these."
         ),
         run_script(failover, "stop"),
-        *[sync] * (standby.method == "backup-sync"),
+    ]
+    if standby.method == "backup-sync":
+        sync = Text("When “stop” has finished on all nodes, run the sync jobs under “Copy to the other server”.")
+        actions.append(sync)
+    actions += [
         run_script(failover, "start"),
         _REDIRECT_CLIENTS,
         Text(
@@ -74,12 +77,14 @@ def _unplanned_step(failover: Failover, standby: Standby) -> RunbookStep:
     )
     take_over = [run_script(failover, "take-over")]
     if standby.mirrors_rbd:  # a daemon that waits for the lost site can block the promotion
-        stop, start = (run_on(first, f'systemctl {verb} "{MIRROR_SERVICE}"') for verb in ("stop", "start"))
+        stop = run_on(first, f'systemctl stop "{MIRROR_SERVICE}"')
+        start = run_on(first, f'systemctl start "{MIRROR_SERVICE}"')
         take_over = [stop, *take_over, start]
-    rooms = Text("Use this only if all rooms of {name} are lost; HA handles the loss of a single room.")
-    actions: list[StepAction] = [
-        MANUAL_FAILOVER_NOTICE,
-        *[rooms.filled(name=failover.source.name)] * failover.source.design.recovery.site_loss_survived,
+    actions: list[StepAction] = [MANUAL_FAILOVER_NOTICE]
+    if failover.source.design.recovery.site_loss_survived:
+        rooms = Text("Use this only if all rooms of {name} are lost; HA handles the loss of a single room.")
+        actions.append(rooms.filled(name=failover.source.name))
+    actions += [
         StepWarning(warning),
         *take_over,
         _REDIRECT_CLIENTS,
@@ -101,11 +106,10 @@ def _site_returns_step(failover: Failover, standby: Standby) -> RunbookStep:
         "The returning nodes start their outdated VMs. Before you power them on, block the VM VLANs on their switch "
         "ports. The writes that were never replicated will be lost: save what is needed before you continue."
     )
-    resync = Text("Ceph now copies all disks back, which takes as long as the first copy.")
-    actions: list[StepAction] = [
-        StepWarning(warning),
-        run_script(failover, "reclaim"),
-        *[resync] * standby.mirrors_rbd,
+    actions: list[StepAction] = [StepWarning(warning), run_script(failover, "reclaim")]
+    if standby.mirrors_rbd:
+        actions.append(Text("Ceph now copies all disks back, which takes as long as the first copy."))
+    actions += [
         Text("If HA recovers one of these VMs from a failed node, it removes the lock: run “reclaim” again."),
         Text(
             "Unblock the VLANs once the check passes. If the site was destroyed, build it again and move the VMs "

@@ -90,7 +90,9 @@ def gpu_mapping_steps(cluster: Installation) -> Iterator[RunbookStep]:
 
 def _mapping_commands(name: str, nodes: Sequence[Machine]) -> Iterator[str]:
     yield from map(prompt_command, ("DEVICE", "SUBSYSTEM"))
-    command = f"pvesh create /cluster/mapping/pci --id {name}" + " --mdev 1" * (name != _WHOLE_CARDS)
+    command = f"pvesh create /cluster/mapping/pci --id {name}"
+    if name != _WHOLE_CARDS:
+        command += " --mdev 1"
     for number, node in enumerate(nodes, start=1):
         yield f"read -rp '{node.name} ADDRESS GROUP: ' ADDRESS{number} GROUP{number}"
         device = f"path=$ADDRESS{number},id=$DEVICE,subsystem-id=$SUBSYSTEM,iommugroup=$GROUP{number}"
@@ -101,14 +103,16 @@ def _mapping_commands(name: str, nodes: Sequence[Machine]) -> Iterator[str]:
 def gpu_guest_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield for each cluster the step that gives VMs their GPU and the HA settings for it."""
     for cluster in plan.installations:
-        if (gpu := cluster.design.gpu) is None or not gpu.uses or cluster.is_standby:
+        gpu = cluster.design.gpu
+        if gpu is None or not gpu.uses or cluster.is_standby:
             continue
         actions: list[StepAction] = [Text("Shut each VM down. On its node, run the commands for its GPU:")]
         for use in gpu.uses:
             guests = [guest for guest in cluster.guests if guest.group.gpu in use.needs]
             actions += _guest_actions(use, guests, cluster)
         actions.append(Text("Install NVIDIA’s guest driver; a VM with a share also needs the licence token."))
-        actions += [StepWarning(_MAINTENANCE)] * (len(cluster.nodes) > 1)
+        if len(cluster.nodes) > 1:
+            actions.append(StepWarning(_MAINTENANCE))
         title = Text("{name}: give the VMs their GPU", name=cluster.name)
         yield RunbookStep(title, actions, Text("Each VM starts, and nvidia-smi in it shows its GPU."))
 

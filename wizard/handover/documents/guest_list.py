@@ -68,7 +68,9 @@ def _size(size: int) -> Text:
 
 @lru_cache(maxsize=256)
 def _obstacle_tasks(kinds: tuple[VmObstacle, ...], exceeds_wave: bool) -> str | Text:
-    tasks = [*(OBSTACLE_TASKS[kind] for kind in kinds), *[_LONG_COPY_TASK] * exceeds_wave]
+    tasks = [OBSTACLE_TASKS[kind] for kind in kinds]
+    if exceeds_wave:
+        tasks.append(_LONG_COPY_TASK)
     return join_texts(tasks, ". ") if tasks else ""
 
 
@@ -105,7 +107,10 @@ _CHANGE_COLUMN: Final = GuestColumn(Text("Change since the offer"), 36, lambda g
 
 
 def _columns(plan: HandoverPlan) -> list[GuestColumn]:
-    return [*GUEST_COLUMNS.values(), *[_CHANGE_COLUMN] * (plan.changes is not None)]
+    columns = list(GUEST_COLUMNS.values())
+    if plan.changes is not None:
+        columns.append(_CHANGE_COLUMN)
+    return columns
 
 
 def guest_listing(cluster: Installation, plan: HandoverPlan, formatter: Formatter) -> RunbookTable:

@@ -54,22 +54,32 @@ def _plan_rows(cluster: Installation) -> Iterator[str]:
     uses_pools = uses_backup_pools(cluster)
     compute_nodes = join_machine_names(cluster.nodes)
     position = {node.name: n for n, node in enumerate(cluster.nodes)}
-    for guest in (*cluster.guests, *filter(None, [cluster.manager])):
+    guests = list(cluster.guests)
+    if cluster.manager is not None:
+        guests.append(cluster.manager)
+    for guest in guests:
         is_replicated = len(guest.nodes) > 1
         nodes = compute_nodes
         if is_replicated:
             nodes = join_machine_names(sorted(guest.nodes, key=lambda node: position[node.name]))
         if guest.ha and guest.priorities:
             nodes = _with_priorities(guest.priorities)
-        node_rule = apart_rule = "-"
+        node_rule = "-"
+        apart_rule = "-"
         if guest.ha and nodes != members:
             node_rule = node_rules.setdefault(nodes, f"nodes-{len(node_rules) + 1}")
         if guest.ha and guest.group.apart is not None:
             apart_rule = apart_rules.setdefault(guest.group.apart, f"apart-{len(apart_rules) + 1}")
-        start = "off" if guest.stays_off else "ha" if guest.ha else "boot"
+        if guest.stays_off:
+            start = "off"
+        elif guest.ha:
+            start = "ha"
+        else:
+            start = "boot"
         allowed = nodes if is_replicated or nodes != members else "-"
         pool = guest.target if uses_pools and guest.target else "-"
-        yield f"{guest.id} {start} {allowed} {'yes' if is_replicated else '-'} {pool} {node_rule} {apart_rule}"
+        replicated = "yes" if is_replicated else "-"
+        yield f"{guest.id} {start} {allowed} {replicated} {pool} {node_rule} {apart_rule}"
 
 
 def _with_priorities(tiers: Sequence[Sequence[Machine]]) -> str:

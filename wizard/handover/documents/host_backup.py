@@ -39,8 +39,14 @@ def host_backup_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
 def _daily_backup_step(cluster: Installation) -> RunbookStep:
     hosts = backed_up_hosts(cluster)
     target = cluster.targets[0]
-    prompt, storage = ([prompt_command("STORAGE")], "$STORAGE") if target.exists else ([], target.name)
-    argument = f'"{storage}"' if target.exists else storage
+    if target.exists:
+        prompt = [prompt_command("STORAGE")]
+        storage = "$STORAGE"
+        argument = '"$STORAGE"'
+    else:
+        prompt = []
+        storage = target.name
+        argument = target.name
     actions: list[StepAction] = [
         Text(
             "VM backups do not contain the settings of the nodes. The script backs them up daily, encrypted, with the "
@@ -48,8 +54,12 @@ def _daily_backup_step(cluster: Installation) -> RunbookStep:
         ),
         run_on(hosts, f"install -m 755 {HANDOVER_DIR}/backup-host {_SCRIPT}"),
         run_on(hosts[0], "backup-host create-key", f"proxmox-backup-client key paperkey {_KEY} --output-format text"),
-        *[Text("STORAGE is the cluster’s Backup Server storage. Repeat this on the existing nodes if they lack it.")]
-        * target.exists,
+    ]
+    if target.exists:
+        actions.append(
+            Text("STORAGE is the cluster’s Backup Server storage. Repeat this on the existing nodes if they lack it.")
+        )
+    actions += [
         run_on(
             hosts,
             *prompt,

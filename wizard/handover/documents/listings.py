@@ -75,15 +75,19 @@ def _describe_hardware(machine: Machine) -> Iterator[Text]:
         return
     if machine.owned:
         yield Text("existing server")
-        yield from [_literal_text(truncate_line(bought.platform_text, 80))] if bought.platform_text else ()
-        yield from [Text("{size:size} of memory when complete", size=bought.memory_bytes)] if bought.cores else ()
+        if bought.platform_text:
+            yield _literal_text(truncate_line(bought.platform_text, 80))
+        if bought.cores:
+            yield Text("{size:size} of memory when complete", size=bought.memory_bytes)
         return
     yield part.filled(name=bought.platform_text)
     if bought.sockets:
         yield _literal_text(f"{bought.sockets} × {bought.cpu_text}; {bought.memory_modules}")
     for drive in bought.drives:
         yield Text("{n} × {name:part} ({use})", n=drive.count, name=drive.text, use=DRIVE_USE_LABELS[drive.use])
-    for cards in machine.group.gpus if machine.group else ():
+    if machine.group is None:
+        return
+    for cards in machine.group.gpus:
         yield Text("{n} × {part}", n=cards.count, part=part.filled(name=short_part_name(cards.part)))
 
 
@@ -178,28 +182,31 @@ def _describe_cable_end(end: PortEnd, run: CableRun, machine: Machine | None, ti
 
 def _switch_port_config(run: CableRun, machine: Machine | None, node: Machine) -> str:
     if machine is None:
-        if run.network != "storage":
-            return "Trunk"
-        # A storage array port is in the VLAN that the nodes use on the same switch.
-        switch = (run.end.device, run.end.path) if run.start.device == "array" else (run.start.device, None)
-        legs = (leg for leg in node.legs if leg.subnet.network.startswith("storage"))
-        matching = (
-            leg
-            for leg in legs
-            for leg_port in leg.ports
-            if (leg_port.cable.end.device, leg_port.cable.end.path) == switch
-        )
-        return next((f"VLAN {leg.subnet.vlan}" for leg in matching), "–")
+        return _array_port_config(run, node) if run.network == "storage" else "Trunk"
     port = _port_of_cable(machine, run)
-    leg = (
-        machine.bmc
-        if port is None
-        else next((candidate for candidate in machine.legs if port in candidate.ports), None)
-    )
+    if port is None:
+        leg = machine.bmc
+    else:
+        leg = next((candidate for candidate in machine.legs if port in candidate.ports), None)
     if leg is None or not leg.subnet.vlan:
         return "–"
-    trunk = leg.subnet.network == "production" and machine.role in ("compute", "tie-breaker")
-    return f"VLAN {leg.subnet.vlan}" + ", Trunk" * trunk + ", LACP" * (leg.bond == "802.3ad")
+    settings = [f"VLAN {leg.subnet.vlan}"]
+    if leg.subnet.network == "production" and machine.role in ("compute", "tie-breaker"):
+        settings.append("Trunk")
+    if leg.bond == "802.3ad":
+        settings.append("LACP")
+    return ", ".join(settings)
+
+
+def _array_port_config(run: CableRun, node: Machine) -> str:
+    """Return the VLAN of a storage array port, which is the one that the nodes use on the same switch."""
+    switch = (run.end.device, run.end.path) if run.start.device == "array" else (run.start.device, None)
+    for leg in node.legs:
+        if not leg.subnet.network.startswith("storage"):
+            continue
+        if any((port.cable.end.device, port.cable.end.path) == switch for port in leg.ports):
+            return f"VLAN {leg.subnet.vlan}"
+    return "–"
 
 
 def subscription_listing(plan: HandoverPlan) -> RunbookTable:

@@ -242,13 +242,16 @@ def _images_step(plan: HandoverPlan) -> RunbookStep:
         if machines
     ]
     iso_location = Text("Place one ISO image per product next to this folder.")
-    alternative = Text(
-        "Once Datacenter Manager runs, it can install the other sites instead: see the step “Install a server from "
-        "Datacenter Manager”."
-    )
+    actions: list[StepAction] = [instructions, iso_location, run_on((), *lines)]
+    if has_answer_server(plan):
+        alternative = Text(
+            "Once Datacenter Manager runs, it can install the other sites instead: see the step “Install a server from "
+            "Datacenter Manager”."
+        )
+        actions.append(alternative)
     return RunbookStep(
         Text("Build the installation images"),
-        [instructions, iso_location, run_on((), *lines), *[alternative] * has_answer_server(plan)],
+        actions,
         Text("There is an image for each of these names."),
         [run_on((), "ls ../*.iso")],
     )
@@ -261,23 +264,26 @@ def _copy_folder_commands(addresses: str) -> tuple[str, str]:
     )
 
 
+def _network_commands(host: Machine, plan: HandoverPlan) -> Iterator[str]:
+    yield f'grep -v " $(hostname -s)$" {HANDOVER_DIR}/hosts >> /etc/hosts'
+    yield f"echo 'server {plan.values['ntp']} iburst' > /etc/chrony/sources.d/site.sources"
+    if not host.owned:
+        yield f"cp -b {HANDOVER_DIR}/machines/$(hostname -s)/interfaces /etc/network/interfaces"
+    yield "ifup -a -s && ifreload -a && systemctl restart chrony"
+
+
 def _network_step(plan: HandoverPlan) -> RunbookStep:
     hosts = physical_servers(plan)
-    common = (
-        f'grep -v " $(hostname -s)$" {HANDOVER_DIR}/hosts >> /etc/hosts',
-        f"echo 'server {plan.values['ntp']} iburst' > /etc/chrony/sources.d/site.sources",
-    )
-    copy = f"cp -b {HANDOVER_DIR}/machines/$(hostname -s)/interfaces /etc/network/interfaces"
-    reload = "ifup -a -s && ifreload -a && systemctl restart chrony"
     actions: list[StepAction] = [
         run_on((), *_copy_folder_commands(" ".join(host.address for host in hosts))),
         Text(
             "Use the BMC console, as the connection may drop. For each 802.3ad bond, enable its LACP group on the "
             "switches immediately afterwards."
         ),
-        *[_MANUAL_NETWORK] * any(host.owned for host in hosts),
-        *run_on_each((host, (*common, *[copy] * (not host.owned), reload)) for host in hosts),
     ]
+    if any(host.owned for host in hosts):
+        actions.append(_MANUAL_NETWORK)
+    actions += run_on_each((host, _network_commands(host, plan)) for host in hosts)
     check = [run_on(hosts, "ip -br address", "chronyc tracking"), *_reachability_checks(plan)]
     expected = Text("Every cabled port is UP, the leap status is Normal, and every ping reports ok.")
     return RunbookStep(Text("Set up the network"), actions, expected, check)

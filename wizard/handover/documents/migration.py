@@ -56,7 +56,8 @@ _ROLLBACK = Text(
 
 def changed_vms_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     """Yield the step that names the VMs that differ from the offer, and says whether they fit."""
-    if (changes := plan.changes) is None:
+    changes = plan.changes
+    if changes is None:
         return
     actions: list[StepAction] = [
         changes.summary,
@@ -65,7 +66,7 @@ def changed_vms_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
     if changes.problems:
         actions.append(RunbookTable(((Text("Design warnings"), 1),), [(text,) for text in changes.problems]))
     titles = (Text("Resource"), Text("Required in the offer"), Text("Required now"), Text("Available"))
-    rows = [(one.resource, one.sold_demand, one.current_demand, one.available) for one in changes.capacity]
+    rows = [(row.resource, row.sold_demand, row.current_demand, row.available) for row in changes.capacity]
     actions += [
         Text("The hardware is as sold. The required amounts include the planned growth."),
         RunbookTable(tuple(zip(titles, (1.6, 1.2, 1, 1), strict=True)), rows),

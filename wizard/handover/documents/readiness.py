@@ -45,8 +45,10 @@ def readiness_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
 
 def _measured_links(cluster: Installation) -> Iterator[tuple[SubnetInterface, int]]:
     """Yield the last node's interfaces that carry data to other nodes, each with its port speed [Gbit/s]."""
+    if len(cluster.nodes) < 2:
+        return
     speeds = {network.name: network.gbps for network in cluster.design.networks if network.name != "corosync"}
-    for leg in cluster.nodes[-1].legs if len(cluster.nodes) > 1 else ():
+    for leg in cluster.nodes[-1].legs:
         network = leg.subnet.network.partition("-")[0]  # the iSCSI paths are storage-a and storage-b
         if network in speeds and (leg.subnet.vlan or network != "storage"):
             yield leg, speeds[network]

@@ -88,8 +88,10 @@ def _for_storage(texts: dict[str, Text], cluster: Installation) -> list[Text]:
 def room_test_step(cluster: Installation) -> RunbookStep:
     """Return the acceptance test for the loss of a room and of the links between rooms."""
     rows = [(truncate_line(room, 60), join_machine_names(nodes, ", "), "") for room, nodes in cluster.rooms.items()]
-    actions: list[StepAction] = [
-        *[StepWarning(Text("This test interrupts the VMs. Agree on a maintenance window."))] * bool(cluster.running),
+    actions: list[StepAction] = []
+    if cluster.running:
+        actions.append(StepWarning(Text("This test interrupts the VMs. Agree on a maintenance window.")))
+    actions += [
         Text(
             "Run a test VM with HA in each room; with ZFS, replicate it first. Cut the power of one room, including "
             "its switches and storage, and time the restart. Restore the power, wait until everything is healthy, "

@@ -104,15 +104,18 @@ def runbook_chapters(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
     chapters = [
         (Text("Preparation"), [*changed_vms_steps(plan), *preparation_steps(plan, formatter), *_copy_steps(plan)]),
         (Text("Base installation"), list(installation_steps(early))),
-        *(
-            (_cluster_heading(cluster, plan), _cluster_steps(cluster, plan))
-            for cluster in early.installations
-            if plan.offer.design.topology is not None
-        ),
+    ]
+    if plan.offer.design.topology is not None:
+        for cluster in early.installations:
+            chapters.append((_cluster_heading(cluster, plan), _cluster_steps(cluster, plan)))
+    chapters += [
         (Text("Backup"), backup),
         (Text("Management and first tests"), [*operation_steps(early), *readiness_steps(early), *ups_steps(plan)]),
         (Text("Migration"), [*migration_steps(plan), *gpu_guest_steps(plan), *mail_gateway_steps(plan)]),
-        *((_cluster_heading(one, plan), list(_late_cluster_steps(one, late, plan))) for one in late.installations),
+    ]
+    for cluster in late.installations:
+        chapters.append((_cluster_heading(cluster, plan), list(_late_cluster_steps(cluster, late, plan))))
+    chapters += [
         (Text("Replication to the other site"), list(standby_steps(plan))),
         (Text("Testing and acceptance"), [*failover_test_steps(plan), *acceptance_steps(plan)]),
         (Text("Routine operation"), [*routine_steps(plan), *ha_operation_steps(plan)]),

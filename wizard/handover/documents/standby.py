@@ -50,9 +50,11 @@ def standby_list_lines(failover: Failover) -> Iterator[str]:
     A guest that must not be started there has "off" as its last word.
     """
     for guest in failover.guests:
-        yield f"{guest.id} {'vm' if guest.group.kind == 'vm' else 'ct'} {guest.nodes[0].name} {guest.pool or '-'}" + (
-            " off" * guest.stays_off
-        )
+        kind = "vm" if guest.group.kind == "vm" else "ct"
+        line = f"{guest.id} {kind} {guest.nodes[0].name} {guest.pool or '-'}"
+        if guest.stays_off:
+            line += " off"
+        yield line
 
 
 def standby_script_lines(failover: Failover, standby: Standby, plan: HandoverPlan) -> Iterator[str]:
@@ -124,7 +126,10 @@ def _mirror_daemons_step(plan: HandoverPlan) -> RunbookStep:
             "6789 and 6800 to 7568. The interfaces files of new nodes contain the routes; add them on existing nodes."
         ),
         *(_ROOMS_NOTE.filled(name=name) for name, cluster in clusters.items() if cluster.design.rooms),
-        *[RunbookTable(((Text("Network"), 2), (Text("To"), 1), (Text("Gateway"), 1)), rows)] * bool(rows),
+    ]
+    if rows:
+        actions.append(RunbookTable(((Text("Network"), 2), (Text("To"), 1), (Text("Gateway"), 1)), rows))
+    actions += [
         Text("Each site runs a mirror daemon: the standby site for replication, the other for failback."),
         run_on(
             hosts,
@@ -154,10 +159,14 @@ def _missing_pool_commands(failover: Failover, loop: str, *, starts_small: bool)
     if not target.pools:
         return
     if _has_unknown_pools(source) or target.keeps_storage:
-        asks = target.keeps_storage or len(target.pools) > 1
-        yield from (loop, "do ceph osd pool ls | grep -qx $p && continue")
-        yield from ['echo "$p needs one of these rules:"; ceph osd crush rule ls', prompt_command("RULE")] * asks
-        (create,) = pool_create_commands(target.pools[0], "$p", '"$RULE"' * asks, starts_small=starts_small)
+        yield loop
+        yield "do ceph osd pool ls | grep -qx $p && continue"
+        rule = ""
+        if target.keeps_storage or len(target.pools) > 1:
+            yield 'echo "$p needs one of these rules:"; ceph osd crush rule ls'
+            yield prompt_command("RULE")
+            rule = '"$RULE"'
+        (create,) = pool_create_commands(target.pools[0], "$p", rule, starts_small=starts_small)
         yield f"{create}; done"
         return
     for pool in source.pools:
@@ -199,7 +208,10 @@ def _mirror_peers_step(failover: Failover, standby: Standby, *, is_one_of_many: 
             "for each pool; the second prompts for them in the same order."
         ),
         *notes,
-        *[Text("Leave KRBD off in the storage settings: it cannot use a journal.")] * (standby.method == "rbd-journal"),
+    ]
+    if standby.method == "rbd-journal":
+        actions.append(Text("Leave KRBD off in the storage settings: it cannot use a journal."))
+    actions += [
         run_on(source.first_node, *prompts, loop, *prepare, f"{peer} create --site-name {source.name} $p; done"),
         run_on(
             target.first_node,
@@ -244,9 +256,12 @@ def _cron_schedule(standby: Standby, plan: HandoverPlan) -> str:
 
 
 def _access_commands(source: Installation) -> Iterator[str]:
-    unknown = any(node.running for node in source.nodes)
-    yield from [prompt_command("ADDRESSES")] * unknown
-    yield f"for a in {'$ADDRESSES' if unknown else ' '.join(node.address for node in source.nodes)}"
+    if any(node.running for node in source.nodes):
+        yield prompt_command("ADDRESSES")
+        addresses = "$ADDRESSES"
+    else:
+        addresses = " ".join(node.address for node in source.nodes)
+    yield f"for a in {addresses}"
     yield "do ssh-copy-id root@$a; done"
 
 
@@ -256,6 +271,11 @@ def _replication_step(failover: Failover, standby: Standby, plan: HandoverPlan) 
     folder = _script_dir(failover)
     files = f"{HANDOVER_DIR}/clusters/{source.name}/standby.sh {standby_list_path(source)}"
     job = f"{_cron_schedule(standby, plan)} root bash {folder}/standby.sh replicate"
+    setup = []
+    if standby.method == "zsync":
+        setup.append("apt install pve-zsync")
+    setup += _access_commands(source)
+    setup.append(f"echo '{job}' > /etc/cron.d/standby-{source.name}")
     actions: list[StepAction] = [
         Text(
             "{method}, from {source} to {standby}. standby.txt lists the replicated VMs: ID, vm or ct, and the node "
@@ -269,22 +289,16 @@ def _replication_step(failover: Failover, standby: Standby, plan: HandoverPlan) 
         run_on(target.first_node, f"mkdir -p {folder}", f"cp -n {files} {folder}"),
         *_replication_notes(failover, standby, plan),
         Text("These nodes get root access to {name}: protect them equally well.", name=source.name),
-        run_on(
-            target.nodes,
-            *["apt install pve-zsync"] * (standby.method == "zsync"),
-            *_access_commands(source),
-            f"echo '{job}' > /etc/cron.d/standby-{source.name}",
-        ),
+        run_on(target.nodes, *setup),
         Text(
             "The job also copies the VM settings. It sends a notification for each disk that cannot be replicated or "
             "has no complete replica within the site RPO, as is the case until the first copy ends, and for each ISO "
             "image that the other site lacks. Monitor these nodes too: if one is off, it reports nothing."
         ),
     ]
-    hours = [link.first_copy_hours for link in standby.links if link.site == source.site] or [
-        link.first_copy_hours for link in standby.links
-    ]
-    expected = Text("After the first copy (about {hours:number} h), every VM is listed as ok.", hours=max(hours))
+    site_links = [link for link in standby.links if link.site == source.site]
+    hours = max(link.first_copy_hours for link in site_links or standby.links)
+    expected = Text("After the first copy (about {hours:number} h), every VM is listed as ok.", hours=hours)
     title = Text("{name}: replicate and monitor", name=source.name)
     return RunbookStep(title, actions, expected, [run_script(failover, "status")])
 

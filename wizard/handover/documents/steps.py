@@ -101,7 +101,8 @@ def run_on_each(scripts: Iterable[tuple[Machine, Iterable[str]]], *, in_turn: bo
 
 def prompt_command(name: str, *, secret: bool = False) -> str:
     """Return the command that prompts for a shell variable."""
-    return f"read -r{'s' * secret}p '{name}: ' {name}"
+    options = "-rsp" if secret else "-rp"
+    return f"read {options} '{name}: ' {name}"
 
 
 def join_machine_names(machines: Iterable[Machine], separator: str = ",") -> str:

@@ -101,8 +101,10 @@ def _pool_actions(pool: Pool, cluster: Installation, plan: HandoverPlan) -> Iter
     elif pool.held.kind == "zfs":
         members = pool.on(cluster.nodes)
         yield from run_on_each((node, zpool_commands(name, layout, plan)) for node, layout in members)
-        nodes = f" --nodes {join_machine_names(node for node, _ in members)}" * (len(members) < len(cluster.nodes))
-        yield run_on(first, zfs_entry_command(name, plan) + nodes)
+        add_entry = zfs_entry_command(name, plan)
+        if len(members) < len(cluster.nodes):
+            add_entry += f" --nodes {join_machine_names(node for node, _ in members)}"
+        yield run_on(first, add_entry)
     else:
         yield Text(
             "On the RAID controller, create one volume: {layout} of {name:part}, with the protected write cache "
@@ -251,13 +253,20 @@ def _iscsi_entry_actions(cluster: Installation) -> Iterator[StepAction]:
         yield run_on(cluster.nodes[0], "iscsiadm -m session", prompt_command("TARGET"), add)
 
 
+def _portal_list(node: Machine) -> str:
+    portals: list[str] = []
+    for leg in node.legs:
+        portals += leg.portals
+    return " ".join(portals)
+
+
 def multipath_step(cluster: Installation, nodes: Sequence[Machine]) -> RunbookStep:
     """Return the step that connects nodes to the volumes of a storage system. It reboots no running node."""
     actions: list[StepAction] = [
         GuideLink("Proxmox VE wiki, Multipath"),
         run_on(nodes, "apt install multipath-tools lsscsi sg3-utils"),
     ]
-    portals = {node.name: " ".join(portal for leg in node.legs for portal in leg.portals) for node in nodes}
+    portals = {node.name: _portal_list(node) for node in nodes}
     for portal_list in filter(None, dict.fromkeys(portals.values())):
         login = (
             f"for p in {portal_list}; do",
@@ -275,12 +284,14 @@ def multipath_step(cluster: Installation, nodes: Sequence[Machine]) -> RunbookSt
     lines = ["rescan-scsi-bus.sh", "lsscsi --scsi_id --size"]
     for pool in cluster.pools:
         lines += [prompt_command(f"WWID_{pool.name}"), f'multipath -a "$WWID_{pool.name}"']
+    lines.append("multipath -r")
+    with_reboot = [*lines, "reboot"]
     actions += [
         Text(
             "Add the manufacturer’s settings to /etc/multipath.conf. The list shows each volume once per path, with "
             "its WWID."
         ),
-        *run_on_each((node, (*lines, "multipath -r", *["reboot"] * (not node.running))) for node in nodes),
+        *run_on_each((node, lines if node.running else with_reboot) for node in nodes),
     ]
     expected = Text("After the reboot, each volume has at least two active and ready paths.")
     if any(node.running for node in nodes):
@@ -294,7 +305,7 @@ def _external_storage_actions(name: str, cluster: Installation, plan: HandoverPl
     add = f"pvesm add {kind} {name} {_CONTENT_OPTION}"
     if kind in BLOCK_PROTOCOLS:
         group = f'vgcreate {name} "/dev/disk/by-id/dm-uuid-mpath-$WWID_{name}"'
-        chain = " --snapshot-as-volume-chain 1" * bool(plan.rules("lvm.chain.snapshots"))
+        chain = " --snapshot-as-volume-chain 1" if plan.rules("lvm.chain.snapshots") else ""
         yield Text(
             "Check the WWID against that of the new volume on the storage system. If vgcreate finds partitions or "
             "offers to wipe a signature, stop: the volume contains data."

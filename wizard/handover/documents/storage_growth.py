@@ -175,7 +175,8 @@ def _erasure_pool_step(pool: Pool, cluster: Installation) -> RunbookStep:
 
 
 def _zfs_growth_steps(pool: Pool, cluster: Installation, plan: HandoverPlan) -> Iterator[RunbookStep]:
-    if not (added := _added_drives(cluster.nodes, pool)):
+    added = _added_drives(cluster.nodes, pool)
+    if not added:
         return
     actions: list[StepAction]
     if _is_new(pool, cluster):
@@ -186,7 +187,8 @@ def _zfs_growth_steps(pool: Pool, cluster: Installation, plan: HandoverPlan) -> 
         ]
     else:
         actions = list(_zfs_growth_actions(pool.on(cluster.nodes), added, plan))
-        actions += [_NEW_NODES_ONLY] * any(not node.running for node, _ in added)
+        if any(not node.running for node, _ in added):
+            actions.append(_NEW_NODES_ONLY)
     yield _zfs_step(actions, added)
 
 

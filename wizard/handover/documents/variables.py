@@ -110,4 +110,8 @@ def tfvars_lines(plan: HandoverPlan) -> list[str]:
 def example_files(plan: HandoverPlan) -> list[str]:
     """Return the names of the bundled examples that have a machine to work on."""
     has_nodes = any(not node.running for cluster in plan.installations for node in cluster.nodes)
-    return ["playbook.yml"] * bool(has_nodes or plan.to_install("backup")) + ["main.tf"] * has_nodes
+    if has_nodes:
+        return ["playbook.yml", "main.tf"]
+    if plan.to_install("backup"):
+        return ["playbook.yml"]
+    return []
