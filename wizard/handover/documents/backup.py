@@ -33,6 +33,7 @@ _CREDENTIAL_PROMPTS = (prompt_command("FINGERPRINT"), prompt_command("SECRET", s
 _CREDENTIAL_OPTIONS = '--fingerprint "$FINGERPRINT" --password "$SECRET"'
 _JOBS_SUCCEED = Text("Each job ends with TASK OK when started with “Run now” in the web interface.")
 _UNKNOWN_VALUE = re.compile(r"\$\{?(BACKUP\d*_(?:ADDRESS|DATASTORE)|NAMESPACE|STORAGE)\b")
+"""A shell variable that must be prompted for, such as ``$BACKUP1_ADDRESS`` or ``${NAMESPACE:+/$NAMESPACE}``."""
 _UNKNOWN_VALUES_NOTE = Text(
     "The variables ending in _ADDRESS and _DATASTORE are those of the existing backup server with that number. STORAGE "
     "and NAMESPACE are those under which the running cluster backs up to it, as listed in /etc/pve/storage.cfg."
@@ -223,7 +224,9 @@ def _datastores_step(plan: HandoverPlan, design: BackupDesign, stores: list[str]
     layouts = {server.name: design.layout for server in plan.having("backup")[: design.side_by_side]}
     second = design.offsite_servers.layout if design.offsite_servers else design.layout
     installed = list(dict.fromkeys(layouts.get(server.name, second) for server in servers))
-    layout = Text("{main}, off site {second}", main=design.layout, second=second) if installed[1:] else installed[0]
+    layout: str | Text = installed[0]
+    if len(installed) > 1:
+        layout = Text("{main}, off site {second}", main=design.layout, second=second)
     commands = (run_on(same, *zpool_commands("backup", pool, plan), *lines) for pool, same in by_pool.items())
     check = run_on(servers, "zpool status backup", f"{PBS_MANAGER} prune-job list", f"{PBS_MANAGER} verify-job list")
     preparation = [Text("Take out the removable disks first.")] if design.removable else []
