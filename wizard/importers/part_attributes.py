@@ -18,21 +18,29 @@ _CAPACITY = re.compile(
     r"(?:(?<![\w.])(?<!\d,)|(?<=\dx)|(?<=\dx ))(\d{1,5}(?:[.,]\d{1,2})?) ?([gt])(?:b|byte|o)"
     r"(?:\b|(?=x\d))(?!/s|ps| ?(?:cache|fc))"
 )
+"""A size such as “3.84tb”, “2x32 gb” or “960 go”, but not “12gb/s” or “8gb cache”."""
 _SHORT_CAPACITY = re.compile(r"\b(?:\d{2,5}g|\d{1,2}(?:[.,]\d{1,2})?t)\b")
+"""A size without the b, such as “960g” or “1.92t”."""
 _FASTEST_DRIVE_GBPS = 24
 _KIT = re.compile(r"(?<![\w.])(\d{1,2}) ?x ?\d{1,3} ?gb\b|\b\d{1,3} ?gb ?x ?(\d{1,2})\)")
+"""The number of modules in “2x32gb” or “(32gb x 2)”."""
 _PACK = re.compile(r"(?:kit|pack|set) of (\d{1,3})\b|\b(\d{1,3})(?:er)?[- ]?(?:pack|pcs|stück|stk)\b|\b(\d)er[- ]kit")
+"""The number of pieces in “kit of 4”, “10-pack” or “2er kit”."""
 _PACK_WORD = re.compile("kit|pack|set of|pcs|stück|stk")
 _LEADING_COUNT = re.compile(r"^(\d{1,2}) ?x(?!\w)")
+"""The count that starts “2x 32gb rdimm”."""
 _NO_SPEED = r"(?! ?(?:mhz|mt))\b"
 _EPYC = re.compile(
     rf"\b(?:epyc|turin|genoa|siena|bergamo|milan|amd)\b.{{0,24}}?\b((?!\d00\d)[4789][0-9a-z]{{2}}\d(?:pn|[pfx])?){_NO_SPEED}"
 )
+"""The model in “amd epyc 8224p” or “genoa 9354”, but not the series “epyc 9004” or the speed “amd 4804 mhz”."""
 _XEON = re.compile(
     r"\b(?:xeon\b.{0,32}?|(?:gnr|srf|granite rapids|sierra forest)\b.{0,12}?|intel (?=6\d{3}[pe]))"
     rf"\b(?<!ddr\d-)((?!\d\d00)(?:[ew]\d?-)?\d{{4}}[a-z]{{0,2}}){_NO_SPEED}"
 )
+"""The model in “xeon gold 6526y”, “xeon e-2434” or “intel 6511p”, but not the series “xeon 6500”."""
 _CORES = re.compile(r"\b(\d{1,3}) ?(?:c\b|-?cores?\b|-?kerne?\b)|\b(\d{1,3}) ?x ?\d[.,]\d+ ?ghz")
+"""The cores in “16c”, “24-core”, “8 kerne” or “16x 2.4ghz”."""
 _COUNT_WORDS = {"single": 1, "dual": 2, "quad": 4, "two": 2, "four": 4, "dp": 2, "qp": 4}
 _PORTS = re.compile(
     r"\b(single|dual|quad|two|four)[- ]?(?:port|channel|q?sfp|rj)|\b(\d{1,2})[- ]?(?:ports?|p|pt|anschlüsse)\b"
@@ -40,38 +48,58 @@ _PORTS = re.compile(
     r"|(?:sfp\S*|net|base-?t|channel(?: gen ?\d)?(?: \(short wave\))?) x ?(\d)\b"
     r"|\b[ixe]\d{3}-?(?:xxv|cq|xt)?(?:t|da|at)(\d)|\baoc-\w+-[a-z](\d)"
 )
+"""A card's ports, as in “dual-port”, “4 ports”, “2x 25gbe”, “sfp28 x 2” or the model “x710-da2”."""
 _SECOND_PORT_GROUP = re.compile(r"(?:port|\dx).* (?:\+|&|and|und) .*(?:port|\d ?x ?\d+ ?g)")
+"""Ports of two types, as in “2x 10gbe + 2x 1gbe”."""
 _SPEED = re.compile(r"(?<![\d.,])(\d{1,3})[ -]?(?:g\b|gb\b|gbe|ge\b|gbit|gbps|gb/s|gigabit|gbase|gfc)")
+"""The Gbit/s in “25gbe”, “10 gbit” or “32gfc”."""
 _GIGABIT = re.compile(r"10/100/1000|\b(?:gbe|gigabit|1000base)")
+"""1 Gbit/s in other words, such as “gigabit”, “1000base-t” or “10/100/1000”."""
 _SWITCH_PORTS = re.compile(
     r"\b(\d{1,2}) ?(?:x|p|-?ports?) ?(?:(?:\d{1,2}/)*(\d{1,3}) ?g|(?=gbe|gigabit|10/100/1000))"
     r"|\b(\d{1,2}) ?x? ?(sfp\+|sfp28|qsfp28)|\b(8|24|48)g\b"
 )
+"""A group of switch ports, such as “48x 10/25g”, “24-port gigabit”, “8x qsfp28” or “48g”."""
 _CONNECTOR_GBPS = {"SFP+": 10, "SFP28": 25, "QSFP28": 100}
 _GBPS_CONNECTOR = {1: "RJ45", 25: "SFP28", 100: "QSFP28"}
 _LENGTH = re.compile(r"(?<![\w.])(?<!\d,)(\d{1,5}(?:[.,]\d{1,2})?)[ -]?(m|meters?|metres?|cm)\b")
+"""A cable's length, such as “3m”, “1,5 meter” or “50cm”."""
 _BREAKOUT_END = re.compile(r"\b[24] ?x ?(?:\d{2,3} ?g|q?sfp)|(?<!q)sfp")
+"""The split end of a QSFP cable, as in “qsfp28 to 4x25g” or “qsfp28 to sfp28”, but not “qsfp28 to qsfp28”."""
 _RACK_UNITS = re.compile(r"\b(\d) ?(?:u|he)\b")
+"""The height in “2u” or “1 he”."""
 _SOCKETS = re.compile(
     r"\b(\d) ?x ?(?:sp\d|am\d|lga)|\b(single|dual)[- ](?:so(?:cket|ckel)|sp\d|am\d|lga|cpu|processor)"
 )
+"""The processor sockets in “2x sp5”, “1x lga4677” or “dual socket”."""
 _BAYS = re.compile(r"\b(\d{1,2}) ?(?:x ?([23])[.,]5|x? ?([sl])ff)")
+"""A group of drive bays, such as “12x 3.5in”, “8sff” or “4x lff”."""
 _EDSFF_BAYS = re.compile(r"\b(\d{1,2}) ?x? ?(?:nvme |edsff |hot-?swap )*(e[13])\.?s\b")
+"""A group of EDSFF bays, such as “16x nvme e3.s” or “8 e1.s”."""
 _CAGE_BAYS = re.compile(r"\b(\d{1,2})[- ]?(?:bays?|ports?|slots?)\b")
+"""The bays of a drive cage, as in “8-bay” or “4 slots”."""
 _BUILT_TO_ORDER = re.compile(r"\bcto\b|cto\dww|configure[- ]to[- ]order")
+"""Such as “cto server”, “7d73cto1ww” or “configure-to-order”."""
 _INSTALLED = re.compile(
     r"\b(?:\dx)?(?:\d{1,4} ?gb|(?:16|32|64|128|256)g)\b(?! ?(?:lan|ethernet|sas|fc))"
     r"|\b(?:\dx)?(?!\d\d00)[3-9]\d{3}[efpy]\b|(?:bronze|silver|gold|platinum) \d{4}(?! ?w)|\b\d{1,3}-?(?:c|core)\b"
 )
-"""Memory or a processor, also in the short forms of a server's name."""
+"""Memory or a processor, also in the short forms of a server's name.
+
+Such as “2x32gb”, “6430p”, “silver 4410y” or “16-core”, but not “10gb ethernet”.
+"""
 _DRIVES = re.compile(r"-(\d{1,2})i\b|\b(\d{1,2})[- ]?(?:port|int)|\bx(\d{1,2}) lanes|-[hl](\d{1,2})i[rt]\b")
+"""The drives that a controller connects, as in “9560-16i”, “8-port”, “x16 lanes” or “aoc-s3908l-h8ir”."""
 _EXTERNAL_LANES = re.compile(r"-(\d{1,2})e\b")
+"""The external SAS lanes in “9500-16e”."""
 _LANES_PER_SAS_PORT = 4
 _DWPD = re.compile(r"(?<![\w.,<])(\d{1,2}(?:[.,]\d{1,2})?) ?x? ?dwpd|dwpd:? ?(\d{1,2}(?:[.,]\d{1,2})?)\b(?![.,]\d|\")")
+"""The drive writes per day in “3 dwpd” or “dwpd: 0.8”."""
 _ENDURANCE_FROM_DWPD = {"mixed": Fraction(3), "read": Fraction(4, 5), "low": Fraction(0)}
 _MEMORY_SPEED = re.compile(
     r"(?:ddr[345]l?[- ]?|pc[345]l?-)(\d{4,5})(?!\d)|(?<![\d.,])(\d[.,]?\d{3}) ?(?:mt|mhz)|\b(\d{4})[a-z]{0,2}\b"
 )
+"""The speed in “ddr5-4800”, “pc5-38400” or “5600 mt/s”, or any four digits, as in “3200aa”."""
 _MEMORY_SPEEDS = {
     "DDR3": (1066, 1333, 1600, 1866),
     "DDR4": (2133, 2400, 2666, 2933, 3200),
@@ -80,8 +108,11 @@ _MEMORY_SPEEDS = {
 """The JEDEC speed grades of server memory in MT/s."""
 _BYTES_PER_TRANSFER = 8
 _WATTS = re.compile(r"(?<![\w.])(?<!\d,)(?:\dx)?([3-9]\d\d|[1-3][.,]?\d{3}) ?(?:w|watts?)\b")
+"""The rating of a power supply, such as “800w”, “2x1100w” or “1.600 watt”."""
 _SUPPLY_PAIR = re.compile(r"\bdual\b|\b2 ?x ?\d{3,4} ?w")
+"""Two power supplies, as in “dual psu” or “2x 800w”."""
 _MIRRORED_PAIR = re.compile(r"(?<![\w.])(?:2|two) ?x? ?(?:m\.2|\d{3} ?gb|sticks)|raid ?1\b|mirror|ns204i(?!\S*\))")
+"""A boot kit with two drives, as in “2x 480gb”, “2 m.2”, “raid 1” or “ns204i-u”, but not “cable (ns204i-u)”."""
 
 
 def read_attributes(kind: DescribedKind, text: str) -> Fields:

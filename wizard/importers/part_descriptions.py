@@ -20,18 +20,28 @@ from wizard.model.parts.part_description import DescribedKind, PartDescription, 
 _SEPARATOR = re.compile(r"[,;/()]")
 _PUNCTUATION = re.compile(r"[^a-z0-9\s]")
 _TARGET = re.compile(r" (?:for|für|pour|compatible|kompatibel|passend) ")
+"""The word before what a product is for, as in “ram for poweredge r760”."""
 _SPECIFICATION = re.compile(r"\d ?(?:[gt]b|gbe|gbit)|\bports?\b|-\d{1,2}[ie]\b|\d-?cores?\b")
+"""A technical figure, such as “32gb”, “2 ports”, “9560-8i” or “16-core”."""
 _BASE_WARRANTY = re.compile(r"\W+[13][- ]?(?:yrs?|years?|jahre?) (?:base |limited )?(?:warranty|garantie)\W*$")
+"""The warranty at the end of a description, as in “poweredge r360, 3 years base warranty”."""
 _PROCESSOR_OPTION = re.compile(r"\b(?:processor|prozessor|cpu)(?:$| (?:option|kit|upgrade|fio))")
+"""A processor sold for a server, as in “dl380 xeon 6526y processor kit”."""
 _SERVER_FAMILY = re.compile("poweredge|proliant|thinksystem|primergy")
+"""A maker's line of servers, as in “dell poweredge”."""
 _SOLID_STATE = re.compile(r"\b(?:ssd|nvme|solid[- ]state)\b")
 _KIT_FOR_A_CARD = re.compile(r"(?<!customer)(?<!cus)(?<!kunden)(?<!option)(?<!adapter)(?<!fio)[- ]kit\b")
+"""Parts for a card, such as “cable kit”, but not the card itself, as in “adapter kit” or “customer kit”."""
 _COMPONENTS = ("memory", "ssd", "hdd", "nic")
 _HPE_MODELS = ("dl320", "dl325", "dl340", "dl345", "dl360", "dl365", "dl380", "dl385", "dl560", "dl580")
 _SERVER_MODEL = re.compile(
     r"(?<![\w-])(?:([dm]l\d[\dx]{1,2}a?|s[rt]\d{3}a?|[rt]x\d{3,4})|([rt][1-9]\d[05]5?(?:x[ads]2?)?|[rt][4679]\d[12]5)"
     r"|(?:gen ?|g)(9|1[0-3])(\+| plus)?|([vm][2-8]))(?![\w.])"
 )
+"""A server model or generation.
+
+Its groups, in order, match “dl380”, Dell's “r760xs”, “gen10”, the plus of “gen10 plus”, and “v3”.
+"""
 
 
 def model_words(text: str) -> tuple[str, ...]:
@@ -237,4 +247,5 @@ def _is_generation(before: str, word: str, follows_a_model: bool) -> bool:
     if word.startswith("gen"):
         return True
     lead = r"(?:[dm]l|s[rt]|[rt]x)\w{2,4}" if follows_a_model else "thinksystem|proliant"
+    # Other generations may stand in between, as “sr650 v2/” does before “v3”.
     return re.search(rf"(?:{lead}) (?:[gvm]\d+ ?[/,&] ?)*$", before) is not None

@@ -43,6 +43,7 @@ RowFilter = Callable[[tuple[str, ...], str], bool]
 
 _CURRENCIES = {**CURRENCY_SIGNS, "EURO": "EUR", "US$": "USD", "SFR.": "CHF", "FR.": "CHF"}
 _CURRENCY = re.compile(r"(€|euro|us\$|\$|£|sfr\.|fr\.|(?<!#)\b[a-z]{3}\b)", re.IGNORECASE)
+"""A currency sign or any three-letter word, as in “12,50 €” or “USD 12.50”, but not the error “#REF!”."""
 _NUMERIC_FIELDS = frozenset({*MONEY_FIELDS, "discount", "price_unit"})
 _SAMPLE_ROWS = 200
 _CENT = Decimal("0.01")

@@ -34,7 +34,9 @@ _PRICE_FIELDS: tuple[PriceField, ...] = ("list", "discount", "purchase", "sellin
 _PER_PIECE = re.compile(r"unit|each|einzel|stück|piece", re.IGNORECASE)
 _FACTORY = re.compile(r"^factory integrated$", re.IGNORECASE)
 _TOTAL = re.compile(r"(?:sub|grand|net|quote)?[- ]?total\b|(?:zwischen|gesamt|netto|end)?(?:summe|betrag)\b|gesamt\b")
+"""The label of a sum, such as “subtotal”, “grand total” or “nettobetrag”."""
 _LINE = re.compile(r"(?:(\d{1,9})(?: ?[x×*] |\t| ?×))? *(.*?)(?: *\[([^\[\]]{1,100})\])?")
+"""The quantity, description and part number in “2 x 32GB RDIMM [370-AGZP]”; only the description is needed."""
 _WARRANTY = re.compile(QUOTE_WORDS["warranty"][0], re.IGNORECASE)
 
 

@@ -33,6 +33,7 @@ _SAMPLE_ROWS = 40
 _TABLE_SUFFIXES = frozenset({".csv", ".xlsx", ".xlsm", ".xls"})
 _PROJECT_MARKER = '"rackwright-project/'
 _JSON_LIST = re.compile(r'\ufeff?\s*(?:\{\s*"\w+"\s*:\s*)?\[\s*\{')
+"""The start of a list of objects, such as ``[{`` or ``{"data": [{``."""
 _JSON_KEY = re.compile(r'"([^"\n]{1,60})"\s*:')
 _MONEY_FIELDS: tuple[PriceField, ...] = ("list", "purchase", "selling")
 

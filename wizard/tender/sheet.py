@@ -29,8 +29,9 @@ from wizard.tender.parsing.rows import parse_requirement_row
 
 _CROSS = "x"
 _RANGE_REFERENCE = re.compile(r"(?:'?(?P<sheet>[^!]+?)'?!)?(?P<area>\$?[A-Z]{1,3}\$?\d+(?::\$?[A-Z]{1,3}\$?\d+)?)")
+"""The cells that hold the options of a drop-down list, such as ``'Lists'!$A$1:$A$3``."""
 _FREE_TEXT_HEADING = re.compile(r"antwort|angabe|answer|response", re.IGNORECASE)
-"""Headings of answer columns that may hold a requested figure."""
+"""Headings of answer columns that may hold a requested figure, such as “Bidder's response”."""
 _AllowedValues = tuple[str, ...]
 
 

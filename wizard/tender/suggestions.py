@@ -19,18 +19,22 @@ _STEM_LENGTH = 7
 _MAX_WORDS = 200
 _MAX_CHANGES = 6
 _WORD: Final = re.compile(r"\d+(?:[.,]\d+)*|[^\W\d_]+(?:['’]t)?|[<>≤≥]")
+"""A number, a word or a comparison sign, such as “3.84”, “mustn't” or “≥”."""
 _NEGATION: Final = re.compile(
     r"nicht|kein\w{0,2}|ohne|nie|niemals|weder|unzulässig|ausgeschlossen|verboten|untersagt|"
     r"no|not|non|none|never|neither|without|cannot|\w+n['’]t|prohibited|forbidden|excluded"
 )
+"""Such as “keine”, “without” or “mustn't”."""
 _NUMBER: Final = re.compile(
     r"\d.*|zwei|drei|vier|fünf|sechs|sieben|acht|neun|zehn|zwölf|one|two|three|four|five|six|seven|eight|nine|ten|twelve"
 )
+"""Such as “512”, “3.84” or “twelve”."""
 _FUNCTION_WORD: Final = re.compile(
     r"d(er|ie|as|en|em|es)|ein\w{0,2}|und|oder|mit|von|für|zu[mr]?|i[mn]|a[mn]|auf|nach|ist|sind|sein|wird|werden|"
     r"muss|müssen|soll\w*|mind|mindestens|bieter|auftragnehmer|the|a|and|or|with|of|for|to|on|by|at|least|is|are|be|"
     r"has|have|must|shall|should|bidder|supplier"
 )
+"""A word that says nothing about the subject, such as “the”, “einem” or “bidder”."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,6 +20,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, MIB, ceil_div
 
 _LISTED_NODES = r"""$(grep -oP '"node":"\K[^"]+' resources.json | sort -u)"""
+"""The shell expression for the node names in the file, such as pve1 in ``"node":"pve1"``."""
 _ACCOUNT_COMMANDS = (
     "pveum group add admins && pveum acl modify / --groups admins --roles Administrator",
     "pveum user add admin@pve --groups admins && pveum passwd admin@pve",

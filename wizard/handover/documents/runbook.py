@@ -78,7 +78,7 @@ _MAX_LINE_LENGTH = 100
 _MAX_NAMES_IN_LABEL = 100
 """More machines are listed in paragraphs, as a label cannot span pages."""
 _SHELL_WORD = re.compile(r"""(?:--\S+ (?!-))?(?:'[^']*'|"[^"]*"|\$\{[^}]*\}|\S)+""")
-"""An unbreakable unit: a shell word with any option that precedes it."""
+"""An unbreakable unit: a shell word with any option that precedes it, such as ``--schedule 'sat 13:00'``."""
 _MARKUP = re.compile(r"[\\`*_\[\]<>|&#~$]")
 _CHECKED = Text("Checked")
 _INTRODUCTION = Text(

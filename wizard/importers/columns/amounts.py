@@ -16,8 +16,11 @@ from wizard.model.values.units import GIB, TIB, parse_size_input
 MAX_BYTES: Final = 1 << 60
 """A larger size is a corrupt value, not a real guest."""
 _NUMBER: Final = r"\d(?:[\d.,'’ \u00a0\u202f]*\d)?(?:E[+-]\d\d)?"
+"""A number in any notation, such as “1.024,5”, “1'024” or “1.5E+03”."""
 _SIZE_TERM: Final = re.compile(rf"(?:(\d{{1,3}})\s*[x×*]\s*)?({_NUMBER})\s*([a-zA-Z]{{0,9}})", re.ASCII)
+"""The optional count, the number and the unit in “2 x 500 GB”."""
 _TERM_SEPARATOR: Final = re.compile(r"(?<![Ee])\+|[,;/\s]\s*(?=[A-Za-z]:)|[\n;|]|(?<=[\dBb]),\s|(?<=[Bb])[, ](?=\d)")
+"""What separates the sizes in “100+200”, “100 GB, 200 GB” or “C: 80 D: 200”, but not “1,5” or “1E+03”."""
 _DISK_JOINT: Final = re.compile(r"(?<=\d)[, ](?=\d)")
 """A comma or space between digits: it is part of a number unless the column lists several disks per cell."""
 _ANNOTATION: Final = re.compile(
@@ -25,10 +28,14 @@ _ANNOTATION: Final = re.compile(
     r"|\b(?:hard ?disk|disk|festplatte|platte|scsi|sata|virtio) ?\d{1,2} ?[:=]",
     re.IGNORECASE,
 )
-"""Annotations around a size that do not change its value."""
+"""Annotations around a size that do not change its value.
+
+As in “ca. 100”, “100 GB SSD”, “100 (thin)” or “Disk 1: 100”, but not “100 (GB)”.
+"""
 _DRIVE_LETTER: Final = re.compile(r"\s*[A-Za-z]:\\?")
 """“C: 60 GB, D: 500 GB” are two disks of one machine."""
 _SLASH_PAIR: Final = re.compile(r"(\d{1,9})\s*/\s*(\d{1,9})\s*[a-zA-Z]*")
+"""Two numbers with an optional unit, such as “40/100 GB”."""
 _RANGE: Final = re.compile(r"(\d{1,6}) ?(?:[kmgt]i?b)? ?(?:[-–]|to|bis) ?((\d{1,6}) ?(?:[kmgt]i?b)?)", re.IGNORECASE)
 """Such as “4-8” or “4 GB to 8 GB”, as for dynamic memory."""
 _SCIENTIFIC: Final = re.compile(r"\dE\+\d")

@@ -80,9 +80,11 @@ TOTAL_LABELS: Final = frozenset(normalise_heading(word) or word for word in _VOC
 _UNIT: Final = re.compile(
     r"(?P<rest>.*?)[\s_(\[/,|]*(?:\bin\s+)?(?P<unit>[kmgt](?:i?b|bytes?|o)|bytes?)[\s)\]]*", re.IGNORECASE
 )
+"""A heading that ends in a unit, such as “Memory (GB)”, “Disk in TB” or “size_bytes”."""
 _WORD: Final = re.compile(r"[€$£]|[^\W_]+|%")
 _LETTERS: Final = re.compile(r"[^\W\d_]+|%")
 _CASE_CHANGE: Final = re.compile(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})")
+"""The word boundary in “MemorySize” or “VMName”, but not “CPUs”."""
 _PRICE_WORDS: Final = frozenset({"€", "$", "£", "netto", "net"})
 _COMMON_CURRENCIES: Final = frozenset({"EUR", "USD", "GBP", "CHF"})
 _WORD_LIKE_CURRENCIES: Final = frozenset({"ALL", "AMD", "PHP", "TRY", "PEN", "COP"})
@@ -90,6 +92,7 @@ _PER_GUEST: Final = re.compile(
     r"(?P<rest>.*?)[\s(\[]*(?:/|\b(?:pro|je|per|each)\b)\s*(?:vm|gast|guest|server|maschine|machine|stück)?[\s)\]]*",
     re.IGNORECASE,
 )
+"""A heading that ends like “RAM pro VM”, “Disk/VM” or “vCPUs (each)”."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,6 +25,7 @@ _BOUND_HEADINGS: Final[Mapping[StatedBound, re.Pattern[str]]] = {
     "at least": re.compile(f"{_BOUNDED}(?:{'|'.join(REQUIREMENT_WORDS['minimum'])}){_BOUNDED}"),
     "at most": re.compile(f"{_BOUNDED}(?:{'|'.join(REQUIREMENT_WORDS['maximum'])}){_BOUNDED}"),
 }
+"""A normalised heading that states a bound, such as “minimum” or “maximum”."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -30,6 +30,7 @@ _MIN_HEADER_FIELDS: Final = 3
 """A row with this many known headings is a header row, not a machine."""
 _SAMPLE_ROWS: Final = 200
 _TOTAL_LABEL: Final = re.compile(r"(\D*?)[\s:=]*(?:\d[\d.,]*\s*(?:vms?|server|gäste|guests)?)?", re.IGNORECASE)
+"""A label with an optional count, such as “Total” or “Summe: 42 VMs”."""
 
 
 def count_guest_fields(headings: Sequence[str]) -> int:

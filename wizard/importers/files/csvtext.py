@@ -30,9 +30,11 @@ _SAMPLE_LINES = 60
 _COLUMN_GAP = re.compile(r" {2,}")
 _WORD = re.compile(r"\S+")
 _PIPE_ROW = re.compile(r"^[ \t]*[|│┃║].*[|│┃║][ \t\r]*$", re.MULTILINE)
+"""A row of a table drawn as text, such as “| web01 | 4 | 16 |”."""
 _SEPARATOR_LINE = re.compile(r"[\s|+:=-]*")
 _LINE = re.compile(r"[^\r\n]*(?:\r\n?|\n)|[^\r\n]+")
 _SHELL_PROMPT = re.compile(r"\[[\w.-]+@[^\]\n]*\] ?[#$]")
+"""Such as “[root@pve1 ~]#”."""
 _MAX_SHARED_CELLS = 50_000
 _PROGRESS_LINES = 250
 _SAMPLE_CHARS = 1 << 16

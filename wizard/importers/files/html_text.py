@@ -10,6 +10,7 @@ from wizard.checkpoint import with_checkpoints
 _NAMED_ITEM = re.compile(r"[\s>*•·–-]*(?P<name>[^\s:,;][^:,;]{0,60}?)\s*(?::|\s[-–—])\s+(?P<rest>\d.*)")
 """``- DC01: 2 CPU, 8 GB RAM``."""
 _QUANTITY = re.compile(r"(?P<size>\d[\d.,]*(?:\s*[kmgt]i?b\b)?)\s*(?P<what>[^\d\s][^,;]{0,30})?", re.IGNORECASE)
+"""The size and what it measures in “8 GB RAM” or “2 CPU”."""
 _CELL_SEPARATOR = re.compile(r"\t|[;,]\S")
 """Separators that occur in table rows but not in sentences."""
 _LIST_SEPARATOR = re.compile(r"[,;]\s+|\s+(?:und|and)\s+")

@@ -10,6 +10,7 @@ from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
 
 JSON_START = re.compile(r'^(?:```\w*)?[ \t]*(?:\[\s*)?\{\s*"[^"\n]+"\s*:', re.MULTILINE)
+"""A line that starts an object or a list of objects, such as ``[{"name":``, also after a Markdown fence."""
 DAMAGED_JSON = Text("is damaged or incomplete JSON: export it again")
 
 

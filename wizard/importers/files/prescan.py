@@ -51,16 +51,21 @@ _ENCRYPTED_FLAG = 0x1
 _ROW_OR_CELL_TAG = re.compile(
     rb"""<(?:[\w.-]+:)?(row|c)(?=[\s/>])(?:\s(?:[^<>]*?\s)?r\s*=\s*["']([A-Za-z]{0,3})(\d{1,7})["'])?[^<>]*?(/?)>(</)?"""
 )
+"""Such as ``<row r="7">`` or ``<c r="B7" s="1"/>``."""
 # The cell syntax that all common programs write.
 _PLAIN_COLUMN = re.compile(rb'<c r="([A-Z]{1,3})\d')
 _PLAIN_ROW = re.compile(rb'<c r="[A-Z]{1,3}(\d{1,7})"')
 _ROW_TAG = re.compile(rb"<(?:[\w.-]+:)?row\s[^<>]*>")
 _HIDDEN = re.compile(rb"""\shidden\s*=\s*["'](?:1|true)["']""")
+"""The attribute in ``<row r="7" hidden="1">``."""
 _ROW_NUMBER = re.compile(rb"""\sr\s*=\s*["'](\d{1,7})["']""")
+"""The number in ``<row r="7">``."""
 _WORKBOOK_PART = "xl/workbook.xml"
 _WORKBOOK_LINKS_PART = "xl/_rels/workbook.xml.rels"
 _SHEET_INDEX_TAG = re.compile(rb"""<(?:[\w.-]+:)?(?:sheet|Relationship)\s(?:[^<>"']++|"[^"<]*+"|'[^'<]*+')*+>""")
+"""Such as ``<sheet name="vInfo" r:id="rId1"/>`` or ``<Relationship Id="rId1" Target="sheet1.xml"/>``."""
 _ATTRIBUTE = re.compile(rb"""(?:[\w.-]+:)?(\w+)\s*=\s*("[^"<]*+"|'[^'<]*+')""")
+"""The name without its prefix, and the quoted value, in ``r:id="rId1"``."""
 _DECLARATION = re.compile(rb"<!(?:DOCTYPE|ENTITY)", re.IGNORECASE)
 
 

@@ -12,14 +12,19 @@ REPORT_MARKER: Final = "==== general system info ===="
 _GUEST_LIST: Final = re.compile(
     r"^ *VMID +(?:NAME +STATUS +MEM|Status +Lock +Name)[^\n]*(?:\n *\d+ [^\n]*)*", re.MULTILINE
 )
+"""The heading “VMID NAME STATUS MEM(MB)” of a VM list or “VMID Status Lock Name” of containers, with its rows."""
 _CONFIG: Final = re.compile(
     r"^[^\n]{0,80}(?:cat /etc/pve/\S*?(?:qemu-server|lxc)/|(?:qm|pct) config )(\d+)[^\n]*\n"
     r"((?:(?:#(?! cat )|\w+:)[^\n]*\n?)*)",
     re.MULTILINE,
 )
-"""A command and the current configuration that it prints; snapshots follow after a blank line."""
+"""A command and the current configuration that it prints; snapshots follow after a blank line.
+
+For example, the line ``# qm config 100`` and then lines such as ``cores: 4``.
+"""
 _SETTING: Final = re.compile(r"^(\w+): *(.*)$", re.MULTILINE)
 _DISK_KEY: Final = re.compile(r"(?:scsi|sata|ide|virtio|mp)\d+|rootfs")
+"""The key of a disk in a guest's configuration, such as “scsi0”, “mp1” or “rootfs”."""
 _DISK_SIZE: Final = re.compile(r"\bsize=([\d.]+)([KMGT]?)")
 _BRIDGE: Final = re.compile(r"\bbridge=([^,]+)")
 _VLAN_TAG: Final = re.compile(r"\btag=(\d+)")

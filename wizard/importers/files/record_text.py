@@ -12,6 +12,7 @@ from wizard.importers.files import limits
 
 Row = list[str | int | float | bool]
 _PROPERTY: Final = re.compile(r"\s*([^\W\d][\w .()-]{0,60}):(?:\s+(.*))?")
+"""A line with a key and an optional value, such as “Memory (MB): 4096”."""
 _ACCESS_MODE: Final = re.compile(r"\( ?[MS]?R[OW]\)")
 """What ``xe`` prints after each key."""
 _SAMPLE_CHARS: Final = 1 << 15

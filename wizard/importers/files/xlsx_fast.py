@@ -25,12 +25,17 @@ _COLUMN_REFERENCE = re.compile(rb'<c r="([A-Z]{1,2})\d')
 _HIDDEN = re.compile(rb'hidden="(?:1|true)"')
 _ESCAPED = re.compile(r"_x[0-9A-Fa-f]{4}_")
 _SHARED_STRING = re.compile(r"<si><t[^<>]*+(?:(?<=/)>|>([^<]*+)</t>)</si>")
+"""A string without formatting, such as ``<si><t>web01</t></si>`` or the empty ``<si><t/></si>``."""
 _NUMBER_FORMAT_ID = re.compile(rb"<xf\s[^<>]*?numFmtId=\"(\d+)\"")
+"""The number format in ``<xf numFmtId="14" fontId="0"/>``."""
 _NON_DATE_FORMATS = frozenset({0, 1, 2, 3, 4, 9, 10, 11, 37, 38, 39, 40, 48, 49})
 """Built-in number formats that show no date or time."""
 _FORMULA = r"(?:<f[ />][^<]*+(?:</f>)?+)?+"
+"""A cell's formula, if it has one, such as ``<f>A1*2</f>``."""
 _CAPTURED_VALUE = rf"(?:(?<=/)>|>{_FORMULA}(?:<(?:v|is><t[^<>]*+)>([^<]*+)</(?:v|t></is)>)?+</c>)"
+"""The rest of a cell after its attributes, such as ``><v>42</v></c>`` or ``><is><t>web01</t></is></c>``."""
 _SKIPPED_VALUE = f"(?:<v>[^<]*+</v></c>|(?<=/>)|<is><t[^<]*+</t></is></c>|{_FORMULA}(?:<v>[^<]*+</v>)?+</c>)"
+"""The content and end of a cell that is not read, such as ``<v>42</v></c>``."""
 
 
 class UnusualError(ValueError):
@@ -196,4 +201,5 @@ def _compile_row_pattern(text: bytes, skipped_columns: Collection[int]) -> re.Pa
             cells.append(rf'(?:<c r="(?:{"|".join(letters)})\d[^<]*+{_SKIPPED_VALUE})*+')
         else:
             cells += [rf'(?:<c r="{name}\1"([^<>]*+){_CAPTURED_VALUE})?+' for name in columns]
+    # For one column, this matches <row r="7"><c r="A7" t="s"><v>42</v></c></row>.
     return re.compile(rf'<row r="(\d++)"([^<>]*+)(?:(?<=/)>|>{"".join(cells)}</row>)'.encode())

@@ -62,4 +62,5 @@ def _compile_cell_pattern(columns: Iterable[int]) -> re.Pattern[bytes]:
             letters_by_prefix[prefix] = letters_by_prefix.get(prefix, "") + ascii_uppercase[letter]
     references = "|".join(f"{prefix}[{letters}]" for prefix, letters in letters_by_prefix.items())
     ends = "<v>[^<]*+</v></c>|(?<=/>)|<is><t[^<]*+</t></is></c>|</c>"
+    # For column B, this matches <c r="B7" t="s"><v>42</v></c>.
     return re.compile(rf"{_CELL_START.decode()}(?:{references})\d[^<]*+(?:{ends})".encode())

@@ -26,6 +26,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import KIB
 
 _SIGNATURE = re.compile(r'"(?:total_avail_bytes|kb_avail|pg_placement_num|pgmap)"\s*:')
+"""A key of Ceph's JSON output, such as ``"total_avail_bytes":``."""
 _NON_FINITE = re.compile(r":\s*-?(?:nan|inf)\b")
 """The ``nan`` and ``inf`` values that some releases print for an empty OSD."""
 _ERASURE_POOL_TYPE = 3

@@ -15,6 +15,7 @@ from wizard.model.imported.column_meanings import IGNORED_COLUMN, REASON_HEADING
 MAX_DESCRIPTION_LENGTH: Final = 1_000
 _EXCERPT_LENGTH: Final = 200
 _SQL_SERVER: Final = re.compile(r"(?<![a-z])(?:ms|microsoft)?sql[\s_-]{0,3}server", re.IGNORECASE)
+"""Such as “SQL Server” or “MSSQLSERVER”, but not “MySQL Server”."""
 
 
 def is_description_heading(heading: str) -> bool:

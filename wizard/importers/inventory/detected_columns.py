@@ -91,6 +91,7 @@ _PREVIEW_ROWS: Final = 5
 _LETTER: Final = re.compile(r"[^\W\d_]")
 _ZERO_DECIMALS: Final = re.compile(r"\d{1,3}([.,])000")
 _MULTIPLIER: Final = re.compile(r"\s*(\d{1,4})\s*(?:[x×*]\s*(\d{1,3})?|stk\.?|stück|pcs\.?|vms?)\s*", re.IGNORECASE)
+"""A count such as “3x”, “3 Stk.” or “3 VMs”, or the product “2 x 4”."""
 _FIRMWARE: Final[Mapping[str, Firmware]] = {
     **dict.fromkeys((*map(normalise_heading, CELL_KEYWORDS["bios"]), "1"), "bios"),
     **dict.fromkeys((*map(normalise_heading, CELL_KEYWORDS["uefi"]), "2"), "uefi"),

@@ -19,8 +19,11 @@ from wizard.model.values.units import GIB
 _DRIVE_HEADING: Final = re.compile(
     r"(?:(?:laufwerk|drive) [c-z]\b|[c-z]:\\?):?\s*(?:in |[\[(])?(?:[mgt]i?b)?[\])]?", re.IGNORECASE
 )
+"""A heading that names a Windows drive, such as “C:”, “D: (GB)” or “Laufwerk E in GB”."""
 _DISK_NUMBER: Final = re.compile(r"\d+|(?<=\s)[a-z]:?(?=\s*(?:[\[(].*)?$)", re.IGNORECASE)
+"""The number or letter that tells disks apart, as in “Disk 2” or “Disk D: (GB)”."""
 _JOINED_NUMBERS: Final = re.compile(r"(\d[\d.]{0,19}(?:[, ]\d[\d.]{0,19})+) ?(?:[GT]i?B)?")
+"""Numbers joined by commas or spaces, such as “100,700” or “50 100 200 GB”."""
 _MIN_DISK: Final = 10
 """A smaller number beside a comma is a count of thousands or a fraction, not a disk."""
 _MAX_USUAL_THOUSANDS: Final = 30

@@ -28,12 +28,14 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, KIB, TIB, ceil_exact
 
 _PIECES: Final = r"(?:[x×]|stk\.?|stück|pcs\.?|vms|servers|instances|instanzen)"
+"""What follows a count of VMs, such as “x” or “stk.”."""
 _STATED_COUNT: Final = re.compile(
     rf"^(\d{{1,3}}) ?{_PIECES} |[ (](\d{{1,3}}) ?{_PIECES}\)?$|[ (][x×] ?(?!(?:32|64|86)\b)(\d{{1,3}})\)?$",
     re.IGNORECASE,
 )
 """“10x Web”, “Web (4 Stück)” or “db (x2)”, but not “Windows x64”."""
 _NAME_RANGE: Final = re.compile(r"(\D+?)\[?(\d{1,3}) ?(?:[-–…]|\.{2,3}|to|bis) ?(?:\1)?(\d{1,3})\]?", re.IGNORECASE)
+"""A name for several VMs, such as “web01-04”, “web[1-4]” or “web1 to web4”."""
 _UNIT_STEP: Final = KIB
 _RARE_MEMORY: Final = 4 * TIB
 _RARE_MEMORY_PER_VCPU: Final = 256 * GIB

@@ -36,7 +36,7 @@ _MBPS_PER_GBPS = 1000
 _DRIVE_KINDS: Final[Mapping[bool | None, Literal["flash", "disk"] | None]] = {True: "flash", False: "disk", None: None}
 _LOCAL_DRIVE = re.compile(r"local |t10\.(nvme|ata)", re.IGNORECASE)
 _NOT_A_DATA_DRIVE = re.compile(r"perc|raid|logical|virtual|boss|ns204|usb|cd-rom|sd.?card|dual sd|idsdm", re.IGNORECASE)
-"""Controller volumes and boot devices."""
+"""Controller volumes and boot devices, such as “PERC H730P” or “Internal Dual SD”."""
 
 
 def round_up_to_gib(memory_bytes: int) -> int:

@@ -44,7 +44,7 @@ _ADDRESS: Final = re.compile(
     r"|(?<![\w:])(?:[0-9a-f]{0,4}:){2,7}[0-9a-f]{0,4}(?:/\d+)?",
     re.IGNORECASE,
 )
-"""An IP or MAC address."""
+"""An IP or MAC address, such as “10.0.0.5/24”, “fe80::1” or “00-50-56-ab-cd-ef”."""
 _NETWORK_SEPARATOR: Final = re.compile(r"[,;|\n]")
 _MAX_NETWORKS: Final = 100
 T = TypeVar("T")

@@ -15,6 +15,7 @@ from wizard.model.inputs.stored_inventory import Location, SourceHosts
 from wizard.model.parts.servers import ArrayAccess, HostLoad, Server, ServerDrives, ServerPorts, Statistic
 
 VIRTUAL_MODEL: Final = re.compile(r"virtu|vmware|qemu|kvm|standard pc", re.IGNORECASE)
+"""The hardware model of a VM, such as “VMware7,1” or “Standard PC (Q35 + ICH9, 2009)”."""
 
 
 @dataclass(frozen=True)

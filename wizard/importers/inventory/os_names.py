@@ -22,9 +22,11 @@ _GUEST_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
 _APPLIANCE_NAME: Final = re.compile(
     f"(?<![a-z])(?:{_GUEST_PATTERNS['appliance_words'].pattern})(?![a-z])|{_GUEST_PATTERNS['appliance_names'].pattern}"
 )
+"""A lower-case VM name that suggests an appliance, such as “vcsa01” or “ntnx-a-cvm”."""
 _SQL_EDITION: Final = re.compile(
     r"sql(?:(?!windows)[^;|\n]){0,30}?(enterprise|standard|express|developer|\bent\b|\bstd\b)", re.IGNORECASE
 )
+"""The edition in “SQL Server 2019 Standard”, but not that of Windows in “SQL on Windows Server Standard”."""
 _VERSION_NUMBER: Final = re.compile(r"(?<![\dx])(?!(?:32|64)\b)\d", re.IGNORECASE)
 """A number other than that of “64-bit” or “x86”."""
 

@@ -18,13 +18,17 @@ _SHEET_NAMES: Final[dict[Hypervisor, re.Pattern[str]]] = {
     "vmware": re.compile(r"(?<![a-z])(esxi?|vsphere)(?![a-z])", re.IGNORECASE),
     "hyper-v": re.compile(r"(?<![a-z])hyp(er)?[- ]?v(?![a-z])", re.IGNORECASE),
 }
+"""The hypervisor in a sheet name, such as “ESXi VMs” or “Hyper-V”."""
 _CELLS: Final[dict[Hypervisor, re.Pattern[str]]] = {
     "vmware": re.compile(r"^(vmware )?(esxi?|vsphere)( \d.*)?$|^vmware$|\.vm(x|dk)$", re.IGNORECASE),
     "hyper-v": re.compile(r"^(microsoft )?hyper-?v\b|\.a?vhdx?$", re.IGNORECASE),
     "other": re.compile(r"^(nutanix )?ahv\b", re.IGNORECASE),
 }
+"""The hypervisor that a cell reveals, as in “VMware ESXi 8.0”, “web01.vhdx” or “Nutanix AHV”."""
 _PLATFORM_HEADING: Final = re.compile(r"hypervisor|platform|plattform|path|pfad|version|^os$|hostos")
+"""The normalised heading of a column with such cells, as in “hypervisor” or “diskpath”."""
 _TIME: Final = re.compile(r"[ T](\d{1,2}):([0-5]\d)(?::[\d.]+)? ?([AP]M)?.*$", re.IGNORECASE)
+"""The time of day in “2025-03-01T14:30:00Z” or “3/1/2025 2:30 PM”."""
 _EXCEL_EPOCH: Final = datetime(1899, 12, 30)  # noqa: DTZ001 - exports state local times
 _EXCEL_DAYS: Final = range(36_526, 73_051)
 """The years 2000 to 2099."""

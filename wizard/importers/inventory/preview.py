@@ -23,8 +23,10 @@ _FIRST_SHEET_ROWS = 40
 _OTHER_SHEET_ROWS = 4
 """Rows read from the first sheet, which may have a letterhead, and from the others; this runs during a drag."""
 _ATTRIBUTE = re.compile(r"""([\w:.-]+)\s*=\s*("[^"<]*+"|'[^'<]*+')""")
+"""The name and the quoted value in ``name="vInfo"``."""
 _CELL_TYPE = re.compile(r"""\st\s*=\s*["'](\w+)""")
 _COLUMN_REFERENCE = re.compile(r"""\sr\s*=\s*["']([A-Z]{1,3})""")
+"""The column letters in ``<c r="AB7">``."""
 _MAX_COLUMNS = 1 << 14
 _VALUE = re.compile(r"<(?:[\w.-]+:)?v>([^<]*)<")
 
@@ -86,6 +88,7 @@ def _read_part_start(book: zipfile.ZipFile, name: str, size: int = _PART_BYTES) 
 
 @cache
 def _element_pattern(name: str) -> re.Pattern[str]:
+    """Return the pattern for the tag, attributes and content of an element such as ``<c r="A1"><v>4</v></c>``."""
     return re.compile(rf"<((?:[\w.-]+:)?{name})(\s[^<>]*?)?(?:/>|>(.*?)(?:</\1>|\Z))", re.DOTALL)
 
 

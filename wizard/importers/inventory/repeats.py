@@ -26,6 +26,7 @@ _DISK_LABEL: Final = re.compile(
     r"|^[a-z]:\\?$|-disk-\d",
     re.IGNORECASE,
 )
+"""A cell that names a disk, such as “web01.vmdk”, “Hard disk 2”, “D:” or “vm-100-disk-0”."""
 _DISK_FIELDS: Final = ("disk", "provisioned", "used")
 _LOCATION_FIELDS: Final = ("site", "cluster")
 _Group = list[MachineRow]

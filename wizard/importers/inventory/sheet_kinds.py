@@ -27,6 +27,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 
 _HOST_NAME: Final = re.compile(r"(?<![a-z])(esxi?|hv|hyper-?v|pve|proxmox|xen|kvm|v?host)(?![a-z])", re.IGNORECASE)
+"""The typical name of a host, such as “esx01” or “muc-pve-2”, but not “ghost”."""
 _STORAGE_TYPES: Final = frozenset({"vmfs", "vmfs5", "vmfs6", "nfs", "nfs41", "vsan", "vvol", "iscsi", "csvfs"})
 _MIN_HOST_MEMORY: Final = 96 * GIB
 """A list in which every machine has this much is unlikely to be one of VMs."""

@@ -14,7 +14,9 @@ from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
 
 _FIGURE: Final = re.compile(r"\d+(?:[.,]\d+)? ?(?:[MGT]i?B?)?", re.IGNORECASE)
+"""A number with an optional unit, such as “500” or “1,5 TB”."""
 _SPLIT_SIZE: Final = re.compile(r"\d{1,3},000(?: ?[MG]i?B)?|\d,\d{3}(?: ?[MG]i?B)?|\d,\d\d? ?Ti?B", re.IGNORECASE)
+"""A size that a comma as delimiter splits into two cells, such as “16,000 MB”, “1,024” or “1,5 TB”."""
 _TEXT_FIELDS: Final = ("description", "os", "power", "ha")
 _MAX_FAULTS: Final = 12
 _Row = tuple[int, list[Cell]]

@@ -36,6 +36,7 @@ _PERIOD_LABELS: Final = frozenset(
     )
 )
 _PERIOD: Final = re.compile(r"(?<!\d)(\d{1,6}(?:[.,]\d{1,6})?)\s*(hour|day|week|month)s?", re.IGNORECASE)
+"""The length of a measurement, such as “30 days” or “1.5 weeks”."""
 _DAYS_PER_UNIT: Final = {"hour": Fraction(1, 24), "day": Fraction(1), "week": Fraction(7), "month": Fraction(30)}
 _SEARCH_ROWS: Final = 60
 _VMWARE: Final = re.compile("vmware|esx|vsphere", re.IGNORECASE)

@@ -11,12 +11,13 @@ from wizard.tender.buyer_files.sheet import unfillable_file_fault
 
 WORKBOOK_PART = "xl/workbook.xml"
 _CALC_PROPERTIES = re.compile(rb"<((?:\w+:)?)calcPr\b([^>]*?)(/?)>")
+"""The prefix, attributes and closing slash of ``<calcPr calcId="191029"/>``."""
 _FULL_CALC_ATTRIBUTE = re.compile(rb'\s+fullCalcOnLoad="[^"]*"')
 _AFTER_CALC_PROPERTIES = re.compile(
     rb"<(?:\w+:)?(?:oleSize|customWorkbookViews|pivotCaches|smartTagPr|smartTagTypes|webPublishing|fileRecoveryPr"
     rb"|webPublishObjects|extLst)\b|</(?:\w+:)?workbook>"
 )
-"""The elements that follow ``calcPr`` in a workbook."""
+"""The elements that follow ``calcPr`` in a workbook, such as ``<extLst>``, or else ``</workbook>``."""
 TagHandler = Callable[[str, dict[str, str]], None]
 
 
@@ -104,6 +105,7 @@ def with_full_recalculation(workbook: bytes) -> bytes:
     successor = _AFTER_CALC_PROPERTIES.search(workbook)
     if successor is None:
         raise unfillable_file_fault(WORKBOOK_PART)
+    # The namespace prefix of the root element: “x:” in <?xml version="1.0"?><x:workbook>.
     prefix = re.match(rb"[^<]*(?:<\?[^>]*>\s*)?<((?:\w+:)?)workbook\b", workbook)
     element = b'<%scalcPr fullCalcOnLoad="1"/>' % (prefix[1] if prefix else b"")
     return workbook[: successor.start()] + element + workbook[successor.start() :]

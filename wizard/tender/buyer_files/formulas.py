@@ -21,6 +21,7 @@ _RANGE_REFERENCE = re.compile(
     r"\$?(?P<left>[A-Z]{1,3})?\$?(?P<top>\d+)?(?::\$?(?P<right>[A-Z]{1,3})?\$?(?P<bottom>\d+)?)?",
     re.IGNORECASE,
 )
+"""Such as ``B2``, ``'Lot 1'!$A$1:$C$9``, the columns ``A:C`` or the rows ``2:5``."""
 _EXTERNAL_REFERENCE = re.compile(r"'?[^\[\]!]*\[\d+\][^!]*!")
 _INDIRECT_FUNCTIONS = ("INDIRECT(", "OFFSET(", "CELL(", "GETPIVOTDATA(")
 _LAST_ROW = 1_048_576

@@ -26,14 +26,17 @@ _QUALIFIER = re.compile(
     r"\?|\b(aber|jedoch|nur|erst|nicht|außer|ausser|teilweise|bedingt|sofern|falls|wenn|geplant|voraussichtlich|"
     r"but|however|only|not|except|partly|partially|unless|if|cannot|planned)\b"
 )
-"""Words that may qualify or retract a yes."""
+"""Words that may qualify or retract a yes, as in “yes, but only with an upgrade”."""
 _CHECKBOX = re.compile(r"([☐☑☒✓✔])\s*([^☐☑☒✓✔]+)")
 _HAS_CONTENT = re.compile(r"[^\W_]|[✓✔☑☒●•]")
 _PLACEHOLDER = re.compile(
     r"\W*((bitte|please)\b[^.]{0,40}\b((aus)?wählen|ausfüllen|eintragen|angeben|ankreuzen|choose|select|enter|fill)\b"
     r"[^.]{0,30}|(vom bieter )?(auszufüllen|einzutragen)|to be (filled in|completed)( by the bidder)?)\W*"
 )
-"""Placeholder text that buyers put in an unanswered cell."""
+"""Placeholder text that buyers put in an unanswered cell.
+
+Such as “bitte auswählen” or “to be completed by the bidder”.
+"""
 
 
 def parse_choices(text: str) -> tuple[str, ...]:

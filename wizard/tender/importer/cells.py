@@ -25,6 +25,7 @@ _RATING: Final = re.compile(
     r"(prio\w*|max\.?)? ?([\d.,\-– ]+|\w) ?(%|p|gp|pkt\.?|punkte?|points?)?|hoch|mittel|niedrig|high|medium|low",
     re.IGNORECASE,
 )
+"""A weight or priority, such as “10 Punkte”, “max. 5”, “Prio 1” or “high”."""
 
 
 class RequirementCellReader:

@@ -27,6 +27,7 @@ _CLASS_BY_KEYWORD: Mapping[str, RequirementClass] = {
 _CRITERION_SUFFIX = re.compile(
     r"(kriteri(um|en|ums)|criteri(on|a)|(an)?forderung(en)?|requirements?|merkmale?|bedingung(en)?)$"
 )
+"""The ending of a word for a class, as in “ausschlusskriterium” or “mussanforderung”."""
 _NEUTRAL_WORDS = (
     "kriterium kriterien criterion criteria anforderung anforderungen requirement requirements prio priorität priority "
     "art typ type klasse class kategorie category ja nein j n yes no y x"
@@ -41,11 +42,16 @@ _EXCLUSION_PHRASE = re.compile(
     r"(?<!kein )(?<!keine )(?<!not an )\b(ausschlusskriteri|k\.?-?\s?o\.?[- ]?kriteri|muss-?kriteri|a-kriteri|"
     r"mindestanforderung|exclusion criteri|mandatory requirement|führt zum ausschluss|pass/fail)"
 )
+"""Such as “k.o.-kriterium” or “mandatory requirement”, but not “kein ausschlusskriterium”."""
 _MANDATORY_WORDING = re.compile(
     r"\b(muss|müssen|zwingend|unabdingbar|pflicht|must|shall|mandatory|(is|are) required)\b"
 )
+"""As in “the servers must be new” or “rails are required”."""
 _OPTIONAL_WORDING = re.compile(r"[^,;.]*\b(sollten?|wünschenswert|should|desirable)\b[^,;.]*\.?\s*")
-"""Matches a single clause only: in a longer text, the other clauses may be mandatory."""
+"""Matches a single clause only: in a longer text, the other clauses may be mandatory.
+
+Such as “rails should be included.”
+"""
 
 
 def parse_class(text: str) -> RequirementClass | None:
@@ -108,6 +114,7 @@ def class_in_text(text: str) -> RequirementClass | None:
 def declares_exclusion(text: str) -> bool:
     """Whether a requirement's text declares it an exclusion criterion, regardless of other columns."""
     folded = text.casefold()
+    # Such as “[a]”, “(ko)” or a leading “muss:”.
     marked = re.findall(r"\[([^\]]{1,40})\]|\(([^)]{2,40})\)|^\s*([^:]{2,30}):", folded)
     return _EXCLUSION_PHRASE.search(folded) is not None or any(
         parse_class("".join(groups)) == "exclusion" for groups in marked

@@ -18,23 +18,30 @@ from wizard.importers.files.word import WordParagraph
 from wizard.tender.importer.classes import class_from_section_heading, class_in_text, parse_class
 
 _BULLET: Final = re.compile(r"([•·▪■●○◦‣➢►\uf000-\uf0ff])\s*|([-–—*o])\s+")
+"""The marker of “• Rails” or “- Rails”. Word's symbol fonts use the private range from U+F000."""
 _LETTER: Final = re.compile(r"(\(?[a-z]\)|[a-z]\.(?=\t))\s+")
+"""The marker of “a) Rails” or “(a) Rails”; a letter with a full stop needs a tab after it."""
 _NUMBER: Final = re.compile(
     r"(\(\d{1,3}\)|\d{1,3}(?:\.\d{1,3})*[.)]|\d{1,3}(?:\.\d{1,2})+(?!\s+(?:[kmgt]i?b|[mg]hz|gbit|gbe|k?w|dwpd|x|×|%|"
     r"zoll|inch|he|u|h|std|stunden?|hours?|min|jahre?|years?)(?!\w)))\s+",
     re.IGNORECASE,
 )
-"""An outline number, but not the quantity in "3.84 TB per drive"."""
+"""An outline number, as in “2.1 Backup” or “(3) Backup”, but not the quantity in “3.84 TB per drive”."""
 _SERIAL: Final = re.compile(r"((?P<prefix>[A-Z]{1,5}[-.]?|)(?P<serial>\d{1,4}))(?P<gap>:?\s+)")
 """``7`` or ``REQ-7``, which is a number only as part of a series: "4 servers" and "LTO-9" are not."""
 _PAGE_NUMBER: Final = re.compile(r"(seite|page) \d+( ?(von|of|/) ?\d+)?|- ?\d+ ?-|[-=_*\s]+", re.IGNORECASE)
+"""A page number or a rule, such as “Page 2 of 9”, “- 2 -” or “-----”."""
 _OPEN_END: Final = re.compile(
     r"(\w-|[,/(]|\b(und|oder|mit|je|pro|für|von|der|die|das|des|eine?[mnrs]?|mind\.|mindestens|"
     r"and|or|with|per|for|of|the|an?|to|least))$"
 )
+"""The end of a line that must continue, as in “two servers with” or “Arbeits-”."""
 _LOT: Final = re.compile(r"\b(los|lot|teil|part|kapitel|chapter|anlage|annex) \d+|\d+[/-]\d+", re.IGNORECASE)
+"""A number in a title that is no amount, as in “Lot 2” or “Tender 2025/17”."""
 _NAMES_DEVICE: Final = re.compile(r"(servers?|systeme?|systems|switch(es|e)?|clients?|storage|backup)$", re.IGNORECASE)
+"""A title that ends in a kind of device, such as “Backup servers”."""
 _LEAD_IN: Final = re.compile(r":$|\b(nach)?folgend|\bfollowing\b|\bbelow\b", re.IGNORECASE)
+"""A line that introduces a list, such as “Each server has:” or “The following applies”."""
 _MAX_HEADING_WORDS = 8
 _MAX_DEPTH = 12
 _MIN_WRAP_WIDTH = 50

@@ -26,7 +26,7 @@ from wizard.tender.importer.table import classify_requirement, read_table, under
 _HEAD_BYTES = 1024
 _OTHER_DOCUMENTS = (".doc", ".odt", ".rtf")
 _DATA_FILE = re.compile(r"\s*(\{|<[?!a-zA-Z]|\[\s*[{\"])")
-"""The start of JSON, XML or a web page."""
+"""The start of JSON, XML or a web page, such as ``[{`` or ``<?xml``."""
 
 
 def read_requirements(path: Path, overrides: Mapping[str, str] | None = None) -> RequirementList:

@@ -46,6 +46,7 @@ _SECTION_NUMBER = re.compile(r"(\d+(?:\.\d+)*)\.?\s")
 _NUMBERED_PART = re.compile(
     r"\b(lot|los|part|teil|section|abschnitt|chapter|kapitel|annex|anlage|type?) \d+\b", re.IGNORECASE
 )
+"""Such as “Lot 2” or “Anlage 3”."""
 _NUMBERED_HEADING_CELLS = 2
 
 

@@ -33,17 +33,21 @@ _NAMES_CLUSTER: Final = re.compile(
     r"cluster(?![- ]?(node|knoten))|solution|lösung|platt?form|environment|umgebung|gesamtsystem|across all|über alle",
     re.IGNORECASE,
 )
+"""As in “for the whole cluster” or “across all hosts”, but not “per cluster node”."""
 _NAMES_NODES: Final = re.compile(r"node|knoten|host|cluster|hypervisor|virtuali|compute|hci", re.IGNORECASE)
+"""As in “Compute nodes” or “Virtualisierungsserver”."""
 _NAMES_SITE: Final = re.compile(
     r"\bsites?\b|standort|location|rechenzentr|data ?cent|\b(rz|dc|dr) ?\d*\b|room|raum|brandabschnitt|branch|filiale",
     re.IGNORECASE,
 )
+"""As in “Site B”, “Data centre” or “RZ 2”."""
 _TITLE_QUALIFIERS: Final = {
     "failure": re.compile(r"fail|ausfall|outage|n ?\+ ?\d|redundan|availability|verfügbarkeit", re.IGNORECASE),
     "available": re.compile(
         r"usable|nutzbar|\bnet(to)?\b|available|verfügbar\b|\bvms?\b|workload|guest", re.IGNORECASE
     ),
 }
+"""The qualifier that a title gives to its rows, as “N+1 sizing” and “Usable resources” do."""
 
 
 def title_qualifiers(title: str) -> frozenset[str]:

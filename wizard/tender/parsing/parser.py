@@ -51,30 +51,44 @@ _NUMBER_WORDS = {
     for word in words.split()
 }
 _NUMBER = re.compile(r"\d+(?:[.,'’\u00a0 ]\d{3})*(?:[.,]\d+)?|" + "|".join(f"{word}(?!\\w)" for word in _NUMBER_WORDS))
+"""Such as “1,024.5”, “1.024,5”, “10 000” or “three”."""
 _ARTICLE_AS_ONE = re.compile(
     r"(?:eine?[rnsm]?|one|an?) (?=(?:tag|woche|monat|jahr|stunde|minute|day|week|month|year|hour)\w*)"
 )
+"""The article that counts a period in “a year” or “einer stunde”."""
 _LTO = re.compile(r"lto-? ?(\d+)(?!\w)")
 _ANY_TOKEN = re.compile(r"\w+|.")
 _TIMES_SIGN = re.compile(r"\s*(?:x|×|mal)(?:\s*(?=\d)|\s+)")
+"""What follows the first number of a product, as in “x 25” or “ mal 25”."""
 _UNIT = re.compile(
     r"[\s\-\u00a0]*(?:" + "|".join(f"(?P<{unit}>{words})" for unit, words in UNIT_PATTERNS.items()) + r")(?!\w)"
 )
+"""The unit after a number, such as “ gb” or “-year”. The group's name is the quantity that it measures."""
 _PORT_SPEED = re.compile(rf"\d+ ?(?:{UNIT_PATTERNS['speed']})(?!\w)")
+"""Such as “25 gbe” or “10gbit/s”."""
 _SKIPPED = re.compile(r"[\s\-\"'“”„«»‑]+")
 _CLAUSE_BREAKS = re.compile(r"[,;:.!?()\[\]/–—•·]+")
 _ENGLISH = re.compile(r"\b(the|of|at|must|shall|each|with|least|per|is|are|and|for)\b")
+"""A common English word, as in “at least 1,024 gb”. The language decides how numbers are read."""
 _GERMAN = re.compile(r"\b(der|die|das|mit|je|pro|und|mindestens|höchstens|ist|sind|für|ein|eine|muss|von)\b")
+"""A common German word, as in “mindestens 1.024 gb”."""
 _CAPABILITY = re.compile(
     r"unterstütz|\b(supports|supported|support (?!for)|can|kann|können|capable|able|möglich|possible)"
 )
-"""Words after which an amount may be a limit of expansion rather than what is installed."""
+"""Words after which an amount may be a limit of expansion rather than what is installed.
+
+As in “supports 4 tb of memory”, but not “support for 5 years”.
+"""
 _WORK = re.compile(
     r"bieter|auftragnehmer|bidder|vendor|supplier|contractor|tenderer|install|konfigur|configur|erstell|creat|"
     r"bereitstellung|realisier|umzusetzen|(?:support|unterstützung)\b.*\b(?:proxmox|kvm|ceph|zfs|hypervisor)"
 )
+"""Words for work, as in “the bidder configures ceph” or “support for proxmox”."""
 _POSSIBILITY = re.compile(r"möglich|possible|\b(?:can|kann|können|lassen|ability|allows?|supported|unterstützt)\b")
-"""Next to a software feature, words for work ask for a service, unless the work only has to be possible."""
+"""Next to a software feature, words for work ask for a service, unless the work only has to be possible.
+
+As in “snapshots can be created”.
+"""
 _CLUSTER_SUBJECTS = frozenset((*SOFTWARE_SUBJECTS, "storage type", "replicas"))
 _NODE_SUBJECTS = frozenset(
     ("cores", "processors", "clock", "memory", "drives", "boot", "capacity", "raw", "ports", "form", "servers")
@@ -252,7 +266,7 @@ def _parse_number(text: str, *, english: bool) -> Fraction | None:
     thousands, mark = (",", ".") if english else (".", ",")
     if re.fullmatch(rf"\d{{1,3}}\{mark}\d{{3}}", digits):
         return None
-    if re.fullmatch(rf"\d+(\{thousands}\d{{3}})*(\{mark}\d+)?", digits):
+    if re.fullmatch(rf"\d+(\{thousands}\d{{3}})*(\{mark}\d+)?", digits):  # such as “1,024.5” in English
         return Fraction(digits.replace(thousands, "").replace(mark, "."))
     return Fraction(digits.replace(",", ".")) if re.fullmatch(r"\d+[.,]\d+", digits) else None
 

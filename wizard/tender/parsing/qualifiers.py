@@ -26,6 +26,7 @@ _LESS_IS_BETTER: Final = frozenset(
 )
 """A minimum specification limits these from above, but a "minimum" may also be meant literally."""
 _EXACT: Final = re.compile(r"\b(genau|exakt|exactly|single|only|nur)\b", re.IGNORECASE)
+"""As in “exactly 2 processors” or “single socket”."""
 
 
 def with_scope(condition: RequirementCondition, scope: StatedScope | None) -> RequirementCondition:

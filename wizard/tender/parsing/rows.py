@@ -31,10 +31,11 @@ from wizard.tender.parsing.topics import (
 )
 
 _OUTLINE_NUMBER: Final = re.compile(r"^(\d+(\.\d+)*[.)]?|[A-Z][.)]|[IVX]+[.)])[\s_]+")
+"""The start of “2.1 Servers”, “B) Servers” or “IV. Servers”."""
 _NEUTRAL_WORDS: Final = re.compile(
     r"\b(stück|stk|st|pcs|pieces?)\b\.?|^(ja|yes|x|siehe datenblatt|see data ?sheet)$", re.IGNORECASE
 )
-"""Words of a value cell that add no condition."""
+"""Words of a value cell that add no condition, as in “4 pcs.” or “see data sheet”."""
 _IMPLIED_SUBJECTS: Final = {
     **dict.fromkeys(("bauhöhe", "höhe", "height", "höheneinheiten", "units"), "form"),
     "speichertyp": "memory",

@@ -18,35 +18,45 @@ _ALL_CHAPTERS: Final = "compute storage network failure backup running"
 _WITH_SOFTWARE: Final = f"{_ALL_CHAPTERS} software"
 _PROCESSOR: Final = r"cpus?|prozessor(en)?|processors?"
 _EQUIPMENT: Final = r"hardware|(hardware ?|mindest)?(ausstattung|[ck]onfiguration)"
+"""Such as “hardware configuration” or “mindestausstattung”."""
 _SERVER: Final = (
     r"((virtualisierungs|virtuali[sz]ation|compute|cluster|hypervisor|proxmox|hci|hyper ?converged|rack) ?)?"
     rf"(servers?|servern|hosts?|nodes?|knoten)( ?({_EQUIPMENT}|systeme?|systems|infrastruktur|virtualisierung))?"
 )
+"""Such as “nodes”, “virtualisierungsserver” or “compute node hardware”."""
 _PER: Final = r"(?:per|je|pro|each|every|jede[rnms]?)"
 _PER_SERVER: Final = rf"{_PER} {_SERVER}"
+"""Such as “per node” or “je server”."""
 _BACKUP_SERVER: Final = rf"({_PER} )?(proxmox )?(backups?|(daten)?sicherungs) ?servers?( ?({_EQUIPMENT}))?"
+"""Such as “proxmox backup server” or “je sicherungsserver”."""
 _CLUSTER: Final = (
     r"((virtualisierungs|virtuali[sz]ation|proxmox|hci) ?)?cluster|"
     r"(gesamt|overall|whole|entire) ?(cluster|system|lösung|solution|umgebung|environment)"
 )
-"""Unlike "solution" or "system", these topics are not used for a single server or a whole document."""
+"""Unlike "solution" or "system", these topics are not used for a single server or a whole document.
+
+Such as “hci cluster” or “overall solution”.
+"""
 _AVAILABILITY: Final = r"(hoch)?verfügbarkeit|(high )?availability|ha|ausfallsicherheit|resilience|failover"
+"""Such as “high availability” or “ausfallsicherheit”."""
 _TOPICS: Final = {
     _SERVER: _ALL_CHAPTERS,
     _CLUSTER: _WITH_SOFTWARE,
     _BACKUP_SERVER: "backup",
+    # “virtualisation platform”
     r"((virtualisierungs|virtuali[sz]ation|gesamt|proxmox) ?)?"
     r"(platt?form|cluster|lösung|solution|system|umgebung|environment|infrastru(ktur|cture))": _WITH_SOFTWARE,
     rf"{_EQUIPMENT}|bauform|formfaktor|form factor|gehäuse|chassis|lieferumfang|zubehör|accessories": _ALL_CHAPTERS,
-    r"(virtualisierungs|virtuali[sz]ation|hypervisor) ?software": _WITH_SOFTWARE,
+    r"(virtualisierungs|virtuali[sz]ation|hypervisor) ?software": _WITH_SOFTWARE,  # “hypervisor software”
     r"qos|quality of service|authentifizierung|authentication": "software",
     r"software|hypervisor|virtualisierung|virtuali[sz]ation|architektur|architecture|technik|funktion(en)?|"
     r"features?|leistung|performance|kapazität|capacity|sizing|dimensionierung|vms?": _WITH_SOFTWARE,
     rf"compute|rechenleistung|{_PROCESSOR}|kerne|cores|ram|memory|"
     r"(arbeits|haupt)speicher": "compute",
-    r"(daten|massen)?speicher(platz|kapazität)?|storage( capacity)?": "storage failure",
-    r"netz(werk)?(anbindung)?|network(ing)?|connectivity|schnittstellen|ports|uplinks": "network storage",
+    r"(daten|massen)?speicher(platz|kapazität)?|storage( capacity)?": "storage failure",  # “storage capacity”
+    r"netz(werk)?(anbindung)?|network(ing)?|connectivity|schnittstellen|ports|uplinks": "network storage",  # “network”
     _AVAILABILITY: "failure compute storage",
+    # “backup solution”
     r"(backups?|(daten)?sicherungs?)( ?(solution|lösung))?|"
     r"restore|recovery|wiederherstellung|data protection": "backup",
     r"sicherheit|security|betrieb|operations?": "failure backup running",
@@ -62,8 +72,11 @@ _FILLER: Final = re.compile(
     r"leistungs(beschreibung|verzeichnis)|lastenheft|(kriterien|anforderungs)katalog|(ausschreibung|tender)( [\d/]+)?|"
     r"desirable|technical|general|functional|technische?|allgemeine?s?|funktionale?|an|die|das|den|der|für|for|the)\b"
 )
+"""Words of a label that name no topic, such as “lot 2”, “technical requirements” or “mindestanforderungen”."""
 _COMPOUND_FILLER: Final = re.compile(r"(?<=hardware|software)(?=anforderung)|(?<=server|knoten)(?=anforderung|spezif)")
+"""The joint before such a word in a German compound, as in “hardwareanforderungen”."""
 _SEPARATOR: Final = re.compile(rf"\b(?:und|and)\b|[&,]|(?=\b{_PER}\b)")
+"""What separates the topics in “backup and power” or “memory per node”."""
 
 
 def topic_chapters(label: str) -> frozenset[str] | None:

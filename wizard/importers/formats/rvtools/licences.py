@@ -26,6 +26,7 @@ _EDITIONS: Final[dict[VmwareEdition, str]] = {
     "vvf": r"vsphere\b.*\bfoundation|\bvvf\b",
     "standard": r"\bstandard\b",
 }
+"""The edition in a product name, such as “vmware cloud foundation” or “vsphere 8 standard”."""
 _HYPERVISOR: Final = re.compile(r"vsphere|esx|cloud foundation")
 _OTHER_PRODUCT: Final = re.compile(r"vcenter|vsan|nsx|tanzu|evaluation")
 _MAX_CORES: Final = 10_000_000
