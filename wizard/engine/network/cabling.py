@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import combinations_with_replacement, groupby, product
+from itertools import chain, combinations_with_replacement, groupby, product
 from typing import NamedTuple, Self, get_args
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
@@ -15,7 +15,6 @@ from wizard.model.parts.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.parts.node_group import FASTER_PORT_TYPES, Cables, Cards, Connection
 from wizard.model.results.cabling import BMC_NETWORK, RedundancyScheme
 
-"""Network of the remote management ports: one per mainboard, connected if there is a management switch."""
 PEER_NETWORK = "peer"
 """Network of the cables between switches."""
 UPLINK_NETWORK = "uplink"
@@ -32,9 +31,9 @@ class _SlotUsage(NamedTuple):
 
     @classmethod
     def from_cards(cls, cards: tuple[Adapter, ...]) -> Self:
-        return cls(
-            sum(card.slots == ("pcie",) for card in cards), sum(card.slots == ("ocp",) for card in cards), len(cards)
-        )
+        only_pcie = sum(card.slots == ("pcie",) for card in cards)
+        only_ocp = sum(card.slots == ("ocp",) for card in cards)
+        return cls(only_pcie, only_ocp, total=len(cards))
 
     def fits_within(self, other: _SlotUsage) -> bool:
         """Return whether these cards fit wherever the other set does."""
@@ -56,7 +55,7 @@ class NetworkCards:
 
     def fit_in_slots(self, pcie: int, ocp: int) -> bool:
         """Return whether the cards fit in these free slots."""
-        return self.slots.fits_within(_SlotUsage(pcie, ocp, pcie + ocp))
+        return self.slots.fits_within(_SlotUsage(pcie, ocp, total=pcie + ocp))
 
 
 @dataclass(frozen=True, slots=True)
@@ -148,7 +147,10 @@ class CablingPlanner:
         best: Cabling | None = None
         for index, (ports, card_options) in enumerate(self._options):
             cards = next((option for option in card_options if option.fit_in_slots(pcie, ocp)), None)
-            if cards is None or (best is not None and self._shape.nodes * cards.cents >= best.cents):
+            if cards is None:
+                continue
+            card_cents = self._shape.nodes * cards.cents
+            if best is not None and card_cents >= best.cents:
                 continue
             if index not in self._shared_parts:
                 self._shared_parts[index] = _select_shared_parts(
@@ -157,7 +159,7 @@ class CablingPlanner:
             shared = self._shared_parts[index]
             if shared is None:
                 continue
-            cents = self._shape.nodes * cards.cents + shared.cents
+            cents = card_cents + shared.cents
             if best is None or cents < best.cents:
                 best = Cabling(ports, cards, shared.stacks, shared.cables, cents)
         return best
@@ -176,8 +178,9 @@ def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Cat
     port_types = set()
     for adapter in catalogue.adapters:
         ports = adapter.ports
-        has_speed = ports.gbps >= need.gbps if need.pin.gbps is None else ports.gbps == need.pin.gbps
-        if ports.medium != need.medium or not has_speed or need.connector not in (None, ports.connector):
+        if ports.medium != need.medium or need.connector not in (None, ports.connector):
+            continue
+        if not _has_required_speed(need, ports.gbps):
             continue
         if _is_port_compatible(need, ports.connector, existing_gbps, catalogue, ports.gbps):
             port_types.add(PortClass(ports.gbps, ports.connector))
@@ -189,6 +192,12 @@ def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Cat
     return [port_type for port_type in by_speed if port_type.gbps in speeds]
 
 
+def _has_required_speed(need: NetworkNeed, gbps: int) -> bool:
+    if need.pin.gbps is not None:
+        return gbps == need.pin.gbps
+    return gbps >= need.gbps
+
+
 def _is_port_compatible(need: NetworkNeed, connector: str, existing_gbps: int, catalogue: Catalogue, gbps: int) -> bool:
     if need.name == "backup" and need.backup_servers and gbps != need.gbps:
         return False
@@ -196,17 +205,23 @@ def _is_port_compatible(need: NetworkNeed, connector: str, existing_gbps: int, c
         case Fabric.LAN:
             # Copper ports negotiate down to the existing speed; a fast LAN is assumed to have the usual connector for
             # its speed. The VM network is planned on the LAN only if that has, or must provide, its speed.
-            lan_gbps = max(existing_gbps, need.pin.gbps or need.gbps) if need.name == "production" else existing_gbps
+            lan_gbps = existing_gbps
+            if need.name == "production":
+                lan_gbps = max(existing_gbps, need.pin.gbps or need.gbps)
             return connector in ("RJ45", need.connector) or gbps <= lan_gbps
         case Fabric.MANAGEMENT:
             return connector == "RJ45"
         case Fabric.PAIR:
-            return uses_existing_switches(need, gbps, existing_gbps) or any(
-                ports.connector == connector and ports.gbps == gbps
-                for switch in catalogue.switches
-                for ports in switch.ports
-            )
+            return uses_existing_switches(need, gbps, existing_gbps) or _has_switch_with(connector, gbps, catalogue)
     return True
+
+
+def _has_switch_with(connector: str, gbps: int, catalogue: Catalogue) -> bool:
+    for switch in catalogue.switches:
+        for ports in switch.ports:
+            if ports.connector == connector and ports.gbps == gbps:
+                return True
+    return False
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,11 +237,14 @@ def _select_shared_parts(
     shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int, switch_planner: SwitchPlanner
 ) -> _SharedParts | None:
     stacks = switch_planner.select_stacks(shape, ports, existing_gbps)
-    cables = None if stacks is None else _select_cables(shape, ports, stacks, switch_planner)
-    if stacks is None or cables is None:
+    if stacks is None:
         return None
-    cents = sum(stack.switch_count * stack.switch.cents for stack in stacks) + sum(cable.cents for cable in cables)
-    return _SharedParts(stacks, cables, cents)
+    cables = _select_cables(shape, ports, stacks, switch_planner)
+    if cables is None:
+        return None
+    switch_cents = sum(stack.switch_count * stack.switch.cents for stack in stacks)
+    cable_cents = sum(cable.cents for cable in cables)
+    return _SharedParts(stacks, cables, switch_cents + cable_cents)
 
 
 class CardSetCache:
@@ -240,20 +258,20 @@ class CardSetCache:
     def sets_for(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[NetworkCards, ...]:
         """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
         required: dict[PortClass, int] = {}
-        spread = set()
+        on_two_cards = set()
         for need, kind in _on_card_ports(ports):
             required[kind] = required.get(kind, 0) + need.links
             if need.pin.two_cards or need.separate_paths:
-                spread.add(kind)
+                on_two_cards.add(kind)
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
-        key = tuple((kind, count, kind in spread) for kind, count in required.items())
+        key = tuple((kind, count, kind in on_two_cards) for kind, count in required.items())
         if key not in self._cache:
-            self._cache[key] = tuple(self._undominated_sets(required, spread))
+            self._cache[key] = tuple(self._undominated_sets(required, on_two_cards))
         return self._cache[key]
 
-    def _undominated_sets(self, required: dict[PortClass, int], spread: set[PortClass]) -> Iterator[NetworkCards]:
+    def _undominated_sets(self, required: dict[PortClass, int], on_two_cards: set[PortClass]) -> Iterator[NetworkCards]:
         kept: list[_SlotUsage] = []
-        card_sets = _enumerate_card_sets(required, spread, self.slots, self.adapters)
+        card_sets = _enumerate_card_sets(required, on_two_cards, self.slots, self.adapters)
         for cards in sorted(card_sets, key=lambda option: option.cents):
             if not any(other.fits_within(cards.slots) for other in kept):
                 kept.append(cards.slots)
@@ -274,17 +292,19 @@ def _on_card_ports(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> Iterator
 
 
 def _enumerate_card_sets(
-    required: dict[PortClass, int], spread: set[PortClass], slots: int, adapters: tuple[Adapter, ...]
+    required: dict[PortClass, int], on_two_cards: set[PortClass], slots: int, adapters: tuple[Adapter, ...]
 ) -> Iterator[NetworkCards]:
-    groups = []
+    choices_per_port_type = []
     for kind, links in required.items():
         # A network survives a failed card only if its ports are on two.
-        fewest_cards = 2 if kind in spread else 1
-        groups.append(list(_card_combinations(kind, links, range(fewest_cards, slots + 1), adapters)))
-    for chosen in product(*groups):
-        cards = tuple(card for group in chosen for card in group)
+        fewest_cards = 2 if kind in on_two_cards else 1
+        card_counts = range(fewest_cards, slots + 1)
+        choices_per_port_type.append(list(_card_combinations(kind, links, card_counts, adapters)))
+    for chosen in product(*choices_per_port_type):
+        cards = tuple(chain.from_iterable(chosen))
         cents = sum(card.cents for card in cards)
-        yield NetworkCards(cards, cents, sum(card.lanes for card in cards), _SlotUsage.from_cards(cards))
+        lanes = sum(card.lanes for card in cards)
+        yield NetworkCards(cards, cents, lanes, _SlotUsage.from_cards(cards))
 
 
 def _card_combinations(
@@ -304,6 +324,7 @@ def _card_combinations(
             if is_even and sum(card.ports.count for card in cards) >= port_count:
                 any_sufficient = True
                 yield cards
+        # Once this many of the smallest card have enough ports, a larger set would only add a spare card.
         if any_sufficient and size * min((card.ports.count for card in matching), default=1) >= port_count:
             return
 
@@ -329,19 +350,20 @@ def _select_cables(
     switch_planner: SwitchPlanner,
 ) -> tuple[NetworkPurchase, ...] | None:
     """Return the cables by part: for every port, for remote management, and between the switches."""
-    counts: dict[str, dict[str, int]] = {}
+    counts_by_part: dict[str, dict[str, int]] = {}
     prices: dict[str, int] = {}
-    for kind, network, number in _required_cables(shape, ports, stacks, switch_planner):
+    for kind, network, count in _required_cables(shape, ports, stacks, switch_planner):
         cable = switch_planner.cable_for_port(kind)
         if cable is None:
             return None
         prices[cable.id] = cable.cents
-        networks = counts.setdefault(cable.id, {})
-        networks[network] = networks.get(network, 0) + number
-    return tuple(
-        NetworkPurchase(part, sum(networks.values()), tuple(networks), sum(networks.values()) * prices[part])
-        for part, networks in counts.items()
-    )
+        by_network = counts_by_part.setdefault(cable.id, {})
+        by_network[network] = by_network.get(network, 0) + count
+    purchases = []
+    for part, by_network in counts_by_part.items():
+        total = sum(by_network.values())
+        purchases.append(NetworkPurchase(part, count=total, networks=tuple(by_network), cents=total * prices[part]))
+    return tuple(purchases)
 
 
 def _required_cables(
@@ -350,10 +372,14 @@ def _required_cables(
     stacks: tuple[SwitchStack, ...],
     switch_planner: SwitchPlanner,
 ) -> Iterator[tuple[PortClass, str, int]]:
+    """Yield the port type, the network and the number of each kind of cable."""
     for need, kind in ports:
-        ends = shape.nodes * need.links
-        # A cable between two nodes uses a node port at both ends.
-        yield kind, need.name, ends // 2 if need.fabric in (Fabric.DIRECT, Fabric.MESH) else ends
+        node_ports = shape.nodes * need.links
+        if need.fabric in (Fabric.DIRECT, Fabric.MESH):
+            # A cable between two nodes uses a node port at both ends.
+            yield kind, need.name, node_ports // 2
+        else:
+            yield kind, need.name, node_ports
         if is_array_on_lan(need, stacks):
             yield kind, need.name, need.links * switch_planner.rules.whole("network.array_ports_per_switch")
     for stack in stacks:
@@ -361,8 +387,8 @@ def _required_cables(
             yield stack.kind, BMC_NETWORK, shape.nodes
         if stack.peer_port is not None and stack.inter_switch_cables:
             yield stack.peer_port, PEER_NETWORK, stack.sites * stack.inter_switch_cables
-        for target, number in stack.uplinks:
-            yield stack.kind, uplink_network_name(target), stack.switch_count * number
+        for target, per_switch in stack.uplinks:
+            yield stack.kind, uplink_network_name(target), stack.switch_count * per_switch
 
 
 def is_array_on_lan(need: NetworkNeed, stacks: tuple[SwitchStack, ...]) -> bool:

@@ -51,10 +51,13 @@ def calculate_contention(
     ----------
     Proxmox VE Administration Guide, Cluster Manager, Cluster Network and Migration Network.
     """
-    transfers = [] if source is None or source.remote else list(_backup_transfers(cluster, source, backup, ledger))
+    transfers: list[_BulkTransfer] = []
+    if source is not None and not source.remote:
+        transfers += _backup_transfers(cluster, source, backup, ledger)
     if cluster_traffic is not None:
         transfers += _rebuild_transfers(cluster, cluster_traffic)
-        transfers += tuple(_migration_transfers(cluster_traffic, transfers, ledger))
+        migrations = list(_migration_transfers(cluster_traffic, transfers, ledger))
+        transfers += migrations
     return tuple(_build_contention(transfer, cluster.shape, ledger) for transfer in transfers)
 
 
@@ -81,21 +84,22 @@ def _backup_transfers(
     }
     chunk_rule = "backup.rate_chunk_flash" if source.flash else "backup.rate_chunk_hdd"
     restore_rule = "backup.rate_restore_flash" if source.flash else "backup.rate_restore_hdd"
-    for cause, rate, minutes in (
-        ("backup", "backup.rate_ingest", None if backup is None else backup.backup_window_minutes),
-        ("restore", restore_rule, None if backup is None else backup.restore_all_minutes),
-    ):
-        rules = {"link_share": "backup.link_share", "rate": rate, "chunks": chunk_rule}
+    backup_minutes = None if backup is None else backup.backup_window_minutes
+    restore_minutes = None if backup is None else backup.restore_all_minutes
+    streams = (("backup", "backup.rate_ingest", backup_minutes), ("restore", restore_rule, restore_minutes))
+    for cause, rate_rule, minutes in streams:
+        rules = {"link_share": "backup.link_share", "rate": rate_rule, "chunks": chunk_rule}
         load = ledger.record_fraction(*_load_key_and_title(cause), STREAM_LOAD_FORMULA, "gbps", inputs, **rules)
         yield _BulkTransfer(network, source.gbps, (cause,), load, minutes)
 
 
 def _rebuild_transfers(cluster: ResolvedCluster, cluster_traffic: Traffic) -> Iterator[_BulkTransfer]:
+    load = cluster_traffic.rebuild_gbps
+    if load is None:
+        return
     for need, kind in cluster.network.ports:
-        if need.name in ("ceph", "replication") and cluster_traffic.rebuild_gbps is not None:
-            yield _BulkTransfer(
-                need.name, kind.gbps, ("rebuild",), cluster_traffic.rebuild_gbps, cluster_traffic.rebuild_minutes
-            )
+        if need.name in ("ceph", "replication"):
+            yield _BulkTransfer(need.name, kind.gbps, ("rebuild",), load, cluster_traffic.rebuild_minutes)
 
 
 def _migration_transfers(
@@ -113,16 +117,15 @@ def _migration_transfers(
         link_share="network.link_share",
     )
     yield _BulkTransfer(network, gbps, ("migration",), load, cluster_traffic.evacuation_minutes)
-    if heaviest := max(
-        (transfer for transfer in others if transfer.network == network),
-        key=lambda transfer: transfer.load,
-        default=None,
-    ):
-        causes = (*heaviest.causes, "migration")
-        combined = ledger.record_fraction(
-            *_load_key_and_title(*causes), "sum(loads)", "gbps", {"loads": ([heaviest.load, load], "gbps")}
-        )
-        yield _BulkTransfer(network, gbps, causes, combined, None)
+    on_same_network = [transfer for transfer in others if transfer.network == network]
+    if not on_same_network:
+        return
+    heaviest = max(on_same_network, key=lambda transfer: transfer.load)
+    causes = (*heaviest.causes, "migration")
+    combined = ledger.record_fraction(
+        *_load_key_and_title(*causes), "sum(loads)", "gbps", {"loads": ([heaviest.load, load], "gbps")}
+    )
+    yield _BulkTransfer(network, gbps, causes, combined, minutes=None)
 
 
 def _build_contention(transfer: _BulkTransfer, shape: Shape, ledger: Ledger) -> Contention:
@@ -134,26 +137,28 @@ def _build_contention(transfer: _BulkTransfer, shape: Shape, ledger: Ledger) -> 
         {"gbps": (transfer.gbps, "gbps"), "load": (transfer.load, "gbps")},
     )
     return Contention(
-        transfer.network,
-        transfer.gbps,
-        transfer.causes,
-        _steady_traffic(transfer.network, shape),
-        transfer.load,
-        remaining,
-        transfer.minutes,
+        network=transfer.network,
+        gbps=transfer.gbps,
+        causes=transfer.causes,
+        others=_steady_traffic(transfer.network, shape),
+        load_gbps=transfer.load,
+        left_gbps=remaining,
+        minutes=transfer.minutes,
     )
 
 
 def _steady_traffic(network: str, shape: Shape) -> tuple[str, ...]:
     """Return the kinds of traffic that a network carries continuously."""
+    if network == "replication":
+        return ("replication",)
     if network not in ("production", UPLINK_NETWORK):
-        return ("replication" if network == "replication" else "disks",)
-    carried = {
-        "guests": True,
-        "management": shape.find_network("management") is None,
-        "corosync": network == "production" and shape.nodes > 1,
-    }
-    return tuple(name for name, present in carried.items() if present)
+        return ("disks",)
+    carried = ["guests"]
+    if shape.find_network("management") is None:
+        carried.append("management")
+    if network == "production" and shape.nodes > 1:
+        carried.append("corosync")
+    return tuple(carried)
 
 
 def check_bandwidth_contention(rows: Sequence[Contention], context: Context) -> Iterator[Finding]:

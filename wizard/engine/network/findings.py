@@ -33,7 +33,8 @@ def check_production_speed(cluster: ResolvedCluster, context: Context) -> Iterat
     gbps = next(kind.gbps for need, kind in cluster.network.ports if need.name == "production")
     if cluster.network.stack_for("production") is None and context.answers.switch_gbps_stated is not None:
         gbps = min(gbps, cluster.network.lan_gbps)
-    if gbps < (needed := standard_limits(context.answers, context.rules, "economy").vm_gbps):
+    needed = standard_limits(context.answers, context.rules, "economy").vm_gbps
+    if gbps < needed:
         text = Text("The VM network runs at only {gbps} Gbit/s; this workload needs {needed}.")
         yield context.finding(Level.WARNING, "network.production_links", text.filled(gbps=gbps, needed=needed))
 
@@ -41,12 +42,12 @@ def check_production_speed(cluster: ResolvedCluster, context: Context) -> Iterat
 def check_uplinks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the ports that new switches need on other equipment."""
     for stack in cluster.network.stacks:
-        for target, number in stack.uplinks:
+        for target, per_switch in stack.uplinks:
             if target == "lan":
                 continue  # reported with the other ports that the existing network must have free
             rule = "network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"
             if cluster.hardware.array is None:
-                yield context.finding(Level.ADVICE, rule, _describe_uplinks(stack, target, number))
+                yield context.finding(Level.ADVICE, rule, _describe_uplinks(stack, target, per_switch))
             if target != "site":
                 yield from _check_storage_uplink(stack, target, rule, context)
 
@@ -126,15 +127,19 @@ def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Itera
     """Warn of requested separate networks that the nodes have no ports for."""
     answers = context.answers
     backup = cluster.backup
-    requested = {
-        "management": answers.management_network,
-        "backup": answers.backup.own_network and answers.has_backup and not (backup and backup.remote),
-    }
+    requested = []
+    if answers.management_network:
+        requested.append("management")
+    is_backup_remote = backup is not None and backup.remote
+    if answers.backup.own_network and answers.has_backup and not is_backup_remote:
+        requested.append("backup")
     is_new = not any(group.owned for group in cluster.hardware.groups)
     if answers.new_switches and is_new and cluster.network.stack_for("production") is None:
         text = Text("New switches for the VM network were requested but are not included.")
         yield context.omission("network.production_gbps/no-new-switches", text)
-    for name in (name for name, wanted in requested.items() if wanted and cluster.shape.find_network(name) is None):
+    for name in requested:
+        if cluster.shape.find_network(name) is not None:
+            continue
         if name == "backup" and (backup is None or backup.server is None):
             text = Text("The backup network is not included: it is planned only together with a backup server.")
             yield context.omission("backup.links", text)

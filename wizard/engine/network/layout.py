@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import chain
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.switching import stack_layouts, stack_request
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
+from wizard.model.parts.catalogue import Switch
 from wizard.model.parts.configuration import SwitchSet
 from wizard.model.parts.node_group import NodeGroup
+from wizard.model.parts.servers import Server
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.units import floor_exact
+from wizard.model.values.units import Exact, floor_exact
 
 NODE_STORAGE_NETWORKS = ("ceph", "replication")
 """The networks over which nodes exchange the data on their own drives."""
@@ -28,8 +31,14 @@ def min_storage_gbps(need: NetworkNeed, rules: Rulebook) -> int:
 
 def with_installed_links(need: NetworkNeed, groups: Sequence[NodeGroup]) -> NetworkNeed:
     """Return a switched network with more links per node if all nodes have more."""
-    links = min(sum(connection.count for connection in group.connections_to(need.name)) for group in groups)
-    return replace(need, links=links) if links > need.links and need.fabric not in POINT_TO_POINT else need
+    links = min(_count_links(group, need.name) for group in groups)
+    if links > need.links and need.fabric not in POINT_TO_POINT:
+        return replace(need, links=links)
+    return need
+
+
+def _count_links(group: NodeGroup, network: str) -> int:
+    return sum(connection.count for connection in group.connections_to(network))
 
 
 def resolve_network(
@@ -38,27 +47,33 @@ def resolve_network(
     """Return the networks of a cluster. Switches that lack the required ports are left out."""
     lan_gbps = _lan_gbps(groups, context)
     links = tuple(machine_links(group, shape.networks, lan_gbps, context.rules) for group in groups)
-    ports = tuple(
-        (need, min((link for group in links for link in group[index]), key=_slowest_first))
-        for index, need in enumerate(shape.networks)
-    )
+    slowest_ports = []
+    for index, need in enumerate(shape.networks):
+        links_in_network = chain.from_iterable(group_links[index] for group_links in links)
+        slowest_ports.append((need, min(links_in_network, key=_slowest_first)))
     stacks: list[SwitchStack] = []
+    served: set[str] = set()
     for switch_set in switch_sets:
-        taken = {name for stack in stacks for name in stack.networks}
         needs = [
             need
             for need in shape.networks
-            if need.name in switch_set.networks and need.name not in taken and need.fabric not in POINT_TO_POINT
+            if need.name in switch_set.networks and need.name not in served and need.fabric not in POINT_TO_POINT
         ]
-        if needs and (stack := _arrange_switches(switch_set, needs, shape, groups, context.rules)) is not None:
+        if not needs:
+            continue
+        stack = _arrange_switches(switch_set, needs, shape, groups, context.rules)
+        if stack is not None:
             stacks.append(stack)
-    return ClusterNetwork(ports, tuple(stacks), links, lan_gbps)
+            served.update(stack.networks)
+    return ClusterNetwork(tuple(slowest_ports), tuple(stacks), links, lan_gbps)
 
 
 def planned_lan_gbps(context: Context) -> int:
     """Return the speed of the customer's switches; if unknown, the speed that the standard plans for the VMs."""
     stated = context.answers.switch_gbps_stated
-    return enforced_limits(context.answers, context.rules).vm_gbps if stated is None else max(1, floor_exact(stated))
+    if stated is None:
+        return enforced_limits(context.answers, context.rules).vm_gbps
+    return max(1, floor_exact(stated))
 
 
 def _slowest_first(link: PortClass) -> tuple[int, bool]:
@@ -69,9 +84,14 @@ def _lan_gbps(groups: Sequence[NodeGroup], context: Context) -> int:
     servers = [group.server for group in groups if group.server is not None]
     if context.answers.switch_gbps_stated is not None or not servers:
         return max(1, floor_exact(context.answers.switch_gbps))
-    unknown = context.rules("network.ceph_gbps_minimum")
-    fastest = max(max((ports.gbps for ports in server.ports), default=unknown) for server in servers)
-    return max(1, floor_exact(fastest))
+    assumed_gbps = context.rules("network.ceph_gbps_minimum")
+    fastest = max(_fastest_port_gbps(server, assumed_gbps) for server in servers)
+    return max(1, fastest)
+
+
+def _fastest_port_gbps(server: Server, assumed_gbps: Exact | int) -> int:
+    """Return the speed of a server's fastest ports, or ``assumed_gbps`` if its ports are unknown."""
+    return floor_exact(max((ports.gbps for ports in server.ports), default=assumed_gbps))
 
 
 def machine_links(
@@ -82,20 +102,35 @@ def machine_links(
     Links that the configuration does not list come first: they are assumed to use an existing server's own ports. The
     most demanding network chooses among these first.
     """
-    ports = () if group.server is None else group.server.ports
-    free = sorted(floor_exact(port.gbps) for port in ports for _ in range(port.count))
+    free_speeds = _server_port_speeds(group)
     links: dict[str, tuple[PortClass, ...]] = {}
     for need in sorted(needs, key=lambda need: -need.gbps):
-        listed = [
-            PortClass(connection.gbps, connection.connector)
-            for connection in group.connections_to(need.name)
-            for _ in range(connection.count)
-        ]
-        if (unlisted := need.links - len(listed)) > 0:
-            gbps = _own_port_gbps(group, need, _take_ports(free, need, unlisted), lan_gbps, rules)
-            listed = [PortClass(gbps, None)] * unlisted + listed
-        links[need.name] = tuple(listed[: need.links])
+        kinds = _listed_links(group, need.name)
+        unlisted = need.links - len(kinds)
+        if unlisted > 0:
+            port_gbps = _take_ports(free_speeds, need, unlisted)
+            gbps = _own_port_gbps(group, need, port_gbps, lan_gbps, rules)
+            kinds = [PortClass(gbps, None)] * unlisted + kinds
+        links[need.name] = tuple(kinds[: need.links])
     return tuple(links[need.name] for need in needs)
+
+
+def _server_port_speeds(group: NodeGroup) -> list[int]:
+    """Return the speed of each of an existing server's own ports, in ascending order."""
+    if group.server is None:
+        return []
+    speeds: list[int] = []
+    for ports in group.server.ports:
+        speeds += [floor_exact(ports.gbps)] * ports.count
+    return sorted(speeds)
+
+
+def _listed_links(group: NodeGroup, network: str) -> list[PortClass]:
+    """Return the type of each link that the configuration lists for a machine in a network."""
+    links: list[PortClass] = []
+    for connection in group.connections_to(network):
+        links += [PortClass(connection.gbps, connection.connector)] * connection.count
+    return links
 
 
 def _take_ports(free: list[int], need: NetworkNeed, count: int) -> int:
@@ -105,7 +140,8 @@ def _take_ports(free: list[int], need: NetworkNeed, count: int) -> int:
     """
     if len(free) < count or need.medium != "ethernet":
         return 0
-    taken = slice(-count, None) if need.gbps > 1 else slice(count)
+    carries_data = need.gbps > 1
+    taken = slice(-count, None) if carries_data else slice(count)
     gbps = free[taken][0]
     del free[taken]
     return gbps
@@ -115,12 +151,14 @@ def _own_port_gbps(group: NodeGroup, need: NetworkNeed, port_gbps: int, lan_gbps
     """Return the speed of an existing server's ports in a network; above the need, as far as the switches allow."""
     if group.server is None or need.medium != "ethernet":
         return need.gbps
-    unknown = min_storage_gbps(need, rules) if need.name in NODE_STORAGE_NETWORKS else lan_gbps
-    fastest = floor_exact(max((ports.gbps for ports in group.server.ports), default=unknown))
+    assumed_gbps = min_storage_gbps(need, rules) if need.name in NODE_STORAGE_NETWORKS else lan_gbps
+    fastest = _fastest_port_gbps(group.server, assumed_gbps)
     if not port_gbps and need.gbps > 1 and group.server.ports:  # it shares the fastest ports with another network
         port_gbps = fastest
-    limit = port_gbps if need.fabric in POINT_TO_POINT else lan_gbps
-    return max(1, min(need.gbps, fastest), min(port_gbps, limit, rules.whole("network.existing_port_gbps_maximum")))
+    other_end_gbps = port_gbps if need.fabric in POINT_TO_POINT else lan_gbps
+    up_to_need = min(need.gbps, fastest)
+    usable = min(port_gbps, other_end_gbps, rules.whole("network.existing_port_gbps_maximum"))
+    return max(1, up_to_need, usable)
 
 
 def _arrange_switches(
@@ -128,12 +166,26 @@ def _arrange_switches(
 ) -> SwitchStack | None:
     """Return the arrangement that the nodes need of a set's switch model, preferring the stored peer links."""
     switch = switch_set.model
-    connections = (connection for group in groups for connection in group.connections_to(needs[0].name))
-    listed = [PortClass(connection.gbps, connection.connector) for connection in connections if connection.connector]
-    if not listed and not switch.ports:
+    kind = _node_port_type(groups, needs[0].name, switch)
+    if kind is None:
         return None
-    main_ports = switch.main_ports
-    kind = listed[0] if listed or main_ports is None else PortClass(main_ports.gbps, main_ports.connector)
-    peer_port = PortClass(switch_set.peer_gbps or 0, switch_set.peer_connector)
+    stored_peer_port = PortClass(switch_set.peer_gbps or 0, switch_set.peer_connector)
+
+    def preference(stack: SwitchStack) -> tuple[bool, int]:
+        changes_peer_port = stack.peer_port not in (None, stored_peer_port)
+        return changes_peer_port, stack.sets
+
     layouts = stack_layouts(stack_request(shape, kind, needs, rules), switch)
-    return min(layouts, key=lambda stack: (stack.peer_port not in (None, peer_port), stack.sets), default=None)
+    return min(layouts, key=preference, default=None)
+
+
+def _node_port_type(groups: Sequence[NodeGroup], network: str, switch: Switch) -> PortClass | None:
+    """Return the type of the nodes' first link that names a connector, or else that of the switch's main ports."""
+    for group in groups:
+        for connection in group.connections_to(network):
+            if connection.connector:
+                return PortClass(connection.gbps, connection.connector)
+    main_ports = switch.main_ports
+    if main_ports is None:
+        return None
+    return PortClass(main_ports.gbps, main_ports.connector)

@@ -18,7 +18,7 @@ def diagram_links(runs: Sequence[CableRun], qdevice: bool = False) -> tuple[Diag
     has no cable on the bill.
     """
     counts = Counter(((run.start.device, run.end.device), run.network, run.gbps) for run in runs)
-    result = [DiagramLink(ends, network, count, gbps) for (ends, network, gbps), count in counts.items()]
-    if qdevice and not any(_QDEVICE in link.ends for link in result):
-        result.append(DiagramLink((_QDEVICE, "lan"), _QDEVICE, 1, 1))
-    return tuple(result)
+    links = [DiagramLink(ends, network, count, gbps) for (ends, network, gbps), count in counts.items()]
+    if qdevice and not any(_QDEVICE in link.ends for link in links):
+        links.append(DiagramLink(ends=(_QDEVICE, "lan"), network=_QDEVICE, count=1, gbps=1))
+    return tuple(links)

@@ -42,7 +42,9 @@ class _NodePortAllocator:
 
     def __init__(self, device: str, cards: Sequence[Cards]) -> None:
         self.device = device
-        self.cards = [card for card in cards for _ in range(card.count)]
+        self.cards: list[Cards] = []
+        for card in cards:
+            self.cards += [card] * card.count
         self.used = [0] * len(self.cards)
 
     def allocate(self, kind: PortClass, network: str) -> PortEnd:
@@ -57,11 +59,15 @@ class _NodePortAllocator:
         ]
         if not fitting:
             return PortEnd(self.device)
-        index = max(
-            fitting, key=lambda n: (bool(self.cards[n].network), self.cards[n].part.ports.count - self.used[n], -n)
-        )
+        index = max(fitting, key=self._preference)
         self.used[index] += 1
-        return PortEnd(self.device, index + 1, self.used[index])
+        return PortEnd(self.device, card=index + 1, port=self.used[index])
+
+    def _preference(self, index: int) -> tuple[bool, int, int]:
+        """Rank a card: first one that is reserved for the network, then by free ports, then the earlier one."""
+        card = self.cards[index]
+        free_ports = card.part.ports.count - self.used[index]
+        return bool(card.network), free_ports, -index
 
 
 class _SwitchPortAllocator:
@@ -78,11 +84,11 @@ class _SwitchPortAllocator:
 
     def allocate_first(self, kind: PortClass) -> PortEnd:
         """Allocate the first free port of a type."""
-        return PortEnd(self.device, None, self.free[kind].pop(0))
+        return PortEnd(self.device, port=self.free[kind].pop(0))
 
     def allocate_last(self, kind: PortClass) -> PortEnd:
         """Allocate the last free port of a type."""
-        return PortEnd(self.device, None, self.free[kind].pop())
+        return PortEnd(self.device, port=self.free[kind].pop())
 
 
 class _StackPortAllocator:
@@ -110,7 +116,8 @@ def cluster_site_names(cluster: ResolvedCluster, context: Context) -> tuple[str 
     """Return the name of each site of a cluster's nodes."""
     if cluster.shape.sites == 1:
         return (context.answers.sites[0].name or None,)
-    return tuple(name or None for name in dict.fromkeys(group.site for group, _ in cluster.groups))
+    names = dict.fromkeys(group.site for group, _ in cluster.groups)
+    return tuple(name or None for name in names)
 
 
 _NodeCards = tuple[tuple[int, tuple[Cards, ...]], ...]
@@ -123,8 +130,9 @@ _LINKS_CACHE = EqualityCache[tuple[_NodeCards, ClusterNetwork, tuple[str | None,
 def cluster_links(cluster: ResolvedCluster, context: Context) -> tuple[Link, ...]:
     """Return the links of a cluster's nodes by number, then those of its switches and storage system."""
     sites = cluster_site_names(cluster, context)
-    key = (tuple((group.count, group.cards) for group, _ in cluster.groups), cluster.network, sites)
-    links = _LINKS_CACHE.get_or_compute(key, lambda: tuple(_node_and_switch_links(*key)))
+    cards = tuple((group.count, group.cards) for group, _ in cluster.groups)
+    key = (cards, cluster.network, sites)
+    links = _LINKS_CACHE.get_or_compute(key, lambda: tuple(_node_and_switch_links(cards, cluster.network, sites)))
     return (*links, *_array_links(cluster.network, sites[0], context))
 
 
@@ -134,27 +142,33 @@ class _CabledNode(NamedTuple):
     """The type of each link, by network."""
 
 
+def _cabled_nodes(cards: _NodeCards, network: ClusterNetwork) -> list[_CabledNode]:
+    nodes: list[_CabledNode] = []
+    for (count, group_cards), links in zip(cards, network.links, strict=True):
+        for _ in range(count):
+            name = f"node-{len(nodes) + 1}"
+            nodes.append(_CabledNode(_NodePortAllocator(name, group_cards), links))
+    return nodes
+
+
 def _node_and_switch_links(cards: _NodeCards, network: ClusterNetwork, sites: Sequence[str | None]) -> Iterator[Link]:
-    per_node = [
-        pair for (count, own), links in zip(cards, network.links, strict=True) for pair in [(own, links)] * count
-    ]
-    nodes = [
-        _CabledNode(_NodePortAllocator(f"node-{n}", own), links) for n, (own, links) in enumerate(per_node, start=1)
-    ]
+    nodes = _cabled_nodes(cards, network)
     allocators = {stack.networks: _StackPortAllocator(stack, network.switch_names(stack)) for stack in network.stacks}
     for index, node in enumerate(nodes):
         site, position = divmod(index, len(nodes) // len(sites))
-        for number, (need, _) in enumerate(network.ports):
+        for network_index, (need, _) in enumerate(network.ports):
             if need.fabric in POINT_TO_POINT:
-                yield from _direct_links(nodes, index, number, need, sites[site])
+                yield from _direct_links(nodes, index, network_index, need, sites[site])
                 continue
             stack = network.stack_for(need.name)
-            for path, kind in enumerate(node.links[number], start=1):
-                end = PortEnd("array" if need.fabric is Fabric.ARRAY else "lan", path=path)
-                if stack is not None:
-                    end = allocators[stack.networks].allocate(site, position, stack.kind)
+            for path, kind in enumerate(node.links[network_index], start=1):
                 start = node.ports.allocate(kind, need.name)
-                yield Link(need.name, kind if stack is None else stack.kind, start, end, sites[site])
+                if stack is None:
+                    end = PortEnd("array" if need.fabric is Fabric.ARRAY else "lan", path=path)
+                    yield Link(need.name, kind, start, end, sites[site])
+                else:
+                    end = allocators[stack.networks].allocate(site, position, stack.kind)
+                    yield Link(need.name, stack.kind, start, end, sites[site])
         for stack in network.stacks:
             if stack.fabric is Fabric.MANAGEMENT:
                 end = allocators[stack.networks].allocate(site, position, stack.kind)
@@ -165,18 +179,23 @@ def _node_and_switch_links(cards: _NodeCards, network: ClusterNetwork, sites: Se
 
 
 def _direct_links(
-    nodes: Sequence[_CabledNode], index: int, network: int, need: NetworkNeed, site: str | None
+    nodes: Sequence[_CabledNode], index: int, network_index: int, need: NetworkNeed, site: str | None
 ) -> Iterator[Link]:
     """Yield the direct cables from a node to those with higher numbers. A new port at either end needs a new cable."""
     node = nodes[index]
-    others = [number for number in range(len(nodes)) if number != index]
-    for link, kind in enumerate(node.links[network]):
-        other = others[link % len(others)]
-        if other > index:
-            other_kind = nodes[other].links[network][link if need.fabric is Fabric.DIRECT else index]
-            end = nodes[other].ports.allocate(other_kind, need.name)
-            start = node.ports.allocate(kind, need.name)
-            yield Link(need.name, kind if kind.connector else other_kind, start, end, site)
+    other_indexes = [number for number in range(len(nodes)) if number != index]
+    for link, kind in enumerate(node.links[network_index]):
+        other_index = other_indexes[link % len(other_indexes)]
+        if other_index < index:
+            continue
+        other = nodes[other_index]
+        # In a mesh, a node's links lead to the other nodes in their order.
+        other_link = link if need.fabric is Fabric.DIRECT else index
+        other_kind = other.links[network_index][other_link]
+        end = other.ports.allocate(other_kind, need.name)
+        start = node.ports.allocate(kind, need.name)
+        cable_kind = kind if kind.connector else other_kind
+        yield Link(need.name, cable_kind, start, end, site)
 
 
 def _inter_switch_links(allocator: _StackPortAllocator, sites: Sequence[str | None]) -> Iterator[Link]:
@@ -189,8 +208,9 @@ def _inter_switch_links(allocator: _StackPortAllocator, sites: Sequence[str | No
         for set_index in range(stack.sets):
             switches = allocator.switch_set(site, set_index)
             pairs = [(switches[0], switches[-1])] * stack.peer_links
-            if set_index:
-                pairs += zip(allocator.switch_set(site, set_index - 1), switches, strict=True)
+            if set_index > 0:
+                previous_switches = allocator.switch_set(site, set_index - 1)
+                pairs += zip(previous_switches, switches, strict=True)
             for first, second in pairs:
                 yield Link(PEER_NETWORK, peer, first.allocate_last(peer), second.allocate_last(peer), sites[site])
 
@@ -202,8 +222,10 @@ def _uplinks(allocator: _StackPortAllocator, sites: Sequence[str | None]) -> Ite
         for index, switch in enumerate(allocator.switches):
             site = sites[index // (stack.sets * stack.width)]
             for port in range(per_switch):
-                end = PortEnd(target, path=1 + (port if target == "array" else index % stack.width))
-                yield Link(uplink_network_name(target), stack.kind, switch.allocate_first(stack.kind), end, site)
+                path_index = port if target == "array" else index % stack.width
+                start = switch.allocate_first(stack.kind)
+                end = PortEnd(target, path=path_index + 1)
+                yield Link(uplink_network_name(target), stack.kind, start, end, site)
 
 
 def _array_links(network: ClusterNetwork, site: str | None, context: Context) -> Iterator[Link]:
@@ -213,8 +235,9 @@ def _array_links(network: ClusterNetwork, site: str | None, context: Context) ->
         if not is_array_on_lan(need, network.stacks):
             continue
         for number in range(need.links * controllers):
-            ends = (PortEnd("array", path=number + 1), PortEnd("lan", path=1 + number % need.links))
-            yield Link(need.name, PortClass(need.gbps, need.connector), *ends, site)
+            start = PortEnd("array", path=number + 1)
+            end = PortEnd("lan", path=1 + number % need.links)
+            yield Link(need.name, PortClass(need.gbps, need.connector), start, end, site)
 
 
 def find_cable(kind: PortClass, cables: Iterable[Cables]) -> Cable | None:
@@ -227,14 +250,19 @@ def find_cable(kind: PortClass, cables: Iterable[Cables]) -> Cable | None:
 
 def _as_runs(links: Iterable[Link], cables: Sequence[Cables]) -> Iterator[CableRun]:
     """Yield an unnumbered run for each link; one that none of the cables fits has no part."""
-    known: dict[PortClass, tuple[str, Text]] = {}
+    cable_by_kind: dict[PortClass, tuple[str, Text]] = {}
     for network, kind, start, end, site in links:
-        if kind not in known:
-            cable = find_cable(kind, cables)
-            known[kind] = (
-                ("", Text("")) if cable is None else (cable.id, Text("{name:part}", name=short_part_name(cable)))
-            )
-        yield CableRun(0, network, kind.gbps, *known[kind], start, end, site)
+        if kind not in cable_by_kind:
+            cable_by_kind[kind] = _cable_id_and_name(kind, cables)
+        part, name = cable_by_kind[kind]
+        yield CableRun(number=0, network=network, gbps=kind.gbps, part=part, text=name, start=start, end=end, site=site)
+
+
+def _cable_id_and_name(kind: PortClass, cables: Sequence[Cables]) -> tuple[str, Text]:
+    cable = find_cable(kind, cables)
+    if cable is None:
+        return "", Text("")
+    return cable.id, Text("{name:part}", name=short_part_name(cable))
 
 
 def _standalone_runs(
@@ -251,8 +279,10 @@ def _standalone_runs(
         for path, kind in enumerate(kinds, start=1):
             link = Link(network, kind, ports.allocate(kind, network), PortEnd("lan", path=path), site)
             (run,) = _as_runs([link], machine.cables)
-            # Copper ports adapt to a slower switch.
-            yield replace(run, gbps=min(run.gbps, lan_gbps)) if kind.connector == "RJ45" else run
+            if kind.connector == "RJ45":
+                # Copper ports adapt to a slower switch.
+                run = replace(run, gbps=min(run.gbps, lan_gbps))
+            yield run
 
 
 def cluster_cable_runs(
@@ -260,23 +290,30 @@ def cluster_cable_runs(
 ) -> list[CableRun]:
     """Return the unnumbered runs of a cluster, its tie-breaker and the backup servers on its switches."""
     runs = list(_as_runs(cluster_links(cluster, context), cluster.hardware.cables))
-    if cluster.shape.tie_breaker and (machine := cluster.hardware.tie_breaker) is not None:
+    machine = cluster.hardware.tie_breaker
+    if cluster.shape.tie_breaker and machine is not None:
         needs = tie_breaker_networks(context)
         kinds = machine_links(machine, needs, cluster.network.lan_gbps, context.rules)
         links = zip((need.name for need in needs), kinds, strict=True)
         runs += _standalone_runs("tie-breaker", machine, links, witness_location(context), context)
-    if backup is not None and (stack := cluster.network.backup_stack) is not None:
+    if backup is None:
+        return runs
+    stack = cluster.network.backup_stack
+    if stack is not None:
         allocator = _StackPortAllocator(stack, cluster.network.switch_names(stack))
-        sites = stack.sites if cluster.backup is None or not cluster.backup.is_copy_remote else 1
+        is_copy_remote = cluster.backup is not None and cluster.backup.is_copy_remote
+        sites = 1 if is_copy_remote else stack.sites
         sites = min(sites, backup.equal_locations)  # other off-site servers have ports for the customer's switches
-        runs += tuple(_as_runs(_backup_network_links(backup, allocator, sites, runs, context), backup.servers.cables))
+        backup_links = list(_backup_network_links(backup, allocator, sites, runs, context))
+        runs += _as_runs(backup_links, backup.servers.cables)
     return runs
 
 
 def _backup_server_devices(backup: BackupConfiguration) -> Iterator[tuple[str, BackupMachine]]:
     """Yield each backup server with its device name."""
     for number, machine in enumerate(backup.machines(), start=1):
-        yield "backup" if backup.server_count == 1 else f"backup-{number}", machine
+        device = "backup" if backup.server_count == 1 else f"backup-{number}"
+        yield device, machine
 
 
 def _backup_network_links(
@@ -288,14 +325,19 @@ def _backup_network_links(
 ) -> Iterator[Link]:
     """Yield the links of the backup servers at the first ``sites`` locations to the new switches there."""
     stack = allocator.stack
-    used_ports = {end for run in other_runs for end in (run.start, run.end)}
-    for device, (site_index, build, _) in _backup_server_devices(backup):
-        server = _NodePortAllocator(device, build.cards)
-        site = backup_location(site_index, context)
-        for link in range(context.rules.whole("backup.links") if site_index < sites else 0):
-            switch = allocator.switch_set(site_index, 0)[link % stack.width]
-            while (end := switch.allocate_first(stack.kind)) in used_ports:
-                continue
+    used_ports: set[PortEnd] = set()
+    for run in other_runs:
+        used_ports.update((run.start, run.end))
+    for device, machine in _backup_server_devices(backup):
+        if machine.location >= sites:
+            continue
+        server = _NodePortAllocator(device, machine.build.cards)
+        site = backup_location(machine.location, context)
+        for link in range(context.rules.whole("backup.links")):
+            switch = allocator.switch_set(machine.location, 0)[link % stack.width]
+            end = switch.allocate_first(stack.kind)
+            while end in used_ports:
+                end = switch.allocate_first(stack.kind)
             yield Link("backup", stack.kind, server.allocate(stack.kind, "backup"), end, site)
 
 
@@ -307,13 +349,18 @@ def auxiliary_cable_runs(
         site = qdevice_location(configuration, context)
         link = Link("qdevice", qdevice_port(context), PortEnd("qdevice", port=1), PortEnd("lan", path=1), site)
         yield from _as_runs([link], [configuration.quorum_cable])
-    if (backup := configuration.backup) is None:
+    backup = configuration.backup
+    if backup is None:
         return
-    devices = {run.start.device for run in cabled}
-    for device, (location, build, _) in _backup_server_devices(backup):
-        if device not in devices:
-            links = [(one.network, [PortClass(one.gbps, one.connector)] * one.count) for one in build.connections]
-            yield from _standalone_runs(device, build, links, backup_location(location, context), context)
+    cabled_devices = {run.start.device for run in cabled}
+    for device, machine in _backup_server_devices(backup):
+        if device in cabled_devices:
+            continue
+        links = []
+        for connection in machine.build.connections:
+            kind = PortClass(connection.gbps, connection.connector)
+            links.append((connection.network, [kind] * connection.count))
+        yield from _standalone_runs(device, machine.build, links, backup_location(machine.location, context), context)
 
 
 class CablingTable(NamedTuple):
@@ -330,5 +377,6 @@ def number_runs(runs: Iterable[CableRun]) -> CablingTable:
         CableRun(number, run.network, run.gbps, run.part, run.text, run.start, run.end, run.site)
         for number, run in enumerate(ordered, start=1)
     )
-    known = sum(bool(run.part) for run in ordered)
-    return CablingTable(numbered[:known], numbered[known:])
+    with_cable = tuple(run for run in numbered if run.part)
+    assumed = tuple(run for run in numbered if not run.part)
+    return CablingTable(with_cable, assumed)

@@ -18,6 +18,7 @@ BONDED_NETWORKS = ("production", "ceph", "replication", "storage")
 def with_planned_networks(shapes: Iterable[Shape], context: Context, backup_servers: int = 0) -> Iterator[Shape]:
     """Yield the shapes with networks that meet the limits, and switch ports for this many backup servers."""
     for shape in shapes:
+        # The VM network is the first of every shape.
         needs = (_plan_production(shape, context, backup_servers), *shape.networks[1:])
         yield replace(shape, networks=tuple(_within_limits(need, shape, context) for need in needs))
 
@@ -31,7 +32,8 @@ def _plan_production(shape: Shape, context: Context, backup_servers: int) -> Net
     answers = context.answers
     gbps = context.limits.vm_gbps
     has_storage_switches = any(need.fabric is Fabric.PAIR and need.name != "backup" for need in shape.networks[1:])
-    is_too_slow = answers.switch_gbps_stated is not None and 1 < gbps > answers.switch_gbps_stated
+    stated_gbps = answers.switch_gbps_stated
+    is_too_slow = stated_gbps is not None and gbps > 1 and gbps > stated_gbps
     on_lan = not (has_storage_switches or is_too_slow or answers.new_switches)
     need = production_network(context, Fabric.LAN if on_lan else Fabric.PAIR)
     servers = 0 if on_lan or shape.find_network("backup") else backup_servers
@@ -41,11 +43,15 @@ def _plan_production(shape: Shape, context: Context, backup_servers: int) -> Net
 
 def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> NetworkNeed:
     limits = context.limits
-    is_bonded = need.name in BONDED_NETWORKS and need.links > 1 and need.fabric not in POINT_TO_POINT
-    two_cards = limits.two_cards and is_bonded and shape.nodes > 1
     if need.fabric is Fabric.MESH:
         two_cards = limits.two_mesh_cards and need.links > 1
-    pin = need.pin._replace(data_centre=limits.data_centre_switches and need.fabric is Fabric.PAIR, two_cards=two_cards)
-    if need.name == CEPH_NETWORK and (gbps := planned_ceph_gbps(shape, context)) is not None:
-        return replace(need, pin=pin, gbps=gbps)
+    else:
+        is_bonded = need.name in BONDED_NETWORKS and need.links > 1 and need.fabric not in POINT_TO_POINT
+        two_cards = limits.two_cards and is_bonded and shape.nodes > 1
+    data_centre = limits.data_centre_switches and need.fabric is Fabric.PAIR
+    pin = need.pin._replace(data_centre=data_centre, two_cards=two_cards)
+    if need.name == CEPH_NETWORK:
+        gbps = planned_ceph_gbps(shape, context)
+        if gbps is not None:
+            return replace(need, pin=pin, gbps=gbps)
     return need if pin == need.pin else replace(need, pin=pin)

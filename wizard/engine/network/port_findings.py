@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import starmap
 
 from wizard.engine.network.cabling import UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
-from wizard.model.labels.names import NETWORK_LABELS, join_labels
+from wizard.model.labels.names import NETWORK_LABELS, join_labels, join_texts
 from wizard.model.parts.catalogue import Cable, Part
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import BMC_NETWORK, CableRun
@@ -39,13 +38,20 @@ def check_cable_runs(
     locations
         The locations of these machines, if the design has several; the ports are then reported for each.
     """
-    names_by_finding: dict[Finding, list[str]] = {}
-    for name in locations or (None,):
-        own = [run for run in runs if name in (None, run.site)]
-        here = [nodes for nodes in machines if name in (None, nodes.site)]
-        for finding in (*_check_lan_ports(own, parts, context), *_check_bmc_ports(own, here, context)):
-            names_by_finding.setdefault(finding, []).extend(filter(None, (name,)))
-    return (*starmap(_at_locations, names_by_finding.items()), *_check_single_card_networks(runs, context))
+    locations_by_finding: dict[Finding, list[str]] = {}
+    # Without locations, None stands for the whole design.
+    for location in locations or (None,):
+        local_runs = [run for run in runs if location in (None, run.site)]
+        local_machines = [nodes for nodes in machines if location in (None, nodes.site)]
+        lan_findings = _check_lan_ports(local_runs, parts, context)
+        bmc_findings = _check_bmc_ports(local_runs, local_machines, context)
+        for finding in (*lan_findings, *bmc_findings):
+            names = locations_by_finding.setdefault(finding, [])
+            if location:
+                names.append(location)
+    findings = [_at_locations(finding, names) for finding, names in locations_by_finding.items()]
+    findings += _check_single_card_networks(runs, context)
+    return tuple(findings)
 
 
 def _at_locations(finding: Finding, names: Sequence[str]) -> Finding:
@@ -55,12 +61,13 @@ def _at_locations(finding: Finding, names: Sequence[str]) -> Finding:
 
 
 def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], context: Context) -> Iterator[Finding]:
-    required = _count_port_types((run for run in runs if run.end.device == "lan"), parts)
+    lan_runs = [run for run in runs if run.end.device == "lan"]
+    required = _count_port_types(lan_runs, parts)
     if not required:
         return
     text = Text("These ports must be free in the existing network: {ports}.", ports=_format_port_counts(required))
     existing_gbps = context.answers.switch_gbps_stated
-    has_fast_nodes = any(run.network == "production" and run.end.device == "lan" and run.gbps > 1 for run in runs)
+    has_fast_nodes = any(run.network == "production" and run.gbps > 1 for run in lan_runs)
     if existing_gbps is None and has_fast_nodes:
         text = Text("Prerequisite: two existing switches with these free ports: {ports}.")
         yield context.finding(Level.ADVICE, "network.production_gbps", text.filled(ports=_format_port_counts(required)))
@@ -72,11 +79,10 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
             stated=existing_gbps,
         )
         # A new switch's SFP28 uplink also runs at the 10 Gbit/s of a fast existing network.
-        too_fast = {run.network for run in runs if run.end.device == "lan" and run.gbps > existing_gbps}
+        too_fast = {run.network for run in lan_runs if run.gbps > existing_gbps}
         is_minor = too_fast == {UPLINK_NETWORK} and existing_gbps >= context.rules("network.production_gbps")
-        yield context.finding(
-            Level.ADVICE if is_minor else Level.WARNING, "network.uplinks_per_switch/slower-network", text
-        )
+        level = Level.ADVICE if is_minor else Level.WARNING
+        yield context.finding(level, "network.uplinks_per_switch/slower-network", text)
     else:
         yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
 
@@ -101,17 +107,19 @@ def _count_port_types(runs: Iterable[CableRun], parts: Mapping[str, Part]) -> Co
 
 
 def _format_port_counts(counts: Counter[tuple[int, str]]) -> Text:
-    kinds = {
-        str(index): Text("{n} × {gbps} Gbit/s {connector}", n=number, gbps=gbps, connector=connector)
-        for index, ((gbps, connector), number) in enumerate(sorted(counts.items(), reverse=True))
-    }
-    return join_labels(kinds, *kinds)
+    texts = []
+    for (gbps, connector), count in sorted(counts.items(), reverse=True):
+        texts.append(Text("{n} × {gbps} Gbit/s {connector}", n=count, gbps=gbps, connector=connector))
+    return join_texts(texts)
 
 
 def uncabled_bmc_count(runs: Iterable[CableRun], machines: Iterable[NodeSet]) -> int:
     """Return the BMC ports of new machines that no new switch serves. Such a switch serves all nodes and no more."""
-    served = ("qdevice", "compute") if any(run.network == BMC_NETWORK for run in runs) else ("qdevice",)
-    return sum(nodes.count for nodes in machines if nodes.role not in served and nodes.platform and not nodes.owned)
+    skipped_roles = {"qdevice"}
+    if any(run.network == BMC_NETWORK for run in runs):
+        skipped_roles.add("compute")
+    new_machines = (nodes for nodes in machines if nodes.platform and not nodes.owned)
+    return sum(nodes.count for nodes in new_machines if nodes.role not in skipped_roles)
 
 
 def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], context: Context) -> Iterator[Finding]:
@@ -131,8 +139,14 @@ def single_card_networks(runs: Sequence[CableRun]) -> tuple[str, ...]:
         for end in (run.start, run.end):
             if end.device.startswith("node-") and end.card is not None:
                 cards.setdefault((run.network, end.device), []).append(end.card)
-    on_one_card = dict.fromkeys(name for (name, _), used in cards.items() if len(used) > 1 and len(set(used)) == 1)
-    return tuple(on_one_card) if any(device != "node-1" for _, device in cards) else ()
+    is_cluster = any(device != "node-1" for _, device in cards)
+    if not is_cluster:
+        return ()
+    on_one_card = []
+    for (network, _), card_of_each_port in cards.items():
+        if len(card_of_each_port) > 1 and len(set(card_of_each_port)) == 1:
+            on_one_card.append(network)
+    return tuple(dict.fromkeys(on_one_card))
 
 
 def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:

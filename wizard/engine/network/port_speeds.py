@@ -57,10 +57,12 @@ def with_rebuild_bandwidth(shape: Shape, context: Context) -> Shape | None:
     """Return the shape with the lowest Ceph port speed that rebuilds in time; None if no speed does."""
     if context.answers.rebuild_hours is None or shape.storage is not StorageKind.CEPH:
         return shape
-    if (gbps := rebuild_gbps(shape, context)) is None:
+    gbps = rebuild_gbps(shape, context)
+    if gbps is None:
         return None
-    if any(need.name == CEPH_NETWORK and (need.pin.gbps or gbps) < gbps for need in shape.networks):
-        return None
+    for need in shape.networks:
+        if need.name == CEPH_NETWORK and need.pin.gbps and need.pin.gbps < gbps:
+            return None
     reason = Text(
         "A rebuild within {hours:number} h needs {gbps} Gbit/s.", hours=context.answers.rebuild_hours, gbps=gbps
     )
@@ -69,18 +71,19 @@ def with_rebuild_bandwidth(shape: Shape, context: Context) -> Shape | None:
 
 def with_min_ceph_speed(shape: Shape, gbps: int, reason: Text) -> Shape:
     """Return the shape with Ceph ports of at least ``gbps``, appending ``reason`` if the speed is raised."""
-    needs = tuple(
-        replace(need, gbps=gbps, rationale=Text("{reason} {more}", reason=need.rationale, more=reason))
-        if need.name == CEPH_NETWORK and need.gbps < gbps
-        else need
-        for need in shape.networks
-    )
-    return replace(shape, networks=needs)
+    needs = []
+    for need in shape.networks:
+        if need.name == CEPH_NETWORK and need.gbps < gbps:
+            rationale = Text("{reason} {more}", reason=need.rationale, more=reason)
+            need = replace(need, gbps=gbps, rationale=rationale)
+        needs.append(need)
+    return replace(shape, networks=tuple(needs))
 
 
 def with_fast_ceph_ports(shape: Shape, context: Context) -> Shape:
     """Return the shape with faster Ceph ports, for nodes whose NVMe OSDs saturate the default speed."""
-    drives, gbps = (context.rules.whole(f"network.ceph_{name}") for name in ("nvme_per_25g", "gbps_many_nvme"))
+    drives = context.rules.whole("network.ceph_nvme_per_25g")
+    gbps = context.rules.whole("network.ceph_gbps_many_nvme")
     reason = Text(
         "More than {drives:NVMe OSD|NVMe OSDs} in a node reach their full speed only with {gbps} Gbit/s.",
         drives=drives,
@@ -100,10 +103,12 @@ def ceph_traffic_gbps(shape: Shape, context: Context) -> int:
     rules = context.rules
     if not demand.expected_iops:
         return 0
-    return ceil_div(_traffic_gbps(demand.expected_iops, demand.write_share, shape.copies, rules), shape.survivors)
+    total_gbps = _traffic_gbps(demand.expected_iops, demand.write_share, shape.copies, rules)
+    return ceil_div(total_gbps, shape.survivors)
 
 
 @lru_cache(maxsize=1024)
 def _traffic_gbps(iops: int, write_share: Fraction, copies: int, rules: Rulebook) -> int:
     operations = (write_share * (copies - 1) + 1) * iops
-    return ceil_exact(operations * rules("network.operation_bytes") * BITS_PER_BYTE / GB / rules("network.link_share"))
+    load_gbps = operations * rules("network.operation_bytes") * BITS_PER_BYTE / GB
+    return ceil_exact(load_gbps / rules("network.link_share"))

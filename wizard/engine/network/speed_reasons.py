@@ -37,29 +37,40 @@ def speed_reason(
 
 def _cause(need: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> Text:
     pins = context.answers.pins
-    if gbps == (pins.vm_gbps if need.name == "production" else pins.storage_gbps):
+    pinned_gbps = pins.vm_gbps if need.name == "production" else pins.storage_gbps
+    if gbps == pinned_gbps:
         return Text("As specified.")
-    minimum = max(_minimums(need, gbps, cluster, context), key=lambda one: one.gbps)
-    if gbps == minimum.gbps:
-        return minimum.reason
-    if gbps < minimum.gbps:
+    highest = max(_minimums(need, gbps, cluster, context), key=lambda minimum: minimum.gbps)
+    if gbps < highest.gbps:
+        return _why_slower(gbps, highest.gbps, cluster)
+    if gbps > highest.gbps:
+        return _why_faster(need, gbps, highest.gbps, cluster)
+    return highest.reason
+
+
+def _why_slower(gbps: int, recommended_gbps: int, cluster: ResolvedCluster) -> Text:
+    servers = [group.server for group in cluster.hardware.groups if group.server is not None]
+    if not servers:
         text = Text("Slower than the recommended {gbps} Gbit/s.")
-        servers = [group.server for group in cluster.hardware.groups if group.server is not None]
-        if any(not server.ports for server in servers):
-            text = Text("The existing ports are not known, so {actual} Gbit/s are assumed; {gbps} are recommended.")
-        elif servers:
-            text = Text("The existing servers limit this network to {actual} Gbit/s; {gbps} are recommended.")
-        return text.filled(actual=gbps, gbps=minimum.gbps)
+    elif any(not server.ports for server in servers):
+        text = Text("The existing ports are not known, so {actual} Gbit/s are assumed; {gbps} are recommended.")
+    else:
+        text = Text("The existing servers limit this network to {actual} Gbit/s; {gbps} are recommended.")
+    return text.filled(actual=gbps, gbps=recommended_gbps)
+
+
+def _why_faster(need: NetworkNeed, gbps: int, needed_gbps: int, cluster: ResolvedCluster) -> Text:
     stack = cluster.network.stack_for(need.name)
+    if stack is None:
+        text = Text("{needed} Gbit/s would be enough, but the cards have faster ports.")
+        return text.filled(needed=needed_gbps)
     for other, kind in cluster.network.ports:
-        shares_switches = stack is not None and stack is cluster.network.stack_for(other.name)
-        if other is not need and kind.gbps == gbps and other.gbps >= gbps and shares_switches:
+        shares_switches = other is not need and stack is cluster.network.stack_for(other.name)
+        if shares_switches and kind.gbps == gbps and other.gbps >= gbps:
             text = Text("Same switches as “{network}”; {gbps} Gbit/s would be enough.")
-            return text.filled(network=NETWORK_LABELS[other.name], gbps=minimum.gbps)
-    text = Text("{needed} Gbit/s would be enough, but the cards have faster ports.")
-    if stack is not None:
-        text = Text("{needed} Gbit/s would be enough, but the switches have faster ports.")
-    return text.filled(needed=minimum.gbps)
+            return text.filled(network=NETWORK_LABELS[other.name], gbps=needed_gbps)
+    text = Text("{needed} Gbit/s would be enough, but the switches have faster ports.")
+    return text.filled(needed=needed_gbps)
 
 
 def _minimums(need: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> Iterator[_Minimum]:
@@ -92,10 +103,14 @@ def _ceph_minimums(gbps: int, cluster: ResolvedCluster, context: Context) -> Ite
     traffic = ceph_traffic_gbps(shape, context)
     for_traffic = Text("The VMs’ I/O needs {gbps} Gbit/s per node after a failure.", gbps=traffic)
     # Ports come in steps, so a need above the standard explains any faster port.
-    yield _Minimum(max(traffic, gbps) if traffic > standard else 0, for_traffic)
-    if (hours := context.answers.rebuild_hours) is not None and (rebuild := rebuild_gbps(shape, context)):
-        for_rebuild = Text("A rebuild within {hours:number} h needs {gbps} Gbit/s.", hours=hours, gbps=rebuild)
-        yield _Minimum(max(rebuild, gbps) if rebuild > standard else 0, for_rebuild)
+    if traffic > standard:
+        yield _Minimum(max(traffic, gbps), for_traffic)
+    hours = context.answers.rebuild_hours
+    if hours is not None:
+        rebuild = rebuild_gbps(shape, context)
+        if rebuild is not None and rebuild > standard:
+            for_rebuild = Text("A rebuild within {hours:number} h needs {gbps} Gbit/s.", hours=hours, gbps=rebuild)
+            yield _Minimum(max(rebuild, gbps), for_rebuild)
     nvme_drives = cluster.hardware.most_nvme_drives
     if needs_fast_ceph_ports(nvme_drives, context) and gbps == context.rules.whole("network.ceph_gbps_many_nvme"):
         yield _Minimum(gbps, Text("{n:NVMe drive|NVMe drives} per node can saturate a slower port.", n=nvme_drives))

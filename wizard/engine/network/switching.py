@@ -25,7 +25,10 @@ class NetworkPurchase:
 
 def uses_existing_switches(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
     """Return whether a network's ports of this speed connect to the customer's own switches."""
-    return not need.pin.new_switches and (need.pin.gbps or need.gbps) <= gbps <= existing_gbps
+    if need.pin.new_switches:
+        return False
+    required_gbps = need.pin.gbps or need.gbps
+    return required_gbps <= gbps <= existing_gbps
 
 
 class StackRequest(NamedTuple):
@@ -54,27 +57,31 @@ def stack_request(shape: Shape, kind: PortClass, needs: Sequence[NetworkNeed], r
     links = sum(need.links for need in needs)
     if is_management:
         links += 1  # the node's BMC is on the same switch
-    targets = dict.fromkeys(target for need in needs for target in need.uplink_targets)
     return StackRequest(
-        shape.nodes // shape.sites,
-        shape.sites,
-        Fabric.MANAGEMENT if is_management else Fabric.PAIR,
-        kind,
-        tuple(need.name for need in needs),
-        width,
-        rules.whole("network.peer_links") if width > 1 else 0,
-        ceil_div(links, width),
-        sum(need.backup_servers * ceil_div(need.links, width) for need in needs),
-        tuple(
-            (
-                target,
-                rules.whole("network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"),
-            )
-            for target in targets
-        ),
-        next((need.pin.switch for need in needs if need.pin.switch), None),
-        any(need.pin.data_centre for need in needs),
+        nodes_per_site=shape.nodes // shape.sites,
+        sites=shape.sites,
+        fabric=Fabric.MANAGEMENT if is_management else Fabric.PAIR,
+        kind=kind,
+        networks=tuple(need.name for need in needs),
+        width=width,
+        peer_links=rules.whole("network.peer_links") if width > 1 else 0,
+        ports_per_node=ceil_div(links, width),
+        server_ports=sum(need.backup_servers * ceil_div(need.links, width) for need in needs),
+        uplinks=_uplinks_per_switch(needs, rules),
+        switch=next((need.pin.switch for need in needs if need.pin.switch), None),
+        data_centre=any(need.pin.data_centre for need in needs),
     )
+
+
+def _uplinks_per_switch(needs: Sequence[NetworkNeed], rules: Rulebook) -> tuple[tuple[str, int], ...]:
+    """Return each uplink target of these networks with its number of ports on one switch."""
+    ports: dict[str, int] = {}
+    for need in needs:
+        for target in need.uplink_targets:
+            if target not in ports:
+                rule = "network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"
+                ports[target] = rules.whole(rule)
+    return tuple(ports.items())
 
 
 def stack_layouts(request: StackRequest, switch: Switch) -> Iterator[SwitchStack]:
@@ -88,12 +95,16 @@ def stack_layouts(request: StackRequest, switch: Switch) -> Iterator[SwitchStack
         # With several pairs, each switch has one cable to the previous pair and one to the next.
         for neighbours in (0, 2):
             peer_ports = request.peer_links + neighbours
-            node_ports = free - (peer_ports if peer_port == kind else 0)
+            node_ports = free
+            if peer_port == kind:
+                node_ports -= peer_ports
             if node_ports < request.ports_per_node or _count_ports(switch, peer_port) < peer_ports:
                 continue
             nodes_per_set = node_ports // request.ports_per_node
             sets = ceil_div(request.nodes_per_site, nodes_per_set)
-            if (sets > 1) == (neighbours > 0):
+            needs_neighbour_ports = sets > 1
+            has_neighbour_ports = neighbours > 0
+            if needs_neighbour_ports == has_neighbour_ports:
                 yield SwitchStack(
                     switch=switch,
                     fabric=request.fabric,
@@ -154,18 +165,30 @@ class SwitchPlanner:
         Cables between pairs would be a bottleneck, so a larger switch is preferred to a second pair.
         """
         if request not in self._stack_cache:
-            options = (
-                replace(stack, peer_cable_cents=cable.cents)
-                for switch in self.catalogue.switches
-                if switch.role == "ethernet" and request.switch in (None, switch.id)
-                if _count_ports(switch, request.kind) and (switch.grade == "data-centre" or not request.data_centre)
-                for stack in stack_layouts(request, switch)
-                if (cable := self.cable_for_port(stack.peer_port or stack.kind)) is not None
-            )
             self._stack_cache[request] = min(
-                options, key=lambda stack: (stack.sets, stack.cents, not stack.supports_mlag), default=None
+                self._possible_stacks(request),
+                key=lambda stack: (stack.sets, stack.cents, not stack.supports_mlag),
+                default=None,
             )
         return self._stack_cache[request]
+
+    def _possible_stacks(self, request: StackRequest) -> Iterator[SwitchStack]:
+        """Yield the stacks of every suitable switch model, with the price of their peer cable."""
+        for switch in self.catalogue.switches:
+            if not _is_suitable(switch, request):
+                continue
+            for stack in stack_layouts(request, switch):
+                cable = self.cable_for_port(stack.peer_port or stack.kind)
+                if cable is not None:
+                    yield replace(stack, peer_cable_cents=cable.cents)
+
+
+def _is_suitable(switch: Switch, request: StackRequest) -> bool:
+    if switch.role != "ethernet" or request.switch not in (None, switch.id):
+        return False
+    if request.data_centre and switch.grade != "data-centre":
+        return False
+    return _count_ports(switch, request.kind) > 0
 
 
 def _count_ports(switch: Switch, kind: PortClass) -> int:

@@ -134,12 +134,10 @@ def _ceph_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) ->
 def _record_write_limit(cluster: ResolvedCluster, gbps: int, context: Context, ledger: Ledger) -> int:
     """Return the maximum total client write rate [bytes/s]; remote copies also cross the site link."""
     shape = cluster.shape
-    ports = next(
-        need.links if need.fabric is Fabric.MESH else 1
-        for need, _ in cluster.network.ports
-        if need.name == CEPH_NETWORK
-    )
-    inputs = {
+    ceph_need = next(need for need, _ in cluster.network.ports if need.name == CEPH_NETWORK)
+    # A bond counts as one port, but a mesh uses each of its links.
+    ports = ceph_need.links if ceph_need.fabric is Fabric.MESH else 1
+    inputs: dict[str, tuple[Fraction | int, str]] = {
         "nodes": (shape.nodes, "nodes"),
         "ports": (ports, "ports"),
         "copies": (shape.copies, "copies"),
@@ -154,16 +152,15 @@ def _record_write_limit(cluster: ResolvedCluster, gbps: int, context: Context, l
             "traffic.write_limit_bytes_per_second", title, f"floor({WRITE_LIMIT_FORMULA})", "bytes/s", inputs
         )
     title = Text("Maximum combined VM write rate, limited by ports, replicas and the inter-site link")
-    crossing = SITE_WRITE_LIMIT_TEMPLATE.format(
-        path=next(iter(site_limits)) if len(site_limits) == 1 else f"min({', '.join(site_limits)})"
-    )
-    return ledger.record_figure(
-        "traffic.write_limit_bytes_per_second",
-        title,
-        f"floor(min({WRITE_LIMIT_FORMULA}, {crossing}))",
-        "bytes/s",
-        {**inputs, **{name: (gbps, "gbps") for name, gbps in site_limits.items()}, "sites": (shape.sites, "sites")},
-    )
+    slowest_path = ", ".join(site_limits)
+    if len(site_limits) > 1:
+        slowest_path = f"min({slowest_path})"
+    site_formula = SITE_WRITE_LIMIT_TEMPLATE.format(path=slowest_path)
+    for name, limit_gbps in site_limits.items():
+        inputs[name] = (limit_gbps, "gbps")
+    inputs["sites"] = (shape.sites, "sites")
+    formula = f"floor(min({WRITE_LIMIT_FORMULA}, {site_formula}))"
+    return ledger.record_figure("traffic.write_limit_bytes_per_second", title, formula, "bytes/s", inputs)
 
 
 def _inter_site_limits(cluster: ResolvedCluster, context: Context) -> dict[str, Fraction | int]:
@@ -229,11 +226,10 @@ def _record_drive_rate(cluster: ResolvedCluster, size: int, context: Context, le
     ]
     if len(pools) == 1 or not size:
         return ledger.record_amount("traffic.rebuild_drive_rate", title, rates[0], "bytes/s")
-    lost = (rebuild.lost_bytes(shape, own) for own in pool_contexts(cluster, context).values())
-    seconds = [
-        Fraction(data.value(context.rules)) / Fraction(rate.value(context.rules))
-        for data, rate in zip(lost, rates, strict=True)
-    ]
+    seconds = []
+    for pool_context, rate in zip(pool_contexts(cluster, context).values(), rates, strict=True):
+        lost_bytes = rebuild.lost_bytes(shape, pool_context).value(context.rules)
+        seconds.append(Fraction(lost_bytes) / Fraction(rate.value(context.rules)))
     inputs = {"data": (size, "bytes"), "seconds": (seconds, "s")}
     return ledger.record_figure("traffic.rebuild_drive_rate", title, "floor(data / max(seconds))", "bytes/s", inputs)
 
@@ -341,9 +337,12 @@ def _record_site_load(cluster: ResolvedCluster, context: Context, ledger: Ledger
 def _site_link_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> dict[str, Any]:
     """Return the load on the links between the sites and their required bandwidth, which allows for a rebuild."""
     load = _record_site_load(cluster, context, ledger)
-    least = "network.replication_gbps"
-    if cluster.shape.storage is StorageKind.CEPH:
-        least = "network.ceph_gbps_minimum" if cluster.shape.is_stretch else "network.ceph_gbps"
+    if cluster.shape.storage is not StorageKind.CEPH:
+        minimum_rule = "network.replication_gbps"
+    elif cluster.shape.is_stretch:
+        minimum_rule = "network.ceph_gbps_minimum"
+    else:
+        minimum_rule = "network.ceph_gbps"
     needed = ledger.record_fraction(
         "traffic.site_gbps_needed",
         Text("Required inter-site bandwidth"),
@@ -351,7 +350,7 @@ def _site_link_figures(cluster: ResolvedCluster, context: Context, ledger: Ledge
         "gbps",
         {"load": load},
         link_share="network.link_share",
-        least=least,
+        least=minimum_rule,
     )
     stated = slowest_site_gbps(context)
     if stated is not None:
@@ -363,7 +362,9 @@ def _site_link_figures(cluster: ResolvedCluster, context: Context, ledger: Ledge
 
 def check_traffic(cluster: ResolvedCluster, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
     """Return the findings for a cluster's traffic figures."""
-    return () if figures is None else tuple(_check_cluster_traffic(cluster, figures, context))
+    if figures is None:
+        return ()
+    return tuple(_check_cluster_traffic(cluster, figures, context))
 
 
 def _check_cluster_traffic(cluster: ResolvedCluster, figures: Traffic, context: Context) -> Iterator[Finding]:
