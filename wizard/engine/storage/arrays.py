@@ -24,7 +24,7 @@ from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
 from wizard.model.values.units import floor_exact
 
-ARRAY_SHAPE = Shape(Topology.SINGLE_RAID, 1, 1, 0, StorageKind.RAID, 1, ())
+ARRAY_SHAPE = Shape(Topology.SINGLE_RAID, nodes=1, sites=1, failures=0, storage=StorageKind.RAID, copies=1, networks=())
 """For drive sizing, a storage system is a single machine with hardware RAID."""
 
 
@@ -58,24 +58,28 @@ def sufficient_arrays(context: Context) -> tuple[PopulatedArray, ...]:
         return ()
     spares = context.rules.whole("array.spares")
     pool_sets = cache(partial(_array_pool_sets, context))
-    arrays = (
-        PopulatedArray(part, pools, spares)
-        for part in context.catalogue.arrays
-        if context.answers.pins.array in (None, part.protocol) and context.demand.expected_iops <= part.iops
-        for pools in pool_sets(
-            part.family, part.form, part.bays, external.shared_usable_share(part.protocol, context.rules)
-        )
-    )
-    fitting = (array for array in arrays if array.drive_count <= array.part.bays)
+    fitting = []
+    for part in context.catalogue.arrays:
+        if context.answers.pins.array not in (None, part.protocol) or context.demand.expected_iops > part.iops:
+            continue
+        usable_share = external.shared_usable_share(part.protocol, context.rules)
+        for pools in pool_sets(part.family, part.form, part.bays, usable_share):
+            array = PopulatedArray(part, pools, spares)
+            if array.drive_count <= part.bays:
+                fitting.append(array)
     return tuple(sorted(fitting, key=lambda array: (array.cents, array.drive_count)))
 
 
 def cheapest_arrays(context: Context, arrays: Iterable[PopulatedArray] | None = None) -> tuple[PopulatedArray, ...]:
     """Return the cheapest of the sufficient storage systems within the limits, for each protocol and type of port."""
+    if arrays is None:
+        arrays = sufficient_arrays(context)
     best: dict[object, PopulatedArray] = {}
-    for array in sufficient_arrays(context) if arrays is None else arrays:
+    for array in arrays:
         kind = array.part.protocol, array.part.ports
-        if kind in best or (has_preview_snapshots(array.part) and not context.limits.preview_snapshots):
+        if kind in best:  # the arrays come cheapest first
+            continue
+        if has_preview_snapshots(array.part) and not context.limits.preview_snapshots:
             continue
         if not any(missed_array_limits(array.part, array.drive_count, context.limits, context)):
             best[kind] = array
@@ -97,12 +101,11 @@ def missed_array_limits(part: Array, drives: int, limits: Limits, context: Conte
     if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
         text = Text("The storage system uses {n} of {bays:bay|bays}; the standard allows {most:percent}.")
         yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
-    if (
-        limits.array_iops_fill < 1
-        and limits.array_iops_fill < (load := Fraction(context.demand.expected_iops, part.iops)) <= 1
-    ):
-        text = Text("The storage system runs at {load:percent} of its IOPS; the standard allows {most:percent}.")
-        yield text.filled(load=load, most=limits.array_iops_fill)
+    if limits.array_iops_fill < 1:
+        load = Fraction(context.demand.expected_iops, part.iops)
+        if limits.array_iops_fill < load <= 1:
+            text = Text("The storage system runs at {load:percent} of its IOPS; the standard allows {most:percent}.")
+            yield text.filled(load=load, most=limits.array_iops_fill)
 
 
 def _array_pool_sets(
@@ -113,17 +116,26 @@ def _array_pool_sets(
         drive for drive in context.catalogue.array_drives if drive.family == family and drive.form in (form, "2.5in")
     ]
 
+    def usable_bytes(size: int) -> int:
+        return floor_exact(share * size)
+
     def pools_for(medium: StorageMedium, pool_context: Context) -> list[DrivePool]:
         required = context.limits.with_storage_headroom(pool_context.demand.disk_bytes)
-        request = PoolRequest(ARRAY_SHAPE, pool_context, medium, required, required, bays)
-        fitting = filter(request.accepts_drive, drives)
-        return [
-            pool for drive in fitting for pool in raid_pools(request, drive, lambda size: floor_exact(share * size))
-        ]
+        request = PoolRequest(
+            ARRAY_SHAPE, pool_context, medium, required_bytes=required, min_raw_bytes=required, max_drives=bays
+        )
+        pools: list[DrivePool] = []
+        for drive in drives:
+            if request.accepts_drive(drive):
+                pools += raid_pools(request, drive, usable_bytes)
+        return pools
 
     media = demand_by_medium(context)
-    pool_sets = list(product(*(pools_for(medium, context_for_medium(medium, context)) for medium in media)))
-    return pool_sets + [(pool,) for pool in pools_for("flash", context)] if len(media) > 1 else pool_sets
+    pools_per_medium = [pools_for(medium, context_for_medium(medium, context)) for medium in media]
+    pool_sets = list(product(*pools_per_medium))
+    if len(media) > 1:
+        pool_sets += [(pool,) for pool in pools_for("flash", context)]
+    return pool_sets
 
 
 def attach_external_storage(
@@ -136,14 +148,10 @@ def attach_external_storage(
     existing = best_existing_storage(context)
     for shape in shapes:
         if existing is not None:
-            yield replace(
-                shape,
-                networks=(
-                    *shape.networks,
-                    networks.existing_storage_network(context, existing, shape.networks[0].fabric),
-                ),
-            )
-        for part in (array.part for array in arrays):
+            need = networks.existing_storage_network(context, existing, shape.networks[0].fabric)
+            yield replace(shape, networks=(*shape.networks, need))
+        for array in arrays:
+            part = array.part
             direct = part.protocol in external.BLOCK_KINDS and shape.nodes <= part.ports.count
             if direct or part.ports.medium == "ethernet":
                 need = networks.new_array_network(context, part, direct=direct)
@@ -155,9 +163,9 @@ def no_external_storage_reasons(smallest_shape: Shape, context: Context) -> tupl
     needed = Text("{size:size}", size=context.demand.disk_bytes)
     if context.demand.iops:
         needed = Text("{size} and {iops} IOPS", size=needed, iops=context.demand.iops)
-    explanation = _new_array_objection(context) or Text(
-        "No system in the catalogue provides this for {n:node|nodes}.", n=smallest_shape.nodes
-    )
+    explanation = _new_array_objection(context)
+    if explanation is None:
+        explanation = Text("No system in the catalogue provides this for {n:node|nodes}.", n=smallest_shape.nodes)
     text = Text("A new storage system is required for {needed}. {why}", needed=needed, why=explanation)
     return collect_reasons(unused_storage_reason(context), context.reason("external.controllers", text))
 

@@ -15,7 +15,9 @@ from wizard.model.values.text import Text
 
 def needs_controller(storage: StorageKind, drive: Drive) -> bool:
     """Return whether a drive needs a controller: for hardware RAID, or an HBA for SATA under ZFS or Ceph."""
-    return storage is StorageKind.RAID or (storage is not StorageKind.SINGLE and drive.kind != "nvme")
+    if storage is StorageKind.RAID:
+        return True
+    return storage is not StorageKind.SINGLE and drive.kind != "nvme"
 
 
 def count_sata_drives(storage: StorageKind, group: NodeGroup) -> int:
@@ -31,7 +33,10 @@ def fits_onboard_ports(storage: StorageKind, drives: Iterable[tuple[Drive, int]]
 
 def drive_counts(group: NodeGroup) -> list[tuple[Drive, int]]:
     """Return each drive model in a machine's bays with its number."""
-    return [(drives.part, drives.count) for pool in group.pools for drives in pool.components]
+    counts = []
+    for pool in group.pools:
+        counts += [(drives.part, drives.count) for drives in pool.components]
+    return counts
 
 
 def cheapest_controller(
@@ -47,17 +52,22 @@ def cheapest_controller(
     mode = "raid" if storage is StorageKind.RAID else "hba"
     interfaces = {drive.interface for drive, _ in connected}
     fitting = [card for card in catalogue.controllers if card.mode == mode and interfaces <= set(card.interfaces)]
-    ports = min(sum(number for _, number in connected), max((card.drives for card in fitting), default=0))
-    return min((card for card in fitting if card.drives >= ports), key=lambda card: (card.cents, card.id), default=None)
+    drive_count = sum(number for _, number in connected)
+    most_ports = max((card.drives for card in fitting), default=0)
+    required_ports = min(drive_count, most_ports)
+    large_enough = (card for card in fitting if card.drives >= required_ports)
+    return min(large_enough, key=lambda card: (card.cents, card.id), default=None)
 
 
 def with_controller(group: NodeGroup, storage: StorageKind, catalogue: Catalogue) -> NodeGroup:
     """Return a machine with the cheapest controller if it has none and its mainboard has too few ports."""
+    if group.controller or group.chassis is None:
+        return group
     drives = drive_counts(group)
-    if group.controller or group.chassis is None or fits_onboard_ports(storage, drives, group.chassis.part.sata_ports):
+    if fits_onboard_ports(storage, drives, group.chassis.part.sata_ports):
         return group
     controller = cheapest_controller(storage, drives, options_for(catalogue, group.model))
-    return group.changed(controller=controller and Controllers(part=controller))
+    return group.changed(controller=None if controller is None else Controllers(part=controller))
 
 
 class BootMirror(NamedTuple):
@@ -87,8 +97,11 @@ def cheapest_boot_mirror(catalogue: Catalogue) -> BootMirror:
 
 def missed_drive_sizes(machine: NodeGroup, limits: Limits) -> Iterator[Text]:
     """Yield a text for each pool of a machine that has too many small drives."""
-    for pool in (pool for pool in machine.pools if pool.drives):
-        drive = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
-        if (most := limits.max_drives_of(drive)) is not None and pool.drive_count > most:
+    for pool in machine.pools:
+        if not pool.drives:
+            continue
+        smallest = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
+        max_drives = limits.max_drives_of(smallest)
+        if max_drives is not None and pool.drive_count > max_drives:
             text = Text("A server has {n} small drives of {size:sold}; the standard allows {most}, or larger ones.")
-            yield text.filled(n=pool.drive_count, size=drive.bytes, most=most)
+            yield text.filled(n=pool.drive_count, size=smallest.bytes, most=max_drives)

@@ -44,7 +44,7 @@ def replicated_figures(
     # Recovery of a stretch cluster is reported per site, not per host.
     omitted = "ceph.capacity.spare_hosts" if shape.sites > 1 else None
     sizes = {field: results[f"storage.{field}"] for field in _FIELDS.values()}
-    record = _record(pool, cluster, capacity, ledger, needed_bytes=needed, **sizes)
+    record = _ceph_storage(pool, cluster, capacity, ledger, needed_bytes=needed, **sizes)
     return record, tuple(finding for finding in capacity.findings if finding.rule != omitted)
 
 
@@ -57,18 +57,26 @@ def shared_figures(
     """
     chunks = cluster.shape.erasure
     rules = ledger.rules
-    replicated, coded = (ceph_pool_capacity(cluster, pool.medium, rules, one) for one in (None, chunks))
-    own = coded if is_coded else replicated
-    alone = record_capacity_calculations(own.calculations, ledger, "alone_")
-    usable = [alone["storage.alone_usable_bytes"] if one is own else one.usable_bytes for one in (replicated, coded)]
-    title = Text("Usable capacity of the drives for this mix of replicated and erasure-coded data")
-    mixed = ledger.record_amount("storage.mixed_bytes", title, mixed_capacity(usable[0], usable[1], share), "bytes")
+    replicated = ceph_pool_capacity(cluster, pool.medium, rules)
+    coded = ceph_pool_capacity(cluster, pool.medium, rules, chunks)
+    capacity = coded if is_coded else replicated
+    # The figures of this pool if it had the drives to itself.
+    alone = record_capacity_calculations(capacity.calculations, ledger, "alone_")
+    alone_usable = alone["storage.alone_usable_bytes"]
+    replicated_usable = alone_usable if capacity is replicated else replicated.usable_bytes
+    coded_usable = alone_usable if capacity is coded else coded.usable_bytes
+    mixed = ledger.record_amount(
+        "storage.mixed_bytes",
+        Text("Usable capacity of the drives for this mix of replicated and erasure-coded data"),
+        mixed_capacity(replicated_usable, coded_usable, share),
+        "bytes",
+    )
     drives = ledger.record_fraction(
         "storage.coded_drives",
         Text("Share of the drives that the erasure-coded pool and its metadata take"),
         "1 - mixed * (1 - share) / max(1, replicated)",
         "share",
-        {"mixed": mixed, "share": (share, "share"), "replicated": (usable[0], "bytes")},
+        {"mixed": mixed, "share": (share, "share"), "replicated": (replicated_usable, "bytes")},
     )
     parts = {
         "raw_bytes": (Text("Raw capacity for this pool"), "raw", alone["storage.alone_raw_bytes"], drives),
@@ -77,34 +85,32 @@ def shared_figures(
         "needed_bytes": (Text("VM data to be stored"), "disks", needed, share),
     }
     formula = _CODED_PART if is_coded else _REPLICATED_PART
-    sizes = {
-        field: ledger.record_figure(
-            f"storage.{field}",
-            title,
-            formula.format(total=name),
-            "bytes",
-            {name: (total, "bytes"), "share": (part, "share")},
+    sizes = {}
+    for field, (title, total_name, total, coded_share) in parts.items():
+        inputs = {total_name: (total, "bytes"), "share": (coded_share, "share")}
+        sizes[field] = ledger.record_figure(
+            f"storage.{field}", title, formula.format(total=total_name), "bytes", inputs
         )
-        for field, (title, name, total, part) in parts.items()
-    }
-    record = _record(pool, cluster, own, ledger, **sizes)
+    record = _ceph_storage(pool, cluster, capacity, ledger, **sizes)
     if is_coded and chunks is not None:
         record = replace(
             record, kind=ERASURE_KIND, copies=chunks.total, min_size=chunks.min_size, erasure=chunks.profile
         )
     # The cluster's violations report a single coding chunk.
-    return record, tuple(finding for finding in own.findings if finding.rule != "ceph.capacity.min_coding")
+    return record, tuple(finding for finding in capacity.findings if finding.rule != "ceph.capacity.min_coding")
 
 
-def _record(
+def _ceph_storage(
     pool: ClusterPool, cluster: ResolvedCluster, capacity: CephCapacity, ledger: Ledger, **sizes: int
 ) -> Storage:
-    hosts = Counter(drives.drive_count for machines, drives in pool.members for _ in range(machines))
+    hosts_by_osd_count: Counter[int] = Counter()
+    for machines, drives in pool.members:
+        hosts_by_osd_count[drives.drive_count] += machines
     return Storage(
         kind="ceph-replicated",
         copies=cluster.shape.copies,
         min_size=ledger.rules.whole("ceph.min_size"),
-        layout=" + ".join(f"{number} × {osds} OSD" for osds, number in hosts.items()),
+        layout=" + ".join(f"{hosts} × {osds} OSD" for osds, hosts in hosts_by_osd_count.items()),
         raw_bytes=sizes["raw_bytes"],
         nominal_bytes=sizes["nominal_bytes"],
         usable_bytes=sizes["usable_bytes"],

@@ -47,7 +47,7 @@ def with_ceph_settings(storage: Storage, osds: Mapping[str, int], ledger: Ledger
         for number, pool in enumerate(storage.pools, start=1)
     )
     # The ratio applies to all OSDs, so the drives that must stay emptiest set it.
-    emptiest = min(by_medium.values(), key=lambda own: _filled_bytes(own) / _raw_bytes(own))
+    emptiest = min(by_medium.values(), key=lambda same_medium: _filled_bytes(same_medium) / _raw_bytes(same_medium))
     alert = ledger.record_fraction(
         "storage.nearfull_ratio",
         Text("Fill level of the fullest OSD at the usable capacity"),
@@ -80,8 +80,11 @@ def _filled_bytes(pools: Sequence[Storage]) -> Fraction:
 def _with_placement_groups(
     pool: Storage, number: int, on_same_drives: Sequence[Storage], osds: int, pool_count: int, ledger: Ledger
 ) -> Storage:
-    share = _filled_bytes([pool]) / (_filled_bytes(on_same_drives) or 1) if len(on_same_drives) > 1 else Fraction(1)
-    share = max(round(share, 2), percent_to_share(Fraction(1)))
+    share = Fraction(1)
+    if len(on_same_drives) > 1:
+        share = _filled_bytes([pool]) / (_filled_bytes(on_same_drives) or 1)
+    one_percent = percent_to_share(Fraction(1))
+    share = max(round(share, 2), one_percent)
     groups = ledger.record_figure(
         f"storage.placement_groups.{number}",
         with_pool_name(stated_medium(pool) if pool_count > 1 else "", Text("Placement groups")),

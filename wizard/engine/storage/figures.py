@@ -55,12 +55,15 @@ def build_storage_figures(
     for part in parts:
         pool_ledger = Ledger(context.rules)
         record, findings = _pool_figures(part, cluster, pool_ledger)
-        rename_key = partial(_pool_key, f"{part.pool.medium}_erasure" if part.is_coded else part.pool.medium)
+        pool_name = f"{part.pool.medium}_erasure" if part.is_coded else part.pool.medium
+        rename_key = partial(_pool_key, pool_name)
         ledger.add_calculations(calculation.renamed(rename_key) for calculation in pool_ledger.calculations)
         renamed = {field: rename_provenance(getattr(record, field), rename_key) for field in (*_TOTAL_TITLES, "iops")}
         records.append(replace(record, **renamed))
         all_findings += findings
-    total = _sum_pools(records, _describe_layout(records[: len(cluster.pools)], cluster), ledger)
+    # The remaining records are erasure-coded pools on the same drives.
+    one_per_drive_set = records[: len(cluster.pools)]
+    total = _sum_pools(records, _describe_layout(one_per_drive_set, cluster), ledger)
     return _with_pools(total, records, cluster, ledger), tuple(all_findings)
 
 
@@ -80,19 +83,21 @@ class _PoolPart(NamedTuple):
 def _pool_parts(cluster: ResolvedCluster, context: Context) -> list[_PoolPart]:
     """Return one pool for each set of drives, and then the erasure-coded pools that share these drives."""
     parts = []
-    for pool, own in zip(cluster.pools, pool_contexts(cluster, context).values(), strict=True):
+    for pool, pool_context in zip(cluster.pools, pool_contexts(cluster, context).values(), strict=True):
         coded = coded_share_on(cluster, pool, context)
-        parts.append(_PoolPart(pool, own, coded, coded.data == 1))
-    return parts + [part._replace(is_coded=True) for part in parts if 0 < part.coded.data < 1]
+        parts.append(_PoolPart(pool, pool_context, coded, is_coded=coded.data == 1))
+    sharing_drives = [part._replace(is_coded=True) for part in parts if 0 < part.coded.data < 1]
+    return parts + sharing_drives
 
 
 def _with_pools(total: Storage, pools: list[Storage], cluster: ResolvedCluster, ledger: Ledger) -> Storage:
     """Return the totals with their pools. They count replicas, which Ceph's metadata always has."""
     if cluster.shape.erasure is not None:
-        least = min(pools, key=lambda pool: pool.erasure is not None)
+        # The totals are erasure-coded only if all pools are.
+        typical = next((pool for pool in pools if pool.erasure is None), pools[0])
         replicas = cluster.shape.copies
         min_size = ledger.rules.whole("ceph.min_size")
-        total = replace(total, kind=least.kind, erasure=least.erasure, copies=replicas, min_size=min_size)
+        total = replace(total, kind=typical.kind, erasure=typical.erasure, copies=replicas, min_size=min_size)
     total = replace(total, pools=tuple(pools), shares_drives=False)
     if not total.is_ceph:
         return total
@@ -103,11 +108,13 @@ def _with_pools(total: Storage, pools: list[Storage], cluster: ResolvedCluster, 
 def _describe_layout(pools: Sequence[Storage], cluster: ResolvedCluster) -> str:
     """Return the layout of all pools or, for external storage, its protocol."""
     array = cluster.hardware.array
-    return " + ".join(pool.layout for pool in pools) if array is None else array.chassis.part.protocol
+    if array is not None:
+        return array.chassis.part.protocol
+    return " + ".join(pool.layout for pool in pools)
 
 
-def _pool_key(medium: str, key: str) -> str:
-    return key.replace("storage.", f"storage.{medium}.", 1)
+def _pool_key(pool_name: str, key: str) -> str:
+    return key.replace("storage.", f"storage.{pool_name}.", 1)
 
 
 _TOTAL_TITLES = {
@@ -120,16 +127,12 @@ _TOTAL_TITLES = {
 
 def _sum_pools(pools: list[Storage], layout: str, ledger: Ledger) -> Storage:
     """Return the totals of all pools, with the limiting factor of the fullest one."""
-    sums = {
-        name: ledger.record_figure(
-            f"storage.{name}",
-            title,
-            "sum(pools)",
-            "bytes",
-            {"pools": ([getattr(pool, name) for pool in pools], "bytes")},
+    sums = {}
+    for field, title in _TOTAL_TITLES.items():
+        sizes = [getattr(pool, field) for pool in pools]
+        sums[field] = ledger.record_figure(
+            f"storage.{field}", title, "sum(pools)", "bytes", {"pools": (sizes, "bytes")}
         )
-        for name, title in _TOTAL_TITLES.items()
-    }
     fullest = max(pools, key=lambda pool: Fraction(pool.needed_bytes, pool.usable_bytes or 1))
     return replace(
         fullest,
@@ -157,7 +160,7 @@ def _record_needed_bytes(context: Context, ledger: Ledger) -> int:
 
 
 def _pool_figures(part: _PoolPart, cluster: ResolvedCluster, ledger: Ledger) -> tuple[Storage, tuple[Finding, ...]]:
-    (pool, context, coded, is_coded) = part
+    pool, context, coded, is_coded = part
     array = cluster.hardware.array
     storage = cluster.shape.storage if array is None else StorageKind.RAID
     needed = context.demand.disk_bytes if coded.data else _record_needed_bytes(context, ledger)
@@ -173,41 +176,70 @@ def _pool_figures(part: _PoolPart, cluster: ResolvedCluster, ledger: Ledger) -> 
             record = _single_thin_figures(pool.first, ledger, needed)
         case _:
             record, findings = zfs_figures(pool, cluster, context, ledger, needed)
-    is_limited = context.demand.iops or pool.slowest_drive.kind == "hdd" or coded.data
-    planned = planned_iops(cluster, pool, context) if is_limited else None
-    key = "storage.all_iops" if 0 < coded.data < 1 else "storage.iops"
-    iops = ledger.record_amount(key, Text("Planned IOPS"), planned, "iops") if planned else None
+    iops = _record_drive_iops(part, cluster, ledger)
     if pool.medium == "disk":  # this data tolerates the IOPS cost of parity
         findings = tuple(finding for finding in findings if finding.rule != "zfs.mirror_ways")
     findings += tuple(check_hard_disk_pool(pool, storage, iops, context, ledger))
     if iops and 0 < coded.data < 1:
-        inputs = {"iops": (iops, "iops"), "share": (coded.operations if is_coded else 1 - coded.operations, "share")}
-        iops = ledger.record_figure("storage.iops", Text("Planned IOPS"), "floor(iops * share)", "iops", inputs) or None
+        iops = _record_iops_share(part, iops, ledger)
     record = replace(record, iops=iops, medium=pool.medium, flash_instead=pool.flash_instead)
     return replace(record, shares_drives=part.shares_drives), findings
 
 
+def _record_drive_iops(part: _PoolPart, cluster: ResolvedCluster, ledger: Ledger) -> int | None:
+    """Return the planned IOPS of a pool's drives; None if they are not rated, or IOPS are no concern."""
+    pool, context, coded, _ = part
+    iops_matter = context.demand.iops or pool.slowest_drive.kind == "hdd" or coded.data
+    if not iops_matter:
+        return None
+    planned = planned_iops(cluster, pool, context)
+    if planned is None:
+        return None
+    key = "storage.all_iops" if 0 < coded.data < 1 else "storage.iops"
+    iops: int = ledger.record_amount(key, Text("Planned IOPS"), planned, "iops")
+    return iops
+
+
+def _record_iops_share(part: _PoolPart, drive_iops: int, ledger: Ledger) -> int | None:
+    """Return the IOPS of one of the two pools that share a set of drives; None if it gets none."""
+    share = part.coded.operations if part.is_coded else 1 - part.coded.operations
+    inputs = {"iops": (drive_iops, "iops"), "share": (share, "share")}
+    iops = ledger.record_figure("storage.iops", Text("Planned IOPS"), "floor(iops * share)", "iops", inputs)
+    return iops or None
+
+
 def _raid_figures(pool: PoolLayout, array: Array | None, ledger: Ledger, needed: int) -> Storage:
     rules = ledger.rules
-    (data, size) = raid_set_bytes(pool)
+    data_drives, size = raid_set_bytes(pool)
     raw = record_raw_bytes(Text("Raw capacity"), [PoolMember(1, pool)], ledger)
-    inputs = {"data": (data, "drives"), "drive": (size, "bytes")}
+    inputs = {"data": (data_drives, "drives"), "drive": (size, "bytes")}
     nominal = ledger.record_figure("storage.nominal_bytes", Text("RAID set capacity"), "data * drive", "bytes", inputs)
     layout = f"{pool.layout.upper()} ({pool.drive_count})"
     if pool.layout == "raid60":
         layout = f"RAID60 = {pool.groups} × RAID6 ({pool.width})"
-    kind, name = ("lvm-thin", None) if array is None else ("external", short_part_name(array))
-    if not data:
-        return Storage(kind, 1, None, layout, raw, nominal, nominal, needed, TOO_FEW_DRIVES, array=name)
-    if array is None:
-        calculations = lvm.dedicated_thin_pool(data * size, rules).calculations
+    if not data_drives:
+        usable = nominal
+        limited_by = TOO_FEW_DRIVES
+    elif array is None:
+        thin_pool = lvm.dedicated_thin_pool(data_drives * size, rules)
+        usable = record_capacity_calculations(thin_pool.calculations, ledger)["storage.usable_bytes"]
         limited_by = _THIN_POOL_LIMIT.filled(fill=rules("lvm.fill_limit"))
     else:
         capacity = external.shared_storage_capacity(array.protocol, nominal, rules)
-        calculations = capacity.calculations
+        usable = record_capacity_calculations(capacity.calculations, ledger)["storage.usable_bytes"]
         limited_by = capacity.limited_by
-    usable = record_capacity_calculations(calculations, ledger)["storage.usable_bytes"]
-    return Storage(kind, 1, None, layout, raw, nominal, usable, needed, limited_by, array=name)
+    return Storage(
+        kind="lvm-thin" if array is None else "external",
+        copies=1,
+        min_size=None,
+        layout=layout,
+        raw_bytes=raw,
+        nominal_bytes=nominal,
+        usable_bytes=usable,
+        needed_bytes=needed,
+        limited_by=limited_by,
+        array=None if array is None else short_part_name(array),
+    )
 
 
 def _single_thin_figures(pool: PoolLayout, ledger: Ledger, needed: int) -> Storage:
@@ -217,19 +249,36 @@ def _single_thin_figures(pool: PoolLayout, ledger: Ledger, needed: int) -> Stora
     inputs = {"drive": (size, "bytes")}
     nominal = ledger.record_figure("storage.nominal_bytes", Text("Size of the drive"), "drive", "bytes", inputs)
     figures = record_capacity_calculations(lvm.system_drive_thin_pool(size, rules).calculations, ledger)
-    usable = figures["storage.usable_bytes"]
-    limited_by = _THIN_POOL_LIMIT.filled(fill=rules("lvm.fill_limit"))
-    return Storage("single-lvm", 1, None, "1 × single (LVM-thin)", raw, nominal, usable, needed, limited_by)
+    return Storage(
+        kind="single-lvm",
+        copies=1,
+        min_size=None,
+        layout="1 × single (LVM-thin)",
+        raw_bytes=raw,
+        nominal_bytes=nominal,
+        usable_bytes=figures["storage.usable_bytes"],
+        needed_bytes=needed,
+        limited_by=_THIN_POOL_LIMIT.filled(fill=rules("lvm.fill_limit")),
+    )
 
 
 def drive_groups(pool: PoolLayout) -> DriveGroups:
     """Return the redundancy groups of a machine's drives in a pool; mixed drives are described by the largest."""
     width = 2 if pool.layout == "raid10" else pool.width
-    count_tolerated = lvm.tolerated_raid_failures if pool.layout in lvm.RAID_LEVELS else zfs.tolerated_zfs_failures
-    failures = 0 if pool.layout in ("osd", "lvm-thin") else count_tolerated(pool.layout, width)
-    drive = max((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
+    if pool.layout in ("osd", "lvm-thin"):
+        tolerated = 0
+    elif pool.layout in lvm.RAID_LEVELS:
+        tolerated = lvm.tolerated_raid_failures(pool.layout, width)
+    else:
+        tolerated = zfs.tolerated_zfs_failures(pool.layout, width)
+    largest = max((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
     return DriveGroups(
-        pool.drive_count // width, width, failures, drive.bytes, osd_kind(drive), total_count(pool.special)
+        groups=pool.drive_count // width,
+        width=width,
+        tolerated=tolerated,
+        bytes=largest.bytes,
+        kind=osd_kind(largest),
+        specials=total_count(pool.special),
     )
 
 
@@ -243,7 +292,9 @@ def drive_sets(components: Iterable[Component[Drive | BootDevice]], use: str) ->
 
 def build_storage_system(array: StorageArray) -> StorageSystem:
     """Return a storage system with its drives, including hot spares."""
-    drives = (drives for pool in array.pools for drives in drive_sets(pool.components, "raid"))
+    drives: list[DriveSet] = []
+    for pool in array.pools:
+        drives += drive_sets(pool.components, "raid")
     return StorageSystem(array.chassis.part.id, short_part_name(array.chassis.part), tuple(drives))
 
 
@@ -252,19 +303,37 @@ def _figures_without_pools(cluster: ResolvedCluster, context: Context, ledger: L
     needed = _record_needed_bytes(context, ledger)
     shape = cluster.shape
     specified = cluster.hardware.storage_specified
-    if (existing := cluster.external) is None or not specified:
+    existing = cluster.external
+    if existing is None or not specified:
         min_size = context.rules.whole("ceph.min_size") if shape.storage is StorageKind.CEPH else None
         limited_by = TOO_FEW_DRIVES if specified else Text("the storage is not specified")
         return Storage(
-            shape.storage.value, shape.copies, min_size, "", 0, 0, 0, needed, limited_by, specified=specified
+            kind=shape.storage.value,
+            copies=shape.copies,
+            min_size=min_size,
+            layout="",
+            raw_bytes=0,
+            nominal_bytes=0,
+            usable_bytes=0,
+            needed_bytes=needed,
+            limited_by=limited_by,
+            specified=specified,
         )
     capacity = existing_capacity(existing, context)
-    raw, nominal = (
-        ledger.record_figure(key, title, "stated", "bytes", {"stated": (existing.usable, "bytes")})
-        for key, title in (
-            ("storage.raw_bytes", Text("Usable capacity as specified")),
-            ("storage.nominal_bytes", Text("Nominal size: redundancy already deducted")),
-        )
+    inputs = {"stated": (existing.usable, "bytes")}
+    raw = ledger.record_figure("storage.raw_bytes", Text("Usable capacity as specified"), "stated", "bytes", inputs)
+    nominal = ledger.record_figure(
+        "storage.nominal_bytes", Text("Nominal size: redundancy already deducted"), "stated", "bytes", inputs
     )
     usable = record_capacity_calculations(capacity.calculations, ledger)["storage.usable_bytes"]
-    return Storage("external", 1, None, existing.kind, raw, nominal, usable, needed, capacity.limited_by)
+    return Storage(
+        kind="external",
+        copies=1,
+        min_size=None,
+        layout=existing.kind,
+        raw_bytes=raw,
+        nominal_bytes=nominal,
+        usable_bytes=usable,
+        needed_bytes=needed,
+        limited_by=capacity.limited_by,
+    )

@@ -27,7 +27,7 @@ from wizard.engine.topologies.requirements import (
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.labels.names import abbreviate_vm_groups, short_part_name
 from wizard.model.parts.configuration import Configuration
-from wizard.model.parts.node_group import NodeGroup
+from wizard.model.parts.node_group import NodeGroup, PoolLayout
 from wizard.model.results.findings import THIN_VOLUMES_KEY, Finding
 from wizard.model.results.pools import with_pool_name
 from wizard.model.values.judgement import Level
@@ -60,12 +60,11 @@ def check_replication(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
 def check_thin_disks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn that disks which are sized by their used space can outgrow the storage."""
     answers = context.answers
-    array = cluster.hardware.array
     if answers.reserve_percent is None or all(group.disk_used is None for group in answers.groups):
         return
     key = "default.reserve_percent/thin-disks"
     text = Text("Storage is sized by used space. Thin disks can outgrow it: monitor the fill level.")
-    protocol = array.chassis.part.protocol if array else cluster.external.kind if cluster.external else None
+    protocol = _external_protocol(cluster)
     disks = _allocated_disks_at_horizon(context)
     if protocol in external.BLOCK_KINDS and cluster.external is not None:
         if not holds_data(cluster.external, disks):
@@ -83,9 +82,20 @@ def check_thin_disks(cluster: ResolvedCluster, context: Context) -> Iterator[Fin
     yield context.finding(Level.WARNING, key, text)
 
 
+def _external_protocol(cluster: ResolvedCluster) -> str | None:
+    """Return the protocol of the new or existing storage system; None if the cluster uses neither."""
+    if cluster.hardware.array is not None:
+        return cluster.hardware.array.chassis.part.protocol
+    if cluster.external is not None:
+        return cluster.external.kind
+    return None
+
+
 def _allocated_disks_at_horizon(context: Context) -> int:
-    planned = max(context.answers.guests.disk_bytes, 1)
-    return ceil_div(allocated_disk_bytes(context.answers.groups) * int(context.demand.disk_bytes), planned)
+    """Return the full size of all disks, grown by the same factor as the planned data [bytes]."""
+    allocated_today = allocated_disk_bytes(context.answers.groups)
+    planned_today = max(context.answers.guests.disk_bytes, 1)
+    return ceil_div(allocated_today * int(context.demand.disk_bytes), planned_today)
 
 
 def check_osd_count(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -95,7 +105,8 @@ def check_osd_count(cluster: ResolvedCluster, context: Context) -> Iterator[Find
     if shape.storage is not StorageKind.CEPH or shape.sites > 1 or shape.nodes > shape.copies:
         return
     for pool in cluster.node_pools:
-        if (fewest := min(member.drives.drive_count for member in pool.members)) < advised:
+        fewest = min(member.drives.drive_count for member in pool.members)
+        if fewest < advised:
             text = Text(
                 "{drives:OSD|OSDs} per node: with {advised}, losing one costs less capacity.",
                 drives=fewest,
@@ -130,15 +141,15 @@ def check_ceph_write_latency(cluster: ResolvedCluster, context: Context) -> Iter
         return
     latency = context.rules("ceph.write_ms_nvme" if drive_kinds == {"nvme"} else "ceph.write_ms_sata")
     max_writes = floor_exact(MILLISECONDS_PER_SECOND / latency)
-    default = context.rules("default.write_percent")
-    busy = [
-        group
-        for group in context.answers.groups
+    default_percent = context.rules("default.write_percent")
+    busy = []
+    for group in context.answers.groups:
         # Writes are a subset of all operations, so most guests are ruled out without arithmetic.
-        if group.iops
-        and group.iops > max_writes
-        and group.iops * percent_to_share(default if group.write_percent is None else group.write_percent) > max_writes
-    ]
+        if not group.iops or group.iops <= max_writes:
+            continue
+        write_percent = default_percent if group.write_percent is None else group.write_percent
+        if group.iops * percent_to_share(write_percent) > max_writes:
+            busy.append(group)
     if busy:
         text = Text(
             "With writes issued one at a time, Ceph completes about {answers} per second ({latency} ms each). These "
@@ -153,7 +164,8 @@ def check_ceph_write_latency(cluster: ResolvedCluster, context: Context) -> Iter
 
 def check_erasure_coding(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Say which VMs are erasure-coded and what that costs, and warn about those that are too busy for it."""
-    if (chunks := cluster.shape.erasure) is None:
+    chunks = cluster.shape.erasure
+    if chunks is None:
         return
     rules = context.rules
     groups = coded_groups(context.answers.guests, context.rules)
@@ -169,7 +181,8 @@ def check_erasure_coding(cluster: ResolvedCluster, context: Context) -> Iterator
         writes=rules("ceph.erasure.write_share"),
     )
     yield context.finding(Level.ADVICE, "ceph.erasure.write_share", text)
-    if busy := [group for group in groups if (group.iops or 0) > rules("storage.disk_iops")]:
+    busy = [group for group in groups if (group.iops or 0) > rules("storage.disk_iops")]
+    if busy:
         text = Text(
             "Each small write to an erasure-coded pool first reads from other nodes. These VMs are busy, so test them "
             "or use replicas: {names}.",
@@ -190,7 +203,8 @@ def check_device_classes(cluster: ResolvedCluster, context: Context) -> Iterator
         )
         yield context.finding(Level.WARNING, "ceph.device_classes", text)
     for pool in pools:
-        if (disks := max(drives.width for _, drives in pool.members)) > 1:
+        disks = max(drives.width for _, drives in pool.members)
+        if disks > 1:
             text = Text(
                 "{disks} hard disks in a node share one flash drive for DB/WAL: if it fails, all their OSDs are lost. "
                 "The usable capacity allows for this.",
@@ -212,9 +226,12 @@ def check_backup_trays(configuration: Configuration, context: Context) -> Iterat
 
 def _check_trays(machines: Iterable[NodeGroup], context: Context) -> Iterator[Finding]:
     for group in machines:
-        if group.chassis is None or not find_bay_shortage(group.chassis.part, occupied_bays(group), trays=False):
+        if group.chassis is None:
             continue
-        if find_bay_shortage(group.chassis.part, occupied_bays(group)):
+        bays = occupied_bays(group)
+        if not find_bay_shortage(group.chassis.part, bays, trays=False):
+            continue
+        if find_bay_shortage(group.chassis.part, bays):
             continue  # trays do not help; this is a violation
         text = Text(
             "{platform} has too few 2.5in bays, so some drives go in 3.5in bays. Order suitable trays.",
@@ -246,12 +263,16 @@ def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[F
     if not context.demand.assumed_iops or not cluster.pools:
         return
     pool = cluster.pools[0]
-    if pool.medium != "flash" or any(drives.owned for member in pool.members for drives in member.drives.drives):
+    if pool.medium != "flash" or any(_has_owned_drives(member.drives) for member in pool.members):
         return
     pool_context = pool_contexts(cluster, context)["flash"]
     demand = pool_context.demand
     iops = planned_iops(cluster, pool, pool_context)
-    if iops is not None and (demand.iops or 0) <= (planned := iops.value(context.rules)) < demand.expected_iops:
+    if iops is None:
+        return
+    planned = iops.value(context.rules)
+    specified = demand.iops or 0
+    if specified <= planned < demand.expected_iops:
         text = Text(
             "The storage is sized for {planned} IOPS; with the assumed {each} per VM, {needed} are needed. Measure the "
             "load.",
@@ -262,9 +283,14 @@ def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[F
         yield context.finding(Level.WARNING, "default.iops", text)
 
 
+def _has_owned_drives(pool: PoolLayout) -> bool:
+    return any(drives.owned for drives in pool.drives)
+
+
 def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report the unknown properties and the limitations of the existing storage."""
-    if (existing := cluster.external) is None:
+    existing = cluster.external
+    if existing is None:
         return
     if context.demand.iops:
         text = Text(
@@ -272,7 +298,8 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
             iops=context.demand.iops,
         )
         yield context.finding(Level.WARNING, "external.controllers/iops-unknown", text)
-    if (fill := missed_fill_limit(existing, context)) is not None:
+    fill = missed_fill_limit(existing, context)
+    if fill is not None:
         text = Text("The VMs fill the existing storage to {fill:percent}; plan its expansion from {most:percent}.")
         limit = context.rules("lvm.external.fill_limit")
         yield context.finding(Level.WARNING, "lvm.external.fill_limit/exceeded", text.filled(fill=fill, most=limit))
@@ -326,10 +353,12 @@ def _check_storage_features(existing: ExternalStorage, context: Context) -> Iter
 
 def check_new_array(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report a new storage system's redundancy and expansion limits, and why the existing one is unused."""
-    if (array := cluster.hardware.array) is None:
+    array = cluster.hardware.array
+    if array is None:
         return
     part = array.chassis.part
-    if (reason := unused_storage_reason(context)) is not None:
+    reason = unused_storage_reason(context)
+    if reason is not None:
         yield context.finding(Level.ADVICE, reason.rule, Text("{why} A new one is included.", why=reason.text))
     yield from check_shared_lvm(part.protocol, context)
     text = Text(
@@ -348,7 +377,10 @@ def check_unused_storage(cluster: ResolvedCluster, context: Context) -> Iterator
     """Say that the customer's storage holds no VM disks, and why if it cannot."""
     if not context.answers.storage or cluster.external is not None:
         return
-    if best_existing_storage(context) is None and (reason := unused_storage_reason(context)) is not None:
+    reason = None
+    if best_existing_storage(context) is None:
+        reason = unused_storage_reason(context)
+    if reason is not None:
         text = Text("The existing storage is not used. {why}", why=reason.text)
         yield context.finding(Level.WARNING, UNUSED_STORAGE_KEY, text)
     else:
@@ -360,20 +392,23 @@ def check_sata_osds(cluster: ResolvedCluster, context: Context) -> Iterator[Find
     """Name NVMe as the upgrade for a new Ceph cluster on SATA SSDs."""
     if cluster.shape.storage is not StorageKind.CEPH or context.answers.has_pins(("drive", "drive_kind")):
         return
-    pools = (pool for group, _ in cluster.kinds if not group.owned for pool in group.pools)
-    if context.rules("choice.sata_osds") and any(
-        drives.part.kind == "sata-ssd" for pool in pools for drives in pool.drives
-    ):
+    new_pools: list[PoolLayout] = []
+    for group, _ in cluster.kinds:
+        if not group.owned:
+            new_pools += group.pools
+    if context.rules("choice.sata_osds") and any(_has_sata_ssds(pool) for pool in new_pools):
         text = Text("Ceph runs on SATA SSDs. NVMe drives lower the latency, which busy databases notice.")
         yield context.finding(Level.ADVICE, "choice.sata_osds", text)
 
 
+def _has_sata_ssds(pool: PoolLayout) -> bool:
+    return any(drives.part.kind == "sata-ssd" for drives in pool.drives)
+
+
 def check_onboard_sata(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report SATA drives that are connected to the mainboard instead of a controller card."""
-    if any(
-        group.chassis and not group.controller and count_sata_drives(cluster.shape.storage, group)
-        for group, _ in cluster.kinds
-    ):
+    without_controller = (group for group, _ in cluster.kinds if group.chassis and not group.controller)
+    if any(count_sata_drives(cluster.shape.storage, group) for group in without_controller):
         text = Text(
             "The SATA drives connect to the onboard controller, without a card: order its cables and set it to AHCI."
         )

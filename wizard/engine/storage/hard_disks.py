@@ -38,8 +38,7 @@ def check_hard_disk_pool(
     ledger
         Records the rebuild time.
     """
-    drives = (component.part for member in pool.members for component in member.drives.drives)
-    drive = max((drive for drive in drives if drive.kind == "hdd"), key=lambda drive: drive.bytes, default=None)
+    drive = _largest_hard_disk(pool)
     if drive is None or not context.demand.disk_bytes:
         return
     text = Text(
@@ -64,6 +63,13 @@ def check_hard_disk_pool(
         left=further_failures,
     )
     yield context.finding(Level.ADVICE, "storage.disk_two_failures", text)
+
+
+def _largest_hard_disk(pool: ClusterPool) -> Drive | None:
+    hard_disks = []
+    for member in pool.members:
+        hard_disks += [drives.part for drives in member.drives.drives if drives.part.kind == "hdd"]
+    return max(hard_disks, key=lambda drive: drive.bytes, default=None)
 
 
 def _tolerated_failures(pool: PoolLayout, kind: StorageKind) -> int:

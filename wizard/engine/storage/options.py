@@ -45,11 +45,11 @@ class StorageOption:
 
     Parameters
     ----------
-    smallest_pools
+    pools
         Guest drives of one node, by pool; empty with external storage.
     bays
         Number of drives per node, by the kind of bay that they need.
-    host_memory_reserve, reserved_threads
+    reserve, reserved_threads
         Memory and threads reserved for the host.
     cents
         Price of drives, controller and boot drives of one node.
@@ -97,18 +97,25 @@ class StorageOption:
 
 def sum_pool_drives(node_pools: Sequence[DrivePool]) -> DriveTotals:
     """Return the totals of a node's pools."""
-    raw = sum(pool.drives * pool.drive.bytes for pool in node_pools)
-    return DriveTotals(sum(pool.drives for pool in node_pools), raw, sum(pool.zfs_bytes for pool in node_pools))
+    return DriveTotals(
+        drives=sum(pool.drives for pool in node_pools),
+        raw_bytes=sum(pool.drives * pool.drive.bytes for pool in node_pools),
+        zfs_bytes=sum(pool.zfs_bytes for pool in node_pools),
+    )
 
 
 def required_storage_bytes(shape: Shape, context: Context) -> int:
     """Return the capacity that all nodes together need, including replicas, their snapshots and headroom [bytes]."""
     with_headroom = context.limits.with_storage_headroom
-    if shape.storage is not StorageKind.ZFS or (factor := replica_factor(shape, context)) == 1:
+    if shape.storage is not StorageKind.ZFS:
         return with_headroom(context.demand.disk_bytes)
+    factor = replica_factor(shape, context)
+    if factor == 1:
+        return with_headroom(context.demand.disk_bytes)
+    for_all_guests = with_headroom(ceil_exact(context.demand.disk_bytes * factor))
     # A guest's disks must fit on a single node, and all nodes are identical.
     largest = Fraction(context.demand.largest_disk_bytes * shape.nodes, shape.copies)
-    return max(with_headroom(ceil_exact(context.demand.disk_bytes * factor)), ceil_exact(largest * factor))
+    return max(for_all_guests, ceil_exact(largest * factor))
 
 
 def min_raw_bytes(shape: Shape, context: Context) -> int:
@@ -117,11 +124,15 @@ def min_raw_bytes(shape: Shape, context: Context) -> int:
     if shape.storage is not StorageKind.CEPH:
         return required
     share = ceph.max_usable_share(shape.nodes, shape.copies, shape.failure_domains, context.rules, shape.host_failures)
-    if (chunks := shape.erasure) is not None and share:
+    if not share:
+        return sys.maxsize
+    chunks = shape.erasure
+    if chunks is not None:
         coded = context.demand.coded.data
         coded_share = chunks.data * ceph.max_usable_share(shape.nodes, chunks.total, 1, context.rules, 1)
-        share = 1 / ((1 - coded) / share + coded / coded_share)
-    return ceil_div(required * share.denominator, share.numerator) if share else sys.maxsize
+        raw_per_byte = (1 - coded) / share + coded / coded_share
+        share = 1 / raw_per_byte
+    return ceil_div(required * share.denominator, share.numerator)
 
 
 def replica_factor(shape: Shape, context: Context) -> Fraction:
@@ -176,15 +187,17 @@ def find_storage_options(
     boot = choose_boot_device(shape, context.catalogue)
     if shape.storage is StorageKind.EXTERNAL:
         return [build_storage_option(shape, context, (), None, boot)]
-    budget = sys.maxsize if max_cents is None or boot is None else max_cents - boot.cents
-    max_ports = (
-        0 if shape.storage is StorageKind.RAID else max(platform.sata_ports for platform in context.catalogue.platforms)
-    )
+    budget = sys.maxsize
+    if max_cents is not None and boot is not None:
+        budget = max_cents - boot.cents
+    max_ports = 0  # hardware RAID needs a controller
+    if shape.storage is not StorageKind.RAID:
+        max_ports = max(platform.sata_ports for platform in context.catalogue.platforms)
     feasible = []
     for node_pools in _pool_combinations(shape, context, max_drives, budget):
         if sum(pool.cents for pool in node_pools) > budget:
             continue
-        drives = [part for pool in node_pools for part in pool.drive_quantities]
+        drives = _drive_quantities(node_pools)
         controller = cheapest_controller(shape.storage, drives, context.catalogue)
         if controller is not None:
             feasible.append(build_storage_option(shape, context, node_pools, controller, boot))
@@ -193,30 +206,36 @@ def find_storage_options(
     return _undominated_options(feasible)
 
 
+def _drive_quantities(node_pools: tuple[DrivePool, ...]) -> list[tuple[Drive, int]]:
+    quantities: list[tuple[Drive, int]] = []
+    for pool in node_pools:
+        quantities += pool.drive_quantities
+    return quantities
+
+
 def _count_drives_needing_ports(shape: Shape, node_pools: tuple[DrivePool, ...]) -> int:
     """Return the number of drives per node that need a port on a controller or the mainboard."""
-    return sum(
-        number
-        for pool in node_pools
-        for drive, number in pool.drive_quantities
-        if needs_controller(shape.storage, drive)
-    )
+    return sum(number for drive, number in _drive_quantities(node_pools) if needs_controller(shape.storage, drive))
 
 
 def _pool_combinations(shape: Shape, context: Context, max_drives: int, budget: int) -> Iterator[tuple[DrivePool, ...]]:
     """Yield a node's pool sets: one pool for all guests, and one per medium if both are needed."""
     media = demand_by_medium(context)
-    exact = context.answers.pins.drives_per_node
+    exact_drives = context.answers.pins.drives_per_node
     if "flash" in media and pinned_drive_kind(context) != "hdd":
-        yield from ((pool,) for pool in _sufficient_pools("flash", shape, context, max_drives, budget, exact))
-    if "disk" in media and (len(media) == 1 or (shape.storage is not StorageKind.SINGLE and not shape.is_stretch)):
-        per_medium = [
-            _undominated_pools(
-                _sufficient_pools(medium, shape, context_for_medium(medium, context), max_drives, budget, count)
-            )
-            for medium, count in zip(media, (exact, None), strict=False)
-        ]
-        yield from product(*per_medium)
+        for pool in _sufficient_pools("flash", shape, context, max_drives, budget, exact_drives):
+            yield (pool,)
+    if "disk" not in media:
+        return
+    if len(media) > 1 and (shape.storage is StorageKind.SINGLE or shape.is_stretch):
+        return
+    pools_per_medium = []
+    for medium in media:
+        medium_context = context_for_medium(medium, context)
+        pools = _sufficient_pools(medium, shape, medium_context, max_drives, budget, exact_drives)
+        pools_per_medium.append(_undominated_pools(pools))
+        exact_drives = None  # the pinned number applies to the first pool only
+    yield from product(*pools_per_medium)
 
 
 def _sufficient_pools(
@@ -232,9 +251,13 @@ def _sufficient_pools(
         if medium == "flash" and not context.limits.allows_flash(drive, is_ceph=shape.storage is StorageKind.CEPH):
             continue
         min_drives = request.min_drives(drive)
-        most = min(max_drives, context.limits.max_drives_of(drive) or max_drives)
-        if min_drives <= most and min_drives * drive.cents <= budget:
-            yield from smallest_pools(request if most == max_drives else replace(request, max_drives=most), drive)
+        allowed_drives = min(max_drives, context.limits.max_drives_of(drive) or max_drives)
+        if min_drives > allowed_drives or min_drives * drive.cents > budget:
+            continue
+        drive_request = request
+        if allowed_drives < max_drives:
+            drive_request = replace(request, max_drives=allowed_drives)
+        yield from smallest_pools(drive_request, drive)
 
 
 def pinned_drive_kind(context: Context) -> str | None:
@@ -249,8 +272,11 @@ def is_allowed_by_pins(drive: Drive, medium: StorageMedium, context: Context) ->
     if answers.pins.drive in (None, drive.id, drive.class_id) and answers.pins.drive_kind in (None, drive.kind):
         return True
     is_hdd = drive.kind == "hdd"
-    other_medium = (pinned_drive_kind(context) == "hdd") != is_hdd
-    return other_medium and is_hdd == (medium == "disk") and len(demand_by_medium(context)) > 1
+    is_hdd_pinned = pinned_drive_kind(context) == "hdd"
+    if is_hdd == is_hdd_pinned:
+        return False
+    suits_medium = is_hdd == (medium == "disk")
+    return suits_medium and len(demand_by_medium(context)) > 1
 
 
 def build_storage_option(
@@ -265,22 +291,25 @@ def build_storage_option(
     for pool in node_pools:
         for bay, number in pool.bays.items():
             bays[bay] = bays.get(bay, 0) + number
-    nvme = sum(number for (_, interface), number in bays.items() if interface == "nvme")
-    lanes = (0 if controller is None else controller.lanes) + nvme * context.rules.whole(NVME_LANES_RULE)
-    price = sum(pool.cents for pool in node_pools)
-    price += (0 if controller is None else controller.cents) + (0 if boot is None else boot.cents)
+    nvme_bays = sum(number for (_, interface), number in bays.items() if interface == "nvme")
+    lanes = nvme_bays * context.rules.whole(NVME_LANES_RULE)
+    cents = sum(pool.cents for pool in node_pools)
+    if controller is not None:
+        lanes += controller.lanes
+        cents += controller.cents
+    if boot is not None:
+        cents += boot.cents
+    threads = reserved_threads(shape, [(pool.drive, pool.drives) for pool in node_pools])
     return StorageOption(
         pools=node_pools,
         bays=bays,
         reserve=host_memory_reserve(shape.storage, *sum_pool_drives(node_pools), context.rules),
-        reserved_threads=reserved_threads(shape, [(pool.drive, pool.drives) for pool in node_pools]).value(
-            context.rules
-        ),
+        reserved_threads=threads.value(context.rules),
         controller=controller,
         boot=None if boot is None else boot.device,
         boot_count=0 if boot is None else boot.quantity,
         lanes=lanes,
-        cents=price,
+        cents=cents,
         nvme_drives=sum(pool.drives for pool in node_pools if pool.drive.kind == "nvme"),
         onboard_drives=_count_drives_needing_ports(shape, node_pools) if controller is None else 0,
         core_speed=context.demand.core_speed,
@@ -318,15 +347,18 @@ def _undominated_pools(candidates: Iterable[DrivePool]) -> list[DrivePool]:
     """
     kept: list[DrivePool] = []
     for pool in sorted(candidates, key=lambda pool: (pool.cents, pool.drives, pool.zfs_bytes, -pool.usable_bytes)):
-        if not any(
-            _uses_no_more_bays(other.bays, pool.bays)
-            and other.zfs_bytes <= pool.zfs_bytes
-            and other.drives * other.drive.bytes <= pool.drives * pool.drive.bytes
-            and (other.drive.kind == "hdd") == (pool.drive.kind == "hdd")
-            for other in kept
-        ):
+        if not any(_pool_dominates(other, pool) for other in kept):
             kept.append(pool)
     return kept
+
+
+def _pool_dominates(cheaper: DrivePool, pool: DrivePool) -> bool:
+    return (
+        _uses_no_more_bays(cheaper.bays, pool.bays)
+        and cheaper.zfs_bytes <= pool.zfs_bytes
+        and cheaper.drives * cheaper.drive.bytes <= pool.drives * pool.drive.bytes
+        and (cheaper.drive.kind == "hdd") == (pool.drive.kind == "hdd")
+    )
 
 
 def _uses_no_more_bays(bays: Mapping[BayKind, int], other_bays: Mapping[BayKind, int]) -> bool:

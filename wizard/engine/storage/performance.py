@@ -22,7 +22,8 @@ def planned_iops(cluster: ResolvedCluster, pool: ClusterPool, context: Context) 
         return None
     formula = f"floor(1 / ({seconds.formula.text}))"
     inputs = dict(seconds.given)
-    if (array := cluster.hardware.array) is not None:
+    array = cluster.hardware.array
+    if array is not None:
         formula = f"min(controller, {formula})"
         inputs["controller"] = (array.chassis.part.iops, "iops")
     return BoundFormula(compile_formula(formula), inputs, **seconds.rules)
@@ -37,6 +38,7 @@ def _seconds_per_io(cluster: ResolvedCluster, pool: ClusterPool, context: Contex
     if not groups:
         return None
     if pool.first.layout.startswith("raidz"):
+        # A parity group reads and writes as fast as one of its drives, regardless of its width.
         return local_seconds_per_io(drive, groups, groups, context)
     readers = sum(machines * drives.groups * drives.width for machines, drives in pool.members)
     if pool.first.layout in ("mirror", "lvm-thin"):
@@ -51,11 +53,16 @@ def restore_write_rate(cluster: ResolvedCluster, context: Context) -> int | None
     Several pools are written in parallel, so the slowest one sets the time.
     """
     rates = {pool.medium: _pool_write_rate(cluster, pool) for pool in cluster.node_pools}
-    if len(rates) <= 1 or not all(rates.values()):
-        return next(iter(rates.values())) or None if len(rates) == 1 else None
-    sizes = {medium: own.demand.disk_bytes for medium, own in pool_contexts(cluster, context).items()}
+    if not rates or 0 in rates.values():
+        return None
+    if len(rates) == 1:
+        return next(iter(rates.values()))
+    contexts = pool_contexts(cluster, context)
+    sizes = {medium: pool_context.demand.disk_bytes for medium, pool_context in contexts.items()}
     seconds = max(Fraction(sizes[medium], rate) for medium, rate in rates.items())
-    return floor_exact(sum(sizes.values()) / seconds) if seconds else None
+    if not seconds:
+        return None
+    return floor_exact(sum(sizes.values()) / seconds)
 
 
 def _pool_write_rate(cluster: ResolvedCluster, pool: ClusterPool) -> int:
@@ -64,7 +71,9 @@ def _pool_write_rate(cluster: ResolvedCluster, pool: ClusterPool) -> int:
     if cluster.shape.storage is StorageKind.CEPH:
         return pool.drive_count * rate // cluster.shape.copies
     if cluster.shape.storage is StorageKind.RAID:
-        return raid_set_bytes(pool.first)[0] * rate
-    return rate * sum(
-        machines * drives.groups * zfs_data_drives(drives.layout, drives.width) for machines, drives in pool.members
-    )
+        data_drives, _ = raid_set_bytes(pool.first)
+        return data_drives * rate
+    data_drives = 0
+    for machines, drives in pool.members:
+        data_drives += machines * drives.groups * zfs_data_drives(drives.layout, drives.width)
+    return data_drives * rate

@@ -52,12 +52,14 @@ def pool_usable_bytes(cluster: ResolvedCluster, pool: ClusterPool, context: Cont
     """Return the guest data that a pool can safely hold [bytes]."""
     shape = cluster.shape
     rules = context.rules
-    if (array := cluster.hardware.array) is not None:
+    array = cluster.hardware.array
+    if array is not None:
         data_drives, size = raid_set_bytes(pool.first)
         return floor_exact(data_drives * size * external.shared_usable_share(array.chassis.part.protocol, rules))
     if shape.storage is StorageKind.CEPH:
         replicated = ceph_pool_capacity(cluster, pool.medium, rules).usable_bytes
-        if not (share := coded_share_on(cluster, pool, context).data):
+        share = coded_share_on(cluster, pool, context).data
+        if not share:
             return replicated
         coded = ceph_pool_capacity(cluster, pool.medium, rules, shape.erasure).usable_bytes
         return int(mixed_capacity(replicated, coded, share).value(rules))
@@ -79,20 +81,23 @@ def usable_bytes_upper_bound(cluster: ResolvedCluster, pool: ClusterPool, contex
     shape = cluster.shape
     if shape.storage is not StorageKind.CEPH or shape.erasure is not None:
         return pool_usable_bytes(cluster, pool, context)
-    raw = sorted(member.drives.raw_bytes for member in pool.members for _ in range(member.machines))
-    after_host_loss = raw[:-1] if shape.failure_domains == 1 and len(raw) > shape.copies else raw
-    return floor_exact(ceph.replicated_bound(after_host_loss, shape.copies) * context.rules("ceph.full.nearfull"))
+    host_bytes = []
+    for member in pool.members:
+        host_bytes += [member.drives.raw_bytes] * member.machines
+    host_bytes.sort()
+    if shape.failure_domains == 1 and len(host_bytes) > shape.copies:
+        host_bytes.pop()  # the data must still fit after the loss of the largest host
+    return floor_exact(ceph.replicated_bound(host_bytes, shape.copies) * context.rules("ceph.full.nearfull"))
 
 
 def replicable_node_bytes(cluster: ResolvedCluster, pool: ClusterPool, rules: Rulebook) -> list[int]:
     """Return the usable size of each node's local pool, less what the other nodes cannot hold replicas of [bytes]."""
     storage = cluster.shape.storage
     copies = cluster.shape.copies
-    sizes = [
-        size
-        for member in pool.members
-        for size in [local_pool_size(storage, member.drives, rules).usable_bytes] * member.machines
-    ]
+    sizes = []
+    for member in pool.members:
+        usable = local_pool_size(storage, member.drives, rules).usable_bytes
+        sizes += [usable] * member.machines
     if len(sizes) >= copies and len(set(sizes)) == 1:
         return sizes
     data = ceph.replicated_bound(sizes, copies)
@@ -104,19 +109,25 @@ def ceph_pool_capacity(
 ) -> CephCapacity:
     """Return the capacity of a replicated or erasure-coded Ceph pool that has one device class to itself."""
     shape = cluster.shape
-    per_site = cluster.shape.nodes // cluster.shape.sites
-    layouts = [group.pool(medium) for group, _ in cluster.groups]
-    osds = [
-        sizes
-        for (group, _), layout in zip(cluster.groups, layouts, strict=True)
-        for sizes in [() if layout is None else _failure_unit_sizes(layout)] * group.count
-    ]
-    hosts = tuple(
-        (f"node-{node + 1}", node // per_site if shape.sites > 1 else node % shape.failure_domains, sizes)
-        for node, sizes in enumerate(osds)
-        if sizes
-    )
+    hosts = _ceph_hosts(cluster, medium)
     return _cached_ceph_capacity(hosts, erasure or shape.copies, shape.failure_domains, shape.host_failures, rules)
+
+
+def _ceph_hosts(cluster: ResolvedCluster, medium: StorageMedium) -> _CephHosts:
+    """Return the nodes that have OSDs of a medium. Sites are filled one after the other, racks in turn."""
+    shape = cluster.shape
+    osds_per_node = []
+    for group, _ in cluster.groups:
+        layout = group.pool(medium)
+        sizes = () if layout is None else _failure_unit_sizes(layout)
+        osds_per_node += [sizes] * group.count
+    nodes_per_site = shape.nodes // shape.sites
+    hosts = []
+    for index, sizes in enumerate(osds_per_node):
+        if sizes:
+            domain = index // nodes_per_site if shape.sites > 1 else index % shape.failure_domains
+            hosts.append((f"node-{index + 1}", domain, sizes))
+    return tuple(hosts)
 
 
 def _failure_unit_sizes(pool: PoolLayout) -> tuple[int, ...]:
@@ -137,15 +148,12 @@ def _cached_ceph_capacity(
         pool = ReplicatedPool(
             copies=copies, min_size=min(copies, rules.whole("ceph.min_size")), copies_per_site=per_site
         )
+    ceph_hosts = []
+    for name, domain, osds in hosts:
+        site = chr(ord("A") + domain) if domains > 1 else None
+        ceph_hosts.append(CephHost.model_construct(name=name, site=site, osds=osds))
     layout = CephLayout(
-        format="rackwright-layout/1",
-        storage="ceph",
-        hosts=tuple(
-            CephHost.model_construct(name=name, site=chr(ord("A") + domain) if domains > 1 else None, osds=osds)
-            for name, domain, osds in hosts
-        ),
-        pool=pool,
-        host_failures=failures,
+        format="rackwright-layout/1", storage="ceph", hosts=tuple(ceph_hosts), pool=pool, host_failures=failures
     )
     return ceph.ceph_capacity(layout, rules)
 
@@ -165,12 +173,15 @@ def pool_contexts(cluster: ResolvedCluster, context: Context) -> dict[StorageMed
         pool.medium: context_for_medium(pool.medium, context) if pool.medium in media else empty
         for pool in cluster.pools
     }
-    flash, disk = (pool_usable_bytes(cluster, pool, context) for pool in cluster.pools)
-    overflow = min(contexts["disk"].demand.disk_bytes - disk, flash - contexts["flash"].demand.disk_bytes)
-    if overflow <= 0:
+    flash_pool, disk_pool = cluster.pools
+    free_on_flash = pool_usable_bytes(cluster, flash_pool, context) - contexts["flash"].demand.disk_bytes
+    missing_on_disks = contexts["disk"].demand.disk_bytes - pool_usable_bytes(cluster, disk_pool, context)
+    moved = min(missing_on_disks, free_on_flash)
+    if moved <= 0:
         return contexts
-    moved = {"flash": overflow, "disk": -overflow}
-    return {
-        medium: replace(own, demand=replace(own.demand, disk_bytes=own.demand.disk_bytes + moved[medium]))
-        for medium, own in contexts.items()
-    }
+    return {"flash": _with_more_data(contexts["flash"], moved), "disk": _with_more_data(contexts["disk"], -moved)}
+
+
+def _with_more_data(context: Context, added_bytes: int) -> Context:
+    demand = replace(context.demand, disk_bytes=context.demand.disk_bytes + added_bytes)
+    return replace(context, demand=demand)

@@ -73,13 +73,18 @@ class DrivePool:
     @property
     def cents(self) -> int:
         """Price of the drives of one node [cents]."""
-        return self.drives * self.drive.cents + (0 if self.special is None else self.special_count * self.special.cents)
+        cents = self.drives * self.drive.cents
+        if self.special is not None:
+            cents += self.special_count * self.special.cents
+        return cents
 
     @property
     def drive_quantities(self) -> tuple[tuple[Drive, int], ...]:
         """Each drive model with its quantity per node, including special drives."""
         main_drives = (self.drive, self.drives)
-        return (main_drives,) if self.special is None else (main_drives, (self.special, self.special_count))
+        if self.special is None:
+            return (main_drives,)
+        return main_drives, (self.special, self.special_count)
 
     @property
     def bays(self) -> dict[BayKind, int]:
@@ -134,8 +139,9 @@ class PoolRequest:
         """Return the drive failures to tolerate per node; at least two for large, slow-to-rebuild hard disks."""
         rules = self.context.rules
         requested = self.context.answers.disk_failures
-        slow_rebuild = drive.kind == "hdd" and drive.bytes >= rules("storage.disk_two_failures")
-        return max(requested, rules.whole("storage.failures_of_large_disks")) if slow_rebuild else requested
+        if drive.kind == "hdd" and drive.bytes >= rules("storage.disk_two_failures"):
+            return max(requested, rules.whole("storage.failures_of_large_disks"))
+        return requested
 
 
 def smallest_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
@@ -152,14 +158,22 @@ def single_drive_layout(context: Context) -> str:
 def _single_disk_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     context = request.context
     rules = request.context.rules
-    if (layout := single_drive_layout(context)) == "lvm-thin":
+    layout = single_drive_layout(context)
+    if layout == "lvm-thin":
         pool_bytes = 0
         usable = lvm.system_drive_thin_pool(drive.bytes, rules).usable_bytes
     else:
         size = drive.bytes - rules.whole("zfs.boot.reserve")
-        _, pool_bytes, _, usable = zfs.zfs_pool_sizes(layout, 1, 1, size, rules.whole("zfs.volblocksize_kib"), rules)
-    if usable >= request.required_bytes and _meets_iops(drive, 1, 1, context) and request.max_drives:
-        yield DrivePool(request.medium, drive, 1, layout, 1, usable, pool_bytes)
+        block = rules.whole("zfs.volblocksize_kib")
+        sizes = zfs.zfs_pool_sizes(layout, 1, 1, size, block, rules)
+        pool_bytes = sizes.pool_bytes
+        usable = sizes.usable_bytes
+    if usable < request.required_bytes or not request.max_drives:
+        return
+    if _meets_iops(drive, readers=1, writers=1, context=context):
+        yield DrivePool(
+            request.medium, drive, drives=1, layout=layout, groups=1, usable_bytes=usable, zfs_bytes=pool_bytes
+        )
 
 
 def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
@@ -168,26 +182,39 @@ def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
 
 def raid_pools(request: PoolRequest, drive: Drive, usable_of: Callable[[int], int]) -> Iterator[DrivePool]:
     """Yield the smallest RAID set of each level; ``usable_of`` maps its size to guest capacity [bytes]."""
-    context = request.context
-    rules = request.context.rules
-    for level, groups, allowed in raid_layouts(request, drive):
-        counts = allowed if request.exact_drives is None else [n for n in allowed if n == request.exact_drives]
+    for level, groups, allowed_counts in raid_layouts(request, drive):
+        counts: Sequence[int] = allowed_counts
+        if request.exact_drives is not None:
+            counts = [count for count in allowed_counts if count == request.exact_drives]
         capacity_of = partial(_raid_capacity, level, groups, drive, usable_of)
-
-        def is_sufficient(
-            index: int,
-            level: str = level,
-            counts: Sequence[int] = counts,
-            capacity_of: Callable[[int], int] = capacity_of,
-        ) -> bool:
-            drives = counts[index]
-            return capacity_of(drives) >= request.required_bytes and _meets_iops(
-                drive, drives, raid_effective_writers(level, drives, rules), context
+        count = _fewest_raid_drives(request, drive, level, counts, capacity_of)
+        if count is not None:
+            yield DrivePool(
+                request.medium,
+                drive,
+                drives=count,
+                layout=level,
+                groups=groups,
+                usable_bytes=capacity_of(count),
+                zfs_bytes=0,
             )
 
-        index = find_smallest(0, len(counts) - 1, is_sufficient)
-        if index is not None:
-            yield DrivePool(request.medium, drive, counts[index], level, groups, capacity_of(counts[index]), 0)
+
+def _fewest_raid_drives(
+    request: PoolRequest, drive: Drive, level: str, counts: Sequence[int], capacity_of: Callable[[int], int]
+) -> int | None:
+    """Return the first of the ascending drive counts with enough capacity and IOPS; None if there is none."""
+    context = request.context
+
+    def is_sufficient(index: int) -> bool:
+        count = counts[index]
+        if capacity_of(count) < request.required_bytes:
+            return False
+        writers = raid_effective_writers(level, count, context.rules)
+        return _meets_iops(drive, count, writers, context)
+
+    index = find_smallest(0, len(counts) - 1, is_sufficient)
+    return None if index is None else counts[index]
 
 
 def _raid_capacity(level: str, groups: int, drive: Drive, usable_of: Callable[[int], int], drives: int) -> int:
@@ -217,14 +244,17 @@ def raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int,
     mirror_width = max(lvm.min_raid_drives("raid1", rules), failures + 1)
     if drive.kind != "hdd" or failures == 1:  # not every controller mirrors three drives; parity costs one disk more
         yield "raid1", 1, range(mirror_width, mirror_width + 1)  # the minimum width only
-    if request.exact_drives and mirror_width < request.exact_drives < lvm.min_raid_drives("raid6", rules):
-        yield "raid1", 1, range(request.exact_drives, request.exact_drives + 1)
     min_raid6 = lvm.min_raid_drives("raid6", rules)
+    if request.exact_drives and mirror_width < request.exact_drives < min_raid6:
+        yield "raid1", 1, range(request.exact_drives, request.exact_drives + 1)
     max_width = rules.whole("backup.raidz_width_maximum") if drive.kind == "hdd" else max_drives
     if lvm.tolerated_raid_failures("raid6", min_raid6) >= failures:
         yield "raid6", 1, range(min_raid6, min(max_drives, max_width) + 1)
-        for groups in range(2, request.max_drives // min_raid6 + 1) if drive.kind == "hdd" else ():
-            yield "raid60", groups, range(groups * min_raid6, min(request.max_drives, groups * max_width) + 1, groups)
+        if drive.kind == "hdd":
+            max_groups = request.max_drives // min_raid6
+            for groups in range(2, max_groups + 1):
+                most_drives = min(request.max_drives, groups * max_width)
+                yield "raid60", groups, range(groups * min_raid6, most_drives + 1, groups)
     if lvm.tolerated_raid_failures("raid10", max_drives) >= failures:
         yield "raid10", 1, range(lvm.min_raid_drives("raid10", rules), max_drives + 1, 2)
 
@@ -250,11 +280,17 @@ def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
         capacity_of = partial(_zfs_capacity, layout, width, drive, rules)
         groups = find_smallest(min_groups, request.max_drives // width, partial(_has_capacity, capacity_of, per_node))
         if groups is not None:
-            _, pool_bytes, _, usable = zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, block, rules)
+            sizes = zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, block, rules)
             base_pool = DrivePool(
-                request.medium, drive, width * groups, layout, groups, usable * shape.nodes, pool_bytes
+                request.medium,
+                drive,
+                drives=width * groups,
+                layout=layout,
+                groups=groups,
+                usable_bytes=sizes.usable_bytes * shape.nodes,
+                zfs_bytes=sizes.pool_bytes,
             )
-            yield from _add_special_mirrors(base_pool, usable, context)
+            yield from _add_special_mirrors(base_pool, sizes.usable_bytes, context)
 
 
 @lru_cache(maxsize=256)
@@ -264,9 +300,8 @@ def zfs_data_drives(layout: str, width: int) -> int:
 
 
 def _zfs_capacity(layout: str, width: int, drive: Drive, rules: Rulebook, groups: int) -> int:
-    return zfs.zfs_pool_sizes(
-        layout, width, groups, drive.bytes, rules.whole("zfs.volblocksize_kib"), rules
-    ).usable_bytes
+    block = rules.whole("zfs.volblocksize_kib")
+    return zfs.zfs_pool_sizes(layout, width, groups, drive.bytes, block, rules).usable_bytes
 
 
 def vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]]:
@@ -277,7 +312,8 @@ def vdev_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int]
     mirror_width = max(2, failures + 1)
     parity = max(2, failures)
     yield "mirror", mirror_width
-    if (pinned := request.exact_drives) and pinned % mirror_width:
+    pinned = request.exact_drives
+    if pinned and pinned % mirror_width != 0:
         # A pinned number that such mirrors cannot divide forms a single vdev.
         if pinned >= parity + 2:
             yield f"raidz{parity}", pinned
@@ -304,13 +340,13 @@ def _add_special_mirrors(pool: DrivePool, usable: int, context: Context) -> Iter
         yield DrivePool(
             pool.medium,
             pool.drive,
-            pool.drives,
-            pool.layout,
-            pool.groups,
-            pool.usable_bytes,
-            pool.zfs_bytes,
-            drive,
-            copies,
+            drives=pool.drives,
+            layout=pool.layout,
+            groups=pool.groups,
+            usable_bytes=pool.usable_bytes,
+            zfs_bytes=pool.zfs_bytes,
+            special=drive,
+            special_count=copies,
         )
 
 
@@ -337,11 +373,12 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
     limits = context.limits if request.medium == "flash" else NO_LIMITS
     max_drives = min(request.max_drives, limits.max_osds or request.max_drives)
     for database, disks in _database_drive_options(drive, context):
-        min_groups = max(
-            limits.min_osds,
-            request.min_groups(disks) if request.exact_drives else _min_osds_per_node(shape.nodes, context.rules),
-            ceil_div(max(osds_for_rebuild, request.min_drives(drive), osds_for_iops), disks),
-        )
+        if request.exact_drives:
+            base_groups = request.min_groups(disks)
+        else:
+            base_groups = _min_osds_per_node(shape.nodes, context.rules)
+        osds_for_demand = max(osds_for_rebuild, request.min_drives(drive), osds_for_iops)
+        min_groups = max(limits.min_osds, base_groups, ceil_div(osds_for_demand, disks))
 
         # OSDs that share a database drive fail together, so they count as one OSD for capacity.
         capacity_of = partial(_ceph_capacity, shape, disks * drive.bytes, context.demand.coded.data, context.rules)
@@ -349,19 +386,28 @@ def _ceph_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
             min_groups, max_drives // disks, partial(_has_capacity, capacity_of, request.required_bytes)
         )
         if groups is not None:
-            specials = 0 if database is None else groups
             yield DrivePool(
-                request.medium, drive, groups * disks, "osd", groups, capacity_of(groups), 0, database, specials
+                request.medium,
+                drive,
+                drives=groups * disks,
+                layout="osd",
+                groups=groups,
+                usable_bytes=capacity_of(groups),
+                zfs_bytes=0,
+                special=database,
+                special_count=0 if database is None else groups,
             )
 
 
-def _ceph_capacity(shape: Shape, size: int, coded: Fraction, rules: Rulebook, osds: int) -> int:
+def _ceph_capacity(shape: Shape, size: int, coded_share: Fraction, rules: Rulebook, osds: int) -> int:
     usable = partial(ceph.homogeneous_usable_bytes, shape.nodes, osds, size)
     failures = shape.host_failures
     replicated = usable(shape.copies, shape.failure_domains, rules, failures)
-    if (chunks := shape.erasure) is None or not coded:
+    chunks = shape.erasure
+    if chunks is None or not coded_share:
         return replicated
-    return int(mixed_capacity(replicated, usable(chunks.total, 1, rules, failures, chunks.data), coded).value(rules))
+    coded = usable(chunks.total, 1, rules, failures, chunks.data)
+    return int(mixed_capacity(replicated, coded, coded_share).value(rules))
 
 
 def _has_capacity(capacity_of: Callable[[int], int], required_bytes: int, groups: int) -> bool:
@@ -375,9 +421,8 @@ def _database_drive_options(drive: Drive, context: Context) -> Iterator[tuple[Dr
         return
     rules = context.rules
     for disks in range(1, rules.whole("ceph.db_disks_nvme") + 1):
-        for flash_drive in _cheapest_flash_drives(
-            ceil_exact(disks * drive.bytes * rules("ceph.db_share")), context.catalogue
-        ):
+        database_bytes = ceil_exact(disks * drive.bytes * rules("ceph.db_share"))
+        for flash_drive in _cheapest_flash_drives(database_bytes, context.catalogue):
             if disks <= rules(f"ceph.db_disks_{osd_kind(flash_drive)}"):
                 yield flash_drive, disks
 
@@ -401,7 +446,9 @@ def min_guest_drives(shape: Shape, context: Context) -> int:
 
 @lru_cache(maxsize=1024)
 def _min_osds_per_node(nodes: int, rules: Rulebook) -> int:
-    return max(ceil_exact(rules("ceph.osds_minimum") / nodes), ceil_exact(1 / rules("ceph.osd_share_maximum")))
+    for_cluster_minimum = ceil_exact(rules("ceph.osds_minimum") / nodes)
+    for_share_of_one_osd = ceil_exact(1 / rules("ceph.osd_share_maximum"))
+    return max(for_cluster_minimum, for_share_of_one_osd)
 
 
 def max_platform_bays(catalogue: Catalogue) -> int:

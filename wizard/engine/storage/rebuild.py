@@ -76,9 +76,10 @@ def required_rebuild_rate(shape: Shape, context: Context) -> Fraction | None:
     if hours is None:
         return Fraction(0)
     seconds = hours * SECONDS_PER_HOUR - context.rules("ceph.recovery_out_s")
-    return (
-        None if seconds <= 0 or not can_self_heal(shape) else lost_bytes(shape, context).value(context.rules) / seconds
-    )
+    if seconds <= 0 or not can_self_heal(shape):
+        return None
+    lost: int = lost_bytes(shape, context).value(context.rules)
+    return lost / seconds
 
 
 def min_osds_for_rebuild(shape: Shape, drive: Drive, context: Context) -> int | None:
@@ -86,7 +87,10 @@ def min_osds_for_rebuild(shape: Shape, drive: Drive, context: Context) -> int | 
     rate = required_rebuild_rate(shape, context)
     if rate is None:
         return None
-    return ceil_exact(rate / drive_recovery_rate(shape, 1, osd_kind(drive)).value(context.rules)) if rate else 0
+    if rate == 0:
+        return 0
+    rate_with_one_osd = drive_recovery_rate(shape, 1, osd_kind(drive)).value(context.rules)
+    return ceil_exact(rate / rate_with_one_osd)
 
 
 def rebuild_time_reason(shape: Shape, drives: int, context: Context) -> Reason | None:
@@ -113,19 +117,17 @@ def rebuild_time_reason(shape: Shape, drives: int, context: Context) -> Reason |
                 copies=shape.copies,
             ),
         )
-    fastest = max(
-        (card.ports.gbps for card in context.catalogue.adapters if card.ports.medium == "ethernet"), default=0
-    )
+    ethernet_speeds = (card.ports.gbps for card in context.catalogue.adapters if card.ports.medium == "ethernet")
+    fastest = max(ethernet_speeds, default=0)
+    link_rate = link_recovery_rate(shape, fastest).value(context.rules)
+    drive_rate = drive_recovery_rate(shape, drives, "nvme").value(context.rules)
+    rate = min(link_rate, drive_rate)
     wait_hours = context.rules("ceph.recovery_out_s") / SECONDS_PER_HOUR
-    rate = min(
-        amount.value(context.rules)
-        for amount in (link_recovery_rate(shape, fastest), drive_recovery_rate(shape, drives, "nvme"))
-    )
-    min_hours = wait_hours + (
-        lost_bytes(shape, context).value(context.rules) / Fraction(rate) / SECONDS_PER_HOUR if rate else 0
-    )
-    if rate and min_hours <= hours:
-        return None
+    min_hours = wait_hours
+    if rate:
+        min_hours += lost_bytes(shape, context).value(context.rules) / Fraction(rate) / SECONDS_PER_HOUR
+        if min_hours <= hours:
+            return None
     return context.reason(
         "ceph.recovery_link_share",
         Text(

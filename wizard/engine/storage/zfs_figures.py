@@ -28,7 +28,9 @@ TOO_FEW_DRIVES = Text("there are too few drives")
 
 def record_raw_bytes(title: Text, members: Sequence[PoolMember], ledger: Ledger) -> WholeFigure:
     """Return the total size of a pool's data drives."""
-    sizes = Counter(size for machines, drives in members for size in drives.sizes * machines)
+    sizes: Counter[int] = Counter()
+    for machines, drives in members:
+        sizes.update(drives.sizes * machines)
     if len(sizes) > 1:
         by_size = [size * number for size, number in sizes.items()]
         return ledger.record_figure("storage.raw_bytes", title, "sum(drives)", "bytes", {"drives": (by_size, "bytes")})
@@ -42,7 +44,7 @@ def zfs_figures(
 ) -> tuple[Storage, tuple[Finding, ...]]:
     """Return the figures of one pool over all nodes, and the findings of its layouts."""
     shape = cluster.shape
-    single = cluster.shape.storage is StorageKind.SINGLE
+    is_single_drive = cluster.shape.storage is StorageKind.SINGLE
     vdevs = list(_vdev_capacities(pool, shape.storage, context.rules))
     results: dict[str, Any] = {}
     for number, capacity in enumerate(vdevs, start=1):
@@ -69,13 +71,24 @@ def zfs_figures(
     inputs = {**inputs, "held": (replica_factor(shape, context), "copies")}
     usable = ledger.record_figure("storage.usable_bytes", Text("Usable capacity for VM data"), formula, "bytes", inputs)
     layouts = dict.fromkeys(f"{drives.groups} × {drives.layout} ({drives.width})" for _, drives in pool.members)
-    arrangement = "1 × single (ZFS)" if single else " / ".join(layouts)
-    limited_by = vdevs[0].limited_by if vdevs else TOO_FEW_DRIVES
-    # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
-    findings = () if single else tuple(finding for capacity in vdevs for finding in capacity.findings)
-    return Storage(
-        shape.storage.value, shape.copies, None, arrangement, raw, nominal, usable, needed, limited_by
-    ), findings
+    record = Storage(
+        kind=shape.storage.value,
+        copies=shape.copies,
+        min_size=None,
+        layout="1 × single (ZFS)" if is_single_drive else " / ".join(layouts),
+        raw_bytes=raw,
+        nominal_bytes=nominal,
+        usable_bytes=usable,
+        needed_bytes=needed,
+        limited_by=vdevs[0].limited_by if vdevs else TOO_FEW_DRIVES,
+    )
+    if is_single_drive:
+        # A single disk was requested, so its lack of redundancy is a finding of the topology, not of the layout.
+        return record, ()
+    findings: list[Finding] = []
+    for capacity in vdevs:
+        findings += capacity.findings
+    return record, tuple(findings)
 
 
 def _node_key(prefix: str, key: str) -> str:
@@ -84,9 +97,10 @@ def _node_key(prefix: str, key: str) -> str:
 
 def _vdev_capacities(pool: ClusterPool, storage: StorageKind, rules: Rulebook) -> Iterator[ZfsCapacity]:
     """Yield the capacity of each distinct set of equal vdevs that a node has."""
-    layouts = (
-        ZfsLayout.model_validate(
-            {
+    layouts = []
+    for _, drives in pool.members:
+        for size, number in vdev_sizes(storage, drives, rules).items():
+            fields = {
                 "format": "rackwright-layout/1",
                 "storage": "zfs",
                 "layout": drives.layout,
@@ -95,10 +109,7 @@ def _vdev_capacities(pool: ClusterPool, storage: StorageKind, rules: Rulebook) -
                 "disk": size,
                 "volblocksize_kib": rules.whole("zfs.volblocksize_kib"),
             }
-        )
-        for _, drives in pool.members
-        for size, number in vdev_sizes(storage, drives, rules).items()
-    )
+            layouts.append(ZfsLayout.model_validate(fields))
     return (zfs.zfs_capacity(layout, rules) for layout in dict.fromkeys(layouts))
 
 
