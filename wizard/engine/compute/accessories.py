@@ -16,7 +16,9 @@ from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div
 
 _WATTS = re.compile(r"(?<![\w.])(\d{2,3}) ?(?:w|watts?)\b")
+"""A power rating in a lower-case name, such as "185w" or "205 watts"; not "1100w"."""
 _LOWER_LIMIT = re.compile(r"[>≥]|\b(?:greater|more|higher|above|over|über|ab|größer)\b|w ?\+")
+"""Wording that makes a rating a lower limit, such as ">185w", "greater than 185w" or "185w+"."""
 
 
 class ServerNeeds(NamedTuple):
@@ -63,7 +65,9 @@ def accessories_for(
             fitting = _heat_sinks_for(fitting, needs.cpu_watts)
         elif kind == "warranty":
             fitting = _warranties_for(fitting, platform, needs.warranty)
-        if best := _best(AccessorySet(part, ceil_div(pieces.get(kind, 1), part.pieces)) for part in fitting):
+        needed_pieces = pieces.get(kind, 1)
+        best = _best(AccessorySet(part, ceil_div(needed_pieces, part.pieces)) for part in fitting)
+        if best is not None:
             yield best
 
 
@@ -73,32 +77,53 @@ def _heat_sinks_for(parts: list[ServerAccessory], cpu_watts: int) -> list[Server
     unrated = []
     for part in parts:
         name = part.full_name.lower()
-        limit = part.watts or max(map(int, _WATTS.findall(name)), default=None)
+        limit = part.watts or _highest_watts_in(name)
         if limit is None:
             unrated.append(part)
         elif limit >= cpu_watts or (part.watts is None and _LOWER_LIMIT.search(name)):
             rated.append(part)
-    return rated or [part for part in unrated if "perf" in part.full_name.lower()] or unrated
+    if rated:
+        return rated
+    high_performance = [part for part in unrated if "perf" in part.full_name.lower()]
+    return high_performance or unrated
+
+
+def _highest_watts_in(name: str) -> int | None:
+    return max((int(watts) for watts in _WATTS.findall(name)), default=None)
 
 
 def _warranties_for(
     parts: list[ServerAccessory], platform: Platform, promised: Warranty | None
 ) -> list[ServerAccessory]:
     """Return the warranties that keep the promise best; none if the server's own is enough."""
-    has_own = bool(platform.warranty.strip())
+    has_included = bool(platform.warranty.strip())
     if promised is None:
-        return [] if has_own else parts
-    own = parse_warranty(platform.warranty)
-    if has_own and (own is None or not own.contradicts(promised)):
+        return [] if has_included else parts
+    included = parse_warranty(platform.warranty)
+    if has_included and (included is None or not included.contradicts(promised)):
         return []
-    stated = [(part, terms) for part in parts if (terms := parse_warranty(part.article.warranty))]
+    stated = _with_warranty_terms(parts)
     covering = [part for part, terms in stated if terms.covers(promised)]
-    possible = covering or [part for part, terms in stated if not terms.contradicts(promised)]
-    if possible or has_own:
+    if covering:
+        return covering
+    possible = [part for part, terms in stated if not terms.contradicts(promised)]
+    if possible or has_included:
         return possible
+    if not stated:
+        return parts
     # The offer reports what the longest one lacks.
-    longest = max((terms.months for _, terms in stated), default=0)
-    return [part for part, terms in stated if terms.months == longest] or parts
+    longest = max(terms.months for _, terms in stated)
+    return [part for part, terms in stated if terms.months == longest]
+
+
+def _with_warranty_terms(parts: list[ServerAccessory]) -> list[tuple[ServerAccessory, Warranty]]:
+    """Return the parts whose warranty can be read, each with its terms."""
+    stated = []
+    for part in parts:
+        terms = parse_warranty(part.article.warranty)
+        if terms is not None:
+            stated.append((part, terms))
+    return stated
 
 
 def _best(choices: Iterable[AccessorySet]) -> AccessorySet | None:
@@ -120,7 +145,8 @@ def _drive_cages(cages: list[ServerAccessory], bays: Mapping[BayKind, int]) -> l
     for form, count in drives.items():
         interfaces = {interface for other, interface in bays if other == form}
         fitting = (cage for cage in cages if cage.form in (None, form) and interfaces <= set(cage.interfaces))
-        if (best := _best(AccessorySet(cage, ceil_div(count, cage.bays or count)) for cage in fitting)) is None:
+        best = _best(AccessorySet(cage, ceil_div(count, cage.bays or count)) for cage in fitting)
+        if best is None:
             return []
         chosen.append(best)
     return chosen

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -35,12 +36,14 @@ class AntiAffinityGroup:
 
 def anti_affinity_groups(context: Context) -> tuple[AntiAffinityGroup, ...]:
     """Return the anti-affinity groups of a project in order of appearance."""
-    guests: dict[str, int] = {}
-    surviving: dict[str, int] = {}
+    guests: Counter[str] = Counter()
+    surviving: Counter[str] = Counter()
     for guest in context.demand.classes:
-        if guest.apart is not None:
-            guests[guest.apart] = guests.get(guest.apart, 0) + guest.apart_count
-            surviving[guest.apart] = surviving.get(guest.apart, 0) + guest.apart_count * guest.ha
+        if guest.apart is None:
+            continue
+        guests[guest.apart] += guest.apart_count
+        if guest.ha:
+            surviving[guest.apart] += guest.apart_count
     return tuple(AntiAffinityGroup(name, number, surviving[name]) for name, number in guests.items())
 
 
@@ -53,21 +56,22 @@ def filter_by_anti_affinity(shapes: Sequence[Shape], context: Context) -> list[S
     resources than there are nodes.
     """
     groups = anti_affinity_groups(context)
-    rules = context.rules
-    return [
-        shape
-        for shape in shapes
-        if all(group.min_nodes(shape.failures).value(rules) <= shape.nodes for group in groups)
-    ]
+
+    def has_enough_nodes(shape: Shape) -> bool:
+        return all(group.min_nodes(shape.failures).value(context.rules) <= shape.nodes for group in groups)
+
+    return [shape for shape in shapes if has_enough_nodes(shape)]
 
 
 def anti_affinity_reason(shapes: Sequence[Shape], context: Context) -> Reason:
     """Return the reason why no shape has enough nodes for anti-affinity; the largest shape comes last."""
     largest = shapes[-1]
-    needed, worst = max(
-        ((group.min_nodes(largest.failures).value(context.rules), group) for group in anti_affinity_groups(context)),
-        key=lambda pair: pair[0],
-    )
+
+    def nodes_needed(group: AntiAffinityGroup) -> int:
+        nodes: int = group.min_nodes(largest.failures).value(context.rules)
+        return nodes
+
+    worst = max(anti_affinity_groups(context), key=nodes_needed)
     return context.reason(
         "cluster.apart_guests_per_node",
         Text(
@@ -76,7 +80,7 @@ def anti_affinity_reason(shapes: Sequence[Shape], context: Context) -> Reason:
             guests=worst.guests,
             label=worst.name,
             failures=largest.failures,
-            needed=needed,
+            needed=nodes_needed(worst),
             most=largest.nodes,
         ),
     )

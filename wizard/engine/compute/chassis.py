@@ -36,11 +36,11 @@ def chassis_limits(platform: Platform, sockets: int) -> ChassisLimits:
         return all_slots if single_cpu_slots is None or sockets > 1 else single_cpu_slots
 
     return ChassisLimits(
-        platform.dimm_slots // platform.sockets * sockets,
-        platform.maximum_memory * sockets // platform.sockets,
-        platform.nvme_lanes * sockets // platform.sockets,
-        usable(platform.pcie_slots, platform.pcie_slots_one_cpu),
-        usable(platform.ocp_slots, platform.ocp_slots_one_cpu),
+        memory_slots=platform.dimm_slots // platform.sockets * sockets,
+        memory_bytes=platform.maximum_memory * sockets // platform.sockets,
+        lanes=platform.nvme_lanes * sockets // platform.sockets,
+        pcie_slots=usable(platform.pcie_slots, platform.pcie_slots_one_cpu),
+        ocp_slots=usable(platform.ocp_slots, platform.ocp_slots_one_cpu),
     )
 
 
@@ -68,7 +68,7 @@ def card_load(cards: Iterable[Component[ExpansionCard]]) -> CardLoad:
     for card in cards:
         slots[card.part.slots] += card.count * card.part.width
         lanes += card.count * card.part.lanes
-    return CardLoad(slots.total(), slots["pcie",], slots["ocp",], lanes)
+    return CardLoad(slots=slots.total(), pcie_only=slots[("pcie",)], ocp_only=slots[("ocp",)], lanes=lanes)
 
 
 def find_slot_shortage(
@@ -113,21 +113,23 @@ def find_bay_shortage(platform: Platform, required: Mapping[BayKind, int], *, tr
     """
     for size in range(1, len(required) + 1):
         for kinds in combinations(required, size):
-            shortage = BayShortage(sum(required[kind] for kind in kinds), _count_matching_bays(platform, kinds, trays))
-            if shortage.drives > shortage.bays:
-                return shortage
+            drives = sum(required[kind] for kind in kinds)
+            bays = _count_matching_bays(platform, kinds, trays)
+            if drives > bays:
+                return BayShortage(drives, bays)
     return None
 
 
 def _count_matching_bays(platform: Platform, kinds: tuple[BayKind, ...], trays: bool) -> int:
-    return sum(
-        bay.count
-        for bay in platform.bays
-        if any(
-            interface in bay.interfaces and (form == bay.form or (trays and form == "2.5in"))
-            for form, interface in kinds
-        )
-    )
+    """Return the bays that accept at least one of these kinds of drive."""
+    count = 0
+    for bay in platform.bays:
+        for form, interface in kinds:
+            fits_form = form == bay.form or (trays and form == "2.5in")
+            if fits_form and interface in bay.interfaces:
+                count += bay.count
+                break
+    return count
 
 
 def free_bays(platform: Platform, group: NodeGroup, drive: Drive, most: int | None = None) -> int:
@@ -135,16 +137,25 @@ def free_bays(platform: Platform, group: NodeGroup, drive: Drive, most: int | No
     bays = occupied_bays(group)
     kind = bay_kind_of(drive)
     free = 0
-    while free != most and find_bay_shortage(platform, {**bays, kind: bays[kind] + free + 1}) is None:
+    while free != most:
+        bays[kind] += 1
+        if find_bay_shortage(platform, bays) is not None:
+            break
         free += 1
     return free
 
 
 def used_slots(group: NodeGroup) -> dict[SlotKind, int]:
     """Return what the parts added to an existing server take of its free slots; its original drives have no id."""
+    memory_slots = total_count(group.memory)
+    if group.memory:
+        memory_slots -= group.replaced_modules
+    bays = 0
+    for pool in group.pools:
+        bays += sum(drives.count for drives in pool.components if drives.part.id)
     return {
-        "free_memory_slots": total_count(group.memory) - (group.replaced_modules if group.memory else 0),
-        "free_bays": sum(drives.count for pool in group.pools for drives in pool.components if drives.part.id),
+        "free_memory_slots": memory_slots,
+        "free_bays": bays,
         "free_pcie_slots": card_load(group.expansion_cards).slots,
     }
 
@@ -169,7 +180,8 @@ def group_power_draw(group: NodeGroup) -> BoundFormula | None:
     """Return :func:`peak_power_draw` for a machine of a group; None if its chassis or processor is unknown."""
     if group.chassis is None or group.cpus is None:
         return None
-    parts = (item for item in group.components() if item is not group.chassis and item is not group.cpus)
-    return peak_power_draw(
-        group.chassis.part, group.cpus.part, group.cpus.count, ((item.part, item.count) for item in parts)
-    )
+    other_parts = []
+    for component in group.components():
+        if component is not group.chassis and component is not group.cpus:
+            other_parts.append((component.part, component.count))
+    return peak_power_draw(group.chassis.part, group.cpus.part, group.cpus.count, other_parts)

@@ -72,13 +72,13 @@ def with_headroom(need: Resources, shape: Shape, context: Context) -> Resources:
     limits = context.limits
 
     def per_node(total: int, surviving: int, fill: Fraction) -> int:
-        loads = ((total, shape.nodes), (surviving, shape.survivors))
-        return max(ceil_div(amount * fill.denominator, nodes * fill.numerator) for amount, nodes in loads)
+        before_failure = ceil_div(total * fill.denominator, shape.nodes * fill.numerator)
+        after_failure = ceil_div(surviving * fill.denominator, shape.survivors * fill.numerator)
+        return max(before_failure, after_failure)
 
-    ratio = demand.vcpus_per_core
-    cores = per_node(
-        _all_cores(demand.weighted_vcpus, ratio), _all_cores(demand.surviving_vcpus, ratio), limits.cpu_fill
-    )
+    total_cores = _all_cores(demand.weighted_vcpus, demand.vcpus_per_core)
+    surviving_cores = _all_cores(demand.surviving_vcpus, demand.vcpus_per_core)
+    cores = per_node(total_cores, surviving_cores, limits.cpu_fill)
     memory = per_node(demand.required_memory_bytes, demand.surviving_memory_bytes, limits.memory_fill)
     return Resources(max(need.cores, cores), max(need.memory_bytes, memory))
 
@@ -113,7 +113,8 @@ def reserved_threads(shape: Shape, drives: Sequence[tuple[Drive, int]]) -> Bound
         inputs["disks"] = (disk_count, "drives")
         rules["disk_threads"] = f"host.osd_threads_{osd_kind(disk)}"
     if shape.erasure is not None:
-        formula = compile_formula(f"{formula.text} + ceil(({' + '.join(inputs)}) * coding)")
+        all_osds = " + ".join(inputs)
+        formula = compile_formula(f"{formula.text} + ceil(({all_osds}) * coding)")
         rules["coding"] = "ceph.erasure.osd_threads"
     return BoundFormula(formula, inputs, **rules)
 

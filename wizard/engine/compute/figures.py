@@ -14,7 +14,6 @@ from wizard.engine.compute.cores import CORES_NEEDED_FORMULA, GUEST_CORES_FORMUL
 from wizard.engine.compute.guest_placement import PlacementFailure
 from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, kernel_memory
 from wizard.engine.compute.node_capacity import host_reservation
-from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import Demand
 from wizard.model.labels.names import short_part_name
@@ -77,7 +76,7 @@ def build_compute_figures(
         memory_needed_after_failure_bytes=record_memory(
             "memory_needed_after_failure_bytes", titles.memory_needed, demand.surviving_memory_bytes
         ),
-        placement_after_failure=_describe_placement(unplaced and unplaced.guest, shape, demand),
+        placement_after_failure=_describe_placement(unplaced, shape, demand),
     )
 
 
@@ -107,10 +106,12 @@ def _after_failure_titles(*, planned: bool) -> _AfterFailureTitles:
     )
 
 
-def _describe_placement(unplaced_guest: UnplacedGuest | None, shape: Shape, demand: Demand) -> Text:
-    if unplaced_guest is None:
-        return HA_PLACED if shape.failures and demand.non_ha_guests else ALL_PLACED
-    return describe_unplaced(unplaced_guest.name)
+def _describe_placement(unplaced: PlacementFailure | None, shape: Shape, demand: Demand) -> Text:
+    if unplaced is not None:
+        return describe_unplaced(unplaced.guest.name)
+    if shape.failures and demand.non_ha_guests:
+        return HA_PLACED
+    return ALL_PLACED
 
 
 def describe_unplaced(name: str) -> Text:
@@ -125,20 +126,27 @@ def _record_node_capacities(cluster: ResolvedCluster, context: Context, ledger: 
         return [capacity] * cluster.shape.nodes
     capacities = []
     for number, (group, _) in enumerate(cluster.groups, start=1):
-        own = Ledger(ledger.rules)
-        capacity = _record_node_capacity(cluster.shape, group, context, own)
+        group_ledger = Ledger(ledger.rules)
+        capacity = _record_node_capacity(cluster.shape, group, context, group_ledger)
         rename = partial(_group_key, number)
-        name = (group.server.name if group.server else group.chassis and short_part_name(group.chassis.part)) or str(
-            number
-        )
-        ledger.add_calculations(
-            replace(
-                calculation.renamed(rename), title=Text("Server {name}: {figure}", name=name, figure=calculation.title)
-            )
-            for calculation in own.calculations
-        )
-        capacities += [Resources(*(rename_provenance(amount, rename) for amount in capacity))] * group.count
+        name = _server_name(group) or str(number)
+        calculations = []
+        for calculation in group_ledger.calculations:
+            title = Text("Server {name}: {figure}", name=name, figure=calculation.title)
+            calculations.append(replace(calculation.renamed(rename), title=title))
+        ledger.add_calculations(calculations)
+        cores = rename_provenance(capacity.cores, rename)
+        memory = rename_provenance(capacity.memory_bytes, rename)
+        capacities += [Resources(cores, memory)] * group.count
     return capacities
+
+
+def _server_name(group: NodeGroup) -> str | None:
+    if group.server is not None:
+        return group.server.name
+    if group.chassis is not None:
+        return short_part_name(group.chassis.part)
+    return None
 
 
 def _group_key(number: int, key: str) -> str:
@@ -150,7 +158,8 @@ def _record_node_capacity(shape: Shape, group: NodeGroup, context: Context, ledg
     title = Text("Threads reserved for the host, per node")
     reserved = ledger.record_amount("compute.reserved_threads", title, host.threads, "threads")
     full_cores: int | Fraction = group.cores
-    if (share := context.core_share(group.cpu_name, group.core_share)) != 1:
+    share = context.core_share(group.cpu_name, group.core_share)
+    if share != 1:
         title = Text("Cores per node, as two-thread core equivalents")
         if share < group.core_share:
             title = Text("Cores per node, weighted by their throughput")

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.horizon import GuestClass
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.labels.names import abbreviate_vm_names
 from wizard.model.results.findings import Finding
@@ -29,7 +30,7 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
             n=waiting,
         )
         yield context.finding(Level.ADVICE, "recovery.repair_minutes", text)
-    containers = [name for guest in classes if guest.container for name in guest.names]
+    containers = _names_of(guest for guest in classes if guest.container)
     if containers:
         text = Text(
             "Containers restart when migrated (up to {seconds} s to shut down): {names}.",
@@ -44,13 +45,15 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
             "will host them."
         )
         yield context.finding(Level.WARNING, "cluster.local_resources/passthrough", text)
-    if without_ha := [name for guest in node_bound if not guest.ha for name in guest.names]:
+    without_ha = _names_of(guest for guest in node_bound if not guest.ha)
+    if without_ha:
         text = Text(
             "Tied to their node, with no live migration and no restart elsewhere if it fails: {names}.",
             names=abbreviate_vm_names(without_ha),
         )
         yield context.finding(Level.WARNING, "cluster.local_resources/without-ha", text)
-    if with_ha := [name for guest in node_bound if guest.ha for name in guest.names]:
+    with_ha = _names_of(guest for guest in node_bound if guest.ha)
+    if with_ha:
         text = Text(
             "No live migration; HA restarts them only if every node has the same device, mapped under the same name: "
             "{names}.",
@@ -61,14 +64,22 @@ def check_guest_mobility(cluster: ResolvedCluster, context: Context) -> Iterator
     yield from _check_memory_after_failure(cluster, context)
 
 
+def _names_of(classes: Iterable[GuestClass]) -> list[str]:
+    names: list[str] = []
+    for guest in classes:
+        names += guest.names
+    return names
+
+
 def check_widest_guest(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if a guest has more vCPUs than its node has physical cores. Too few threads are a violation instead."""
-    if cores_for_widest_guest(context.demand.largest_vcpus, context.rules) <= min(
-        group.cores for group, _ in cluster.kinds
-    ):
+    fewest_cores = min(group.cores for group, _ in cluster.kinds)
+    if cores_for_widest_guest(context.demand.largest_vcpus, context.rules) <= fewest_cores:
         return
-    nodes = [group for group, _ in cluster.groups for _ in range(group.count)]
-    for failures in dict.fromkeys((0, cluster.shape.failures)):
+    nodes = []
+    for group, _ in cluster.groups:
+        nodes += [group] * group.count
+    for failures in sorted({0, cluster.shape.failures}):
         guests = (guest for guest in context.demand.classes if guest.ha or not failures)
         widest = max(guests, key=lambda guest: guest.vcpus, default=None)
         cores = max(cluster.surviving_amounts([node.cores for node in nodes], failures), default=0)
@@ -87,7 +98,10 @@ def check_widest_guest(cluster: ResolvedCluster, context: Context) -> Iterator[F
 
 def _check_usage_sizing(context: Context) -> Iterator[Finding]:
     """Warn that sizing by usage requires smaller guest memory and a long enough measurement."""
-    if context.answers.reserve_percent is None or (usage := total_measured_use(context.answers.groups)) is None:
+    if context.answers.reserve_percent is None:
+        return
+    usage = total_measured_use(context.answers.groups)
+    if usage is None:
         return
     if usage.memory_bytes and context.answers.shrink_memory is not False:
         text = Text(
@@ -129,11 +143,10 @@ def _check_anti_affinity(cluster: ResolvedCluster, context: Context) -> Iterator
 
 def _check_memory_after_failure(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if guests without HA, which keep running on surviving nodes, may have to be stopped for room."""
+    if not cluster.shape.failures:
+        return
     remaining = cluster.available("memory", cluster.shape.failures)
-    if (
-        cluster.shape.failures
-        and context.demand.required_memory_bytes > remaining >= context.demand.surviving_memory_bytes
-    ):
+    if context.demand.surviving_memory_bytes <= remaining < context.demand.required_memory_bytes:
         text = Text(
             "After the planned failure, {left:size} of memory remains for VMs that need {all:size}: those without HA "
             "may have to be stopped to make room.",

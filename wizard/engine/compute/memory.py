@@ -53,7 +53,9 @@ def guest_memory(memory: int, reserved: int, rules: Rulebook) -> int:
 def installed_memory_for(available: int, rules: Rulebook) -> int:
     """Return the least installed memory of which kernel and firmware leave ``available`` bytes."""
     share = rules("built.memory_share")
-    return ceil_exact((available + rules("built.memory_fixed")) / (1 - share)) if share < 1 else sys.maxsize
+    if share >= 1:
+        return sys.maxsize
+    return ceil_exact((available + rules("built.memory_fixed")) / (1 - share))
 
 
 def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> BoundFormula:
@@ -110,7 +112,9 @@ class HostMemoryReserve:
 
     def bytes_for(self, memory: int) -> int:
         """Return the reserve of a node with ``memory`` bytes."""
-        return _reserved_with_pool(self.pool_bytes, memory, self.rules) if self.pool_bytes else self.min_bytes
+        if not self.pool_bytes:
+            return self.min_bytes
+        return _reserved_with_pool(self.pool_bytes, memory, self.rules)
 
 
 @lru_cache(maxsize=4096)
@@ -118,27 +122,34 @@ def host_memory_reserve(
     storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, rules: Rulebook
 ) -> HostMemoryReserve:
     """Return :func:`reserved_memory` as a function of the node's memory size alone."""
-    return HostMemoryReserve(reserved_memory(storage, drives, raw_bytes, pool_bytes, 0).value(rules), pool_bytes, rules)
+    min_bytes = reserved_memory(storage, drives, raw_bytes, pool_bytes, memory=0).value(rules)
+    return HostMemoryReserve(min_bytes, pool_bytes, rules)
 
 
 @lru_cache(maxsize=65536)
 def _reserved_with_pool(pool_bytes: int, memory: int, rules: Rulebook) -> int:
-    return int(reserved_memory(StorageKind.ZFS, 0, 0, pool_bytes, memory).value(rules))
+    reserve = reserved_memory(StorageKind.ZFS, drives=0, raw_bytes=0, pool_bytes=pool_bytes, memory=memory)
+    return int(reserve.value(rules))
 
 
 def rated_mts(families: Iterable[str], rules: Rulebook) -> int:
     """Return the lowest memory speed of these processor families; 0 if one is unknown [MT/s]."""
-    ids = (f"host.memory_mts_{family.casefold().replace('-', '_')}" for family in families)
-    return min((rules.whole(id) if id in rules else 0 for id in ids), default=0)
+    speeds = []
+    for family in families:
+        suffix = family.casefold().replace("-", "_")
+        rule = f"host.memory_mts_{suffix}"
+        speeds.append(rules.whole(rule) if rule in rules else 0)
+    return min(speeds, default=0)
 
 
 def modules_for(platform: Platform, catalogue: Catalogue, rules: Rulebook) -> list[MemoryModule]:
     """Return the modules that a server takes. Those that would slow it are left out if a faster one is listed."""
     modules = [module for module in options_for(catalogue, platform).memory if module.type == platform.memory_type]
     rated = rated_mts(platform.cpu_families, rules)
-    if not any((module.stated_mts or 0) >= rated for module in modules):
+    has_fast_module = any((module.stated_mts or 0) >= rated for module in modules)
+    if not has_fast_module:
         return modules
-    return [module for module in modules if (module.stated_mts or rated) >= rated]
+    return [module for module in modules if not module.stated_mts or module.stated_mts >= rated]
 
 
 def platform_memory_sets(
@@ -168,31 +179,31 @@ def exact_memory_set(
     If no set fits the platform and ``must_fit`` is false, return the one with the fewest modules.
     """
     limits = chassis_limits(platform, sockets)
-    own = modules_for(platform, catalogue, rules)
-    others = (module for module in options_for(catalogue, platform).memory if module.type != platform.memory_type)
-    sets = [
-        MemorySet(module, size // module.size, size, size // module.size * module.cents)
-        for module in (*own, *others)
-        if size % module.size == 0
-    ]
+    suitable = modules_for(platform, catalogue, rules)
+    other_types = [module for module in options_for(catalogue, platform).memory if module.type != platform.memory_type]
+    sets = []
+    for module in suitable + other_types:
+        count, remainder = divmod(size, module.size)
+        if remainder == 0:
+            sets.append(MemorySet(module, count, bytes=size, cents=count * module.cents))
+
+    def has_wrong_type(option: MemorySet) -> bool:
+        return option.module.type != platform.memory_type
+
+    def rank(option: MemorySet) -> tuple[bool, bool, bool, int]:
+        is_balanced = option in _sets_for_module(option.module, platform, sockets, rules)
+        is_supported = is_supported_population(Fraction(option.count, sockets), platform.channels_per_socket, rules)
+        has_equal_sockets = option.count % sockets == 0
+        return not is_balanced, not is_supported, not has_equal_sockets, option.cents
+
     fitting = [
-        option
-        for option in sets
-        if option.module.type == platform.memory_type and sockets <= option.count <= limits.memory_slots
+        option for option in sets if not has_wrong_type(option) and sockets <= option.count <= limits.memory_slots
     ]
     if fitting and (size <= limits.memory_bytes or not must_fit):
-        return min(
-            fitting,
-            key=lambda option: (
-                option not in _sets_for_module(option.module, platform, sockets, rules),
-                not is_supported_population(Fraction(option.count, sockets), platform.channels_per_socket, rules),
-                option.count % sockets > 0,
-                option.cents,
-            ),
-        )
+        return min(fitting, key=rank)
     if must_fit:
         return None
-    return min(sets, key=lambda option: (option.module.type != platform.memory_type, option.count), default=None)
+    return min(sets, key=lambda option: (has_wrong_type(option), option.count), default=None)
 
 
 def larger_memory_sets(group: NodeGroup, rules: Rulebook) -> tuple[MemorySet, ...]:
@@ -204,7 +215,7 @@ def larger_memory_sets(group: NodeGroup, rules: Rulebook) -> tuple[MemorySet, ..
         return ()
     module = group.memory[0].part
     sockets = group.cpus.count
-    installed = MemorySet(module, total_count(group.memory), group.memory_bytes, 0)
+    installed = MemorySet(module, total_count(group.memory), group.memory_bytes, cents=0)
     sets = _sets_for_module(module, group.chassis.part, sockets, rules)
     limit = group.cpus.part.maximum_memory * sockets
     return (installed, *(upgrade for upgrade in sets if installed.bytes < upgrade.bytes <= limit))
@@ -213,25 +224,29 @@ def larger_memory_sets(group: NodeGroup, rules: Rulebook) -> tuple[MemorySet, ..
 def _sets_for_module(module: MemoryModule, platform: Platform, sockets: int, rules: Rulebook) -> list[MemorySet]:
     slots = platform.dimm_slots // platform.sockets
     limit = platform.maximum_memory * sockets // platform.sockets
-    module_counts = (
-        per_socket * sockets for per_socket in _balanced_module_counts(platform.channels_per_socket, slots, rules)
-    )
-    return [MemorySet(module, n, n * module.size, n * module.cents) for n in module_counts if n * module.size <= limit]
+    sets = []
+    for per_socket in _balanced_module_counts(platform.channels_per_socket, slots, rules):
+        count = per_socket * sockets
+        size = count * module.size
+        if size <= limit:
+            sets.append(MemorySet(module, count, size, count * module.cents))
+    return sets
 
 
 @lru_cache(maxsize=256)
 def _balanced_module_counts(channels: int, slots: int, rules: Rulebook) -> tuple[int, ...]:
-    minimum = ceil_exact(channels * rules("host.channel_share"))
-    single_per_channel = tuple(
-        number
-        for number in range(minimum, min(channels, slots) + 1)
-        if is_supported_population(number, channels, rules)
-    )
-    return (*single_per_channel, 2 * channels) if slots >= 2 * channels else single_per_channel
+    fewest = ceil_exact(channels * rules("host.channel_share"))
+    up_to_one_per_channel = range(fewest, min(channels, slots) + 1)
+    counts = [count for count in up_to_one_per_channel if is_supported_population(count, channels, rules)]
+    if slots >= 2 * channels:
+        counts.append(2 * channels)
+    return tuple(counts)
 
 
 def is_supported_population(modules: int | Fraction, channels: int, rules: Rulebook) -> bool:
     """Return whether vendors support this number of modules on a socket with this many memory channels."""
-    own_rule = f"host.module_step_{channels}"
-    step = max(Fraction(1), rules(own_rule if own_rule in rules else "host.module_step"))
+    rule = f"host.module_step_{channels}"
+    if rule not in rules:
+        rule = "host.module_step"
+    step = max(Fraction(1), rules(rule))
     return modules in (1, channels) or modules % step == 0

@@ -12,6 +12,7 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import guest_memory, reserved_memory
 from wizard.engine.requirements.context import Context
+from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import NodeGroup, PoolLayout
 from wizard.model.values.rulebook import Rulebook
 
@@ -31,10 +32,7 @@ def host_reservation(
     OSDs of mixed kinds all count as the most demanding one.
     """
     storage = shape.storage
-    osds = [
-        (max((drives.part for drives in pool.drives), key=lambda drive: drive.kind == "nvme"), pool.drive_count)
-        for pool in group.pools
-    ]
+    osds = [(_most_demanding_drive(pool), pool.drive_count) for pool in group.pools]
     zfs_bytes = sum(local_pool_size(storage, pool, rules).pool_bytes for pool in group.pools)
     drives = sum(pool.drive_count for pool in group.pools)
     raw = sum(pool.raw_bytes for pool in group.pools)
@@ -44,11 +42,21 @@ def host_reservation(
     )
 
 
+def _most_demanding_drive(pool: PoolLayout) -> Drive:
+    """Return a pool's first NVMe drive, or else its first drive."""
+    for drives in pool.drives:
+        if drives.part.kind == "nvme":
+            return drives.part
+    return pool.drives[0].part
+
+
 def node_capacity(shape: Shape, group: NodeGroup, context: Context) -> Resources:
     """Return the cores and memory [bytes] of one node that are available to guests."""
     rules = context.rules
     share = context.core_share(group.cpu_name, group.core_share)
-    threads, memory = (amount.value(rules) for amount in host_reservation(shape, group, rules))
+    host = host_reservation(shape, group, rules)
+    threads = host.threads.value(rules)
+    memory = host.memory.value(rules)
     cores = GUEST_CORES_FORMULA(threads=group.threads or 1, cores=group.cores * share, reserved=threads)
     return Resources(cores, guest_memory(group.memory_bytes, memory, rules))
 
@@ -69,6 +77,7 @@ def vdev_sizes(storage: StorageKind, pool: PoolLayout, rules: Rulebook) -> Count
     sizes = [size for size in pool.sizes if size > 2 * reserve]
     if storage is StorageKind.SINGLE:
         return Counter(size - reserve for size in sizes[:1])
+    # The sizes are in descending order, so the last drive of each vdev is its smallest.
     return Counter(sizes[pool.width - 1 :: pool.width])
 
 
@@ -77,16 +86,19 @@ def raid_set_bytes(pool: PoolLayout) -> tuple[int, int]:
     drives = pool.groups * pool.width
     if not drives:
         return 0, pool.sizes[-1]
+    smallest_size = pool.sizes[drives - 1]
     if pool.layout == "raid60":
-        return lvm.raid_data_drives(pool.layout, drives, pool.groups), pool.sizes[drives - 1]
-    return pool.groups * lvm.raid_data_drives(pool.layout, pool.width), pool.sizes[drives - 1]
+        return lvm.raid_data_drives(pool.layout, drives, pool.groups), smallest_size
+    return pool.groups * lvm.raid_data_drives(pool.layout, pool.width), smallest_size
 
 
 def local_pool_size(storage: StorageKind, pool: PoolLayout, rules: Rulebook) -> LocalPoolSize:
     """Return the size of a node's pool under ZFS or LVM-thin [bytes]; nothing for Ceph."""
     if storage is StorageKind.RAID:
         data_drives, size = raid_set_bytes(pool)
-        return LocalPoolSize(0, data_drives and lvm.dedicated_thin_pool(data_drives * size, rules).usable_bytes)
+        if not data_drives:
+            return LocalPoolSize(0, 0)
+        return LocalPoolSize(0, lvm.dedicated_thin_pool(data_drives * size, rules).usable_bytes)
     if pool.layout == "lvm-thin":
         return LocalPoolSize(0, lvm.system_drive_thin_pool(pool.sizes[0], rules).usable_bytes)
     if storage not in (StorageKind.ZFS, StorageKind.SINGLE):

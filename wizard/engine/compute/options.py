@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 from itertools import product
 from typing import Any
 
@@ -53,11 +52,16 @@ def _choices(component: Component[Part], group: NodeGroup, context: Context, kee
     assert server is not None
     is_product = bool(part.class_id or part.number or part.ean or part.restriction)
     is_fixed = component.owned or isinstance(part, Platform) or part.id in group.included_parts()
-    if is_fixed or (is_product and (keeps_products or is_option_for(part, server))):
+    if is_fixed:
+        return (part,)
+    if is_product and (keeps_products or is_option_for(part, server)):
         return (part,)
     options = options_for(context.catalogue, server)
     listed = options.parts.get(part.id)
-    choices = [*options.products.get(part.class_id or part.id, ()), *filter(None, [options.parts.get(part.class_id)])]
+    choices = list(options.products.get(part.class_id or part.id, ()))
+    part_class = options.parts.get(part.class_id)
+    if part_class is not None:
+        choices.append(part_class)
     if listed is not None and not is_product:
         has_product = listed.number or listed.ean or (listed.is_example and choices)
         if not has_product:
@@ -66,35 +70,52 @@ def _choices(component: Component[Part], group: NodeGroup, context: Context, kee
     if isinstance(part, MemoryModule) and isinstance(server, Platform):
         usable = {module.id for module in modules_for(server, context.catalogue, context.rules)}
         choices = [module for module in choices if module.id in usable] or choices
-    return sorted(choices, key=lambda choice: (choice.is_example, choice.cents, choice.id)) or (part,)
+    if not choices:
+        return (part,)
+    return sorted(choices, key=lambda choice: (choice.is_example, choice.cents, choice.id))
 
 
 def _cards_for_slots(group: NodeGroup, context: Context, keeps_products: bool) -> tuple[Cards, ...]:
     """Return the cheapest cards for which the server has slots. An existing server gets PCIe cards if there are any."""
     options = []
     for cards in group.cards:
-        by_slots: dict[object, Part] = {}
+        preferred_by_slots: dict[object, Part] = {}
         for part in _choices(cards, group, context, keeps_products):
-            by_slots.setdefault(part.slots if isinstance(part, Adapter) else None, part)
-        options.append([(cards, part) for part in by_slots.values()])
+            slots = part.slots if isinstance(part, Adapter) else None
+            preferred_by_slots.setdefault(slots, part)
+        options.append([(cards, part) for part in preferred_by_slots.values()])
 
     def rank(choice: Sequence[tuple[Cards, Any]]) -> tuple[int, int, int]:
-        cards = [cards.changed(part=part) for cards, part in choice]
-        if group.chassis is None:
-            misfits = sum("pcie" not in one.part.slots for one in cards)
-        else:
-            limits = chassis_limits(group.chassis.part, group.sockets or 1)
-            misfits = find_slot_shortage(limits, group.changed(cards=tuple(cards)).expansion_cards) is not None
-        return misfits, sum(one.part.is_example for one in cards), sum(one.count * one.part.cents for one in cards)
+        chosen = tuple(cards.changed(part=part) for cards, part in choice)
+        examples = sum(cards.part.is_example for cards in chosen)
+        cents = sum(cards.count * cards.part.cents for cards in chosen)
+        return _count_misfits(group, chosen), examples, cents
 
     best = min(product(*options), key=rank)
-    return tuple(cards if part is cards.part else cards.changed(part=part.specification) for cards, part in best)
+    return tuple(_with_part(cards, part) for cards, part in best)
+
+
+def _count_misfits(group: NodeGroup, chosen: tuple[Cards, ...]) -> int:
+    """Return how many of the cards have no PCIe form; for a known chassis, 1 if its slots are too few."""
+    if group.chassis is None:
+        return sum("pcie" not in cards.part.slots for cards in chosen)
+    limits = chassis_limits(group.chassis.part, group.sockets or 1)
+    shortage = find_slot_shortage(limits, group.changed(cards=chosen).expansion_cards)
+    return 0 if shortage is None else 1
+
+
+def _with_part(cards: Cards, part: Part) -> Cards:
+    if part is cards.part:
+        return cards
+    return cards.changed(part=part.specification)
 
 
 def _cluster_with_products(cluster: ClusterConfiguration, context: Context) -> ClusterConfiguration:
-    with_own = partial(with_fitting_options, context=context, keeps_products=True)
-    witness = cluster.tie_breaker
-    return cluster.changed(groups=tuple(map(with_own, cluster.groups)), tie_breaker=witness and with_own(witness))
+    tie_breaker = cluster.tie_breaker
+    groups = tuple(with_fitting_options(group, context, keeps_products=True) for group in cluster.groups)
+    if tie_breaker is not None:
+        tie_breaker = with_fitting_options(tie_breaker, context, keeps_products=True)
+    return cluster.changed(groups=groups, tie_breaker=tie_breaker)
 
 
 def backup_with_fitting_options(
@@ -108,12 +129,14 @@ def backup_with_fitting_options(
     tape = backup.tape
 
     def replaced(component: Component[Part]) -> Any:
-        return component.changed(part=_choices(component, servers, context, keeps_products)[0].specification)
+        preferred = _choices(component, servers, context, keeps_products)[0]
+        return component.changed(part=preferred.specification)
 
     if offsite is not None:
         offsite = offsite.changed(servers=with_fitting_options(offsite.servers, context, keeps_products=keeps_products))
     if servers.model is not None:
-        tape = tape and tape.changed(adapters=replaced(tape.adapters))
+        if tape is not None:
+            tape = tape.changed(adapters=replaced(tape.adapters))
         backup = backup.changed(tape=tape, removable=tuple(map(replaced, backup.removable)))
     return backup.changed(
         servers=with_fitting_options(servers, context, keeps_products=keeps_products), offsite=offsite
@@ -125,8 +148,10 @@ def with_products(configuration: Configuration, context: Context) -> Configurati
     catalogue = context.catalogue
     if catalogue.indicative:
         return configuration
-    clusters = (_cluster_with_products(one, context) for one in configuration.clusters)
-    backup = configuration.backup and backup_with_fitting_options(configuration.backup, context, keeps_products=True)
+    clusters = tuple(_cluster_with_products(cluster, context) for cluster in configuration.clusters)
+    backup = configuration.backup
+    if backup is not None:
+        backup = backup_with_fitting_options(backup, context, keeps_products=True)
 
     def as_listed(component: Component[Part]) -> Component[Part]:
         part = component.part
@@ -134,7 +159,9 @@ def with_products(configuration: Configuration, context: Context) -> Configurati
         if component.owned or listed is None or listed.is_example or type(listed) is not type(part):
             return component
         current = {name: getattr(listed, name) for name in _ORDERING_FIELDS if hasattr(listed, name)}
-        fields = {name: value for name, value in current.items() if value != getattr(part, name)}
-        return component.changed(part=part.model_copy(update=fields)) if fields else component
+        changes = {name: value for name, value in current.items() if value != getattr(part, name)}
+        if not changes:
+            return component
+        return component.changed(part=part.model_copy(update=changes))
 
-    return map_components(configuration.changed(clusters=tuple(clusters), backup=backup), as_listed)
+    return map_components(configuration.changed(clusters=clusters, backup=backup), as_listed)

@@ -82,10 +82,11 @@ def find_packing(
     >>> find_packing([PlacementItem(3, 60, 0)], 2, 100, 1, 10_000) is None
     True
     """
-    packings = (
-        _search_packing(guests, nodes, memory, vcpus, _StepBudget(steps // 2), evenly) for evenly in (True, False)
-    )
-    return next((packing for packing in packings if packing is not None), None)
+    for evenly in (True, False):
+        packing = _search_packing(guests, nodes, memory, vcpus, _StepBudget(steps // 2), evenly)
+        if packing is not None:
+            return packing
+    return None
 
 
 def _search_packing(
@@ -94,11 +95,14 @@ def _search_packing(
     def node_share(guest: PlacementItem) -> tuple[int, int]:
         """Return the share of a node used by one guest, or by all guests of its size."""
         share = guest.memory_bytes * vcpus + guest.vcpus * memory
-        return (1 if evenly else guest.number) * share, guest.memory_bytes
+        if not evenly:
+            share *= guest.number
+        return share, guest.memory_bytes
 
     ordered = sorted(guests, key=node_share, reverse=True)
     sizes = [(guest.memory_bytes, guest.vcpus) for guest in ordered]
     all_counts = tuple(guest.number for guest in ordered)
+    # A depth-first search with one entry per node: the guests left before it, and its untried fillings.
     stack = [(all_counts, _node_fillings(all_counts, sizes, nodes, memory, vcpus, budget, evenly))]
     dead_ends: set[tuple[int, GuestCountsBySize]] = set()
     while stack and budget.remaining > 0:
@@ -111,14 +115,24 @@ def _search_packing(
             continue
         rest = tuple(number - taken for number, taken in zip(remaining, filling, strict=True))
         if not any(rest):
-            left = [*(counts for counts, _ in stack), *[rest] * (nodes - len(stack) + 1)]
-            return [
-                Allocation(guest, [before[index] - after[index] for before, after in pairwise(left)])
-                for index, guest in enumerate(ordered)
-            ]
+            return _allocations(ordered, [counts for counts, _ in stack], nodes)
         if len(stack) < nodes and (len(stack) + 1, rest) not in dead_ends:
             stack.append((rest, _node_fillings(rest, sizes, nodes - len(stack), memory, vcpus, budget, evenly)))
     return None
+
+
+def _allocations(
+    guests: Sequence[PlacementItem], left_before_node: list[GuestCountsBySize], nodes: int
+) -> list[Allocation]:
+    """Return each node's guests, given those that were left before each used node; the last of these takes the rest."""
+    none_left = (0,) * len(guests)
+    unused_nodes = nodes - len(left_before_node)
+    left = left_before_node + [none_left] * (unused_nodes + 1)
+    allocations = []
+    for index, guest in enumerate(guests):
+        per_node = [before[index] - after[index] for before, after in pairwise(left)]
+        allocations.append(Allocation(guest, per_node))
+    return allocations
 
 
 def _node_fillings(
@@ -131,38 +145,39 @@ def _node_fillings(
     evenly: bool,
 ) -> Iterator[GuestCountsBySize]:
     """Yield the ways to fill one of ``nodes`` nodes: nearest the average first, or most of the first size."""
-    # totals of the guests from each size on
+    # Entry n is the total of the guests of size n and of all later sizes.
     memory_from = [0]
     vcpus_from = [0]
-    for number, (size, width) in zip(reversed(remaining), reversed(sizes), strict=True):
-        memory_from.append(memory_from[-1] + number * size)
-        vcpus_from.append(vcpus_from[-1] + number * width)
+    for number, (guest_memory, guest_vcpus) in zip(reversed(remaining), reversed(sizes), strict=True):
+        memory_from.append(memory_from[-1] + number * guest_memory)
+        vcpus_from.append(vcpus_from[-1] + number * guest_vcpus)
     memory_from.reverse()
     vcpus_from.reverse()
     memory_slack = nodes * memory - memory_from[0]
     vcpu_slack = nodes * vcpus - vcpus_from[0]
     if memory_slack < 0 or vcpu_slack < 0:
         return
-    # The space left on this node, even with all smaller guests added, must not exceed the total slack.
     pending: list[tuple[GuestCountsBySize, int, int]] = [((), memory, vcpus)]
     while pending:
         taken, free_memory, free_vcpus = pending.pop()
         if not budget.consume():
             return
         index = len(taken)
+        # The space left on this node, even with all smaller guests added, must not exceed the total slack.
         if free_memory - memory_from[index] > memory_slack or free_vcpus - vcpus_from[index] > vcpu_slack:
             continue
         if index == len(sizes):
             yield taken
             continue
-        size, width = sizes[index]
-        max_count = min(
-            remaining[index],
-            free_memory // size if size else remaining[index],
-            free_vcpus // width if width else remaining[index],
-        )
+        guest_memory, guest_vcpus = sizes[index]
+        max_count = remaining[index]
+        if guest_memory:
+            max_count = min(max_count, free_memory // guest_memory)
+        if guest_vcpus:
+            max_count = min(max_count, free_vcpus // guest_vcpus)
         numbers: Iterable[int] = range(max_count + 1)
-        if evenly:  # the last entry is popped first
-            mean = remaining[index]
-            numbers = sorted(numbers, key=lambda number: -abs(number * nodes - mean))
-        pending += [((*taken, number), free_memory - number * size, free_vcpus - number * width) for number in numbers]
+        if evenly:  # the last entry is popped first, so the number nearest the average comes last
+            total = remaining[index]
+            numbers = sorted(numbers, key=lambda number: -abs(number * nodes - total))
+        for number in numbers:
+            pending.append(((*taken, number), free_memory - number * guest_memory, free_vcpus - number * guest_vcpus))

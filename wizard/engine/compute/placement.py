@@ -14,6 +14,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.packing import Allocation, PlacementItem, find_packing
 from wizard.engine.gpu.quotas import GpuQuota
 from wizard.engine.requirements.horizon import GuestClass
+from wizard.model.inputs.workload import GpuNeed
 
 
 class NodeSize(NamedTuple):
@@ -43,13 +44,12 @@ class UnplacedGuest:
 
     def guest_class(self, classes: Iterable[GuestClass]) -> GuestClass:
         """Return the class that the guest belongs to; names need not be unique."""
-        return min(
-            (guest for guest in classes if guest.name == self.name),
-            key=lambda guest: (
-                abs(guest.required_memory_bytes - self.memory_bytes),
-                abs(guest.weighted_vcpus - self.vcpus),
-            ),
-        )
+
+        def size_difference(guest: GuestClass) -> tuple[int, Fraction]:
+            return abs(guest.required_memory_bytes - self.memory_bytes), abs(guest.weighted_vcpus - self.vcpus)
+
+        same_name = (guest for guest in classes if guest.name == self.name)
+        return min(same_name, key=size_difference)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,39 +76,54 @@ class GuestSet:
     def from_classes(cls, classes: Iterable[GuestClass], quotas: Sequence[GpuQuota] = ()) -> GuestSet:
         """Group guests by size, including the fractional guests that growth leaves over, which take no GPU."""
         classes = tuple(classes)
-        indices = {(need, quota.ha): index for index, quota in enumerate(quotas) for need in quota.needs}
+        quota_indices = _quota_indices(quotas)
 
         def quota_of(guest: GuestClass) -> int | None:
-            return indices.get((guest.gpu, guest.ha)) if guest.gpu else None
+            return quota_indices.get((guest.gpu, guest.ha)) if guest.gpu else None
 
-        pieces = [(guest, piece) for guest in classes for piece in guest.placement_items()]
-        scale = lcm(
-            *(piece.vcpus.denominator for _, piece in pieces), *(guest.weighted_vcpus.denominator for guest in classes)
-        )
+        pieces = []
+        for guest in classes:
+            pieces += [(guest, piece) for piece in guest.placement_items()]
+        # The scale makes the vCPUs of every guest a whole number.
+        denominators = [piece.vcpus.denominator for _, piece in pieces]
+        denominators += [guest.weighted_vcpus.denominator for guest in classes]
+        scale = lcm(*denominators)
         counts: dict[tuple[int, int, int | None], int] = {}
         names: dict[tuple[int, int, int | None], str] = {}
         for guest, piece in pieces:
-            quota = quota_of(guest) if quotas and piece.memory_bytes == guest.required_memory_bytes else None
-            key = (piece.memory_bytes, piece.vcpus.numerator * scale // piece.vcpus.denominator, quota)
+            quota = None
+            if quotas and piece.memory_bytes == guest.required_memory_bytes:
+                quota = quota_of(guest)
+            scaled_vcpus = piece.vcpus.numerator * scale // piece.vcpus.denominator
+            key = (piece.memory_bytes, scaled_vcpus, quota)
             counts[key] = counts.get(key, 0) + piece.number
             names.setdefault(key, guest.name)
         anti_affinity = tuple(
             PlacementItem(
-                guest.apart_count,
-                guest.required_memory_bytes,
-                int(guest.weighted_vcpus * scale),
-                guest.name,
-                guest.apart,
-                quota_of(guest),
+                number=guest.apart_count,
+                memory_bytes=guest.required_memory_bytes,
+                vcpus=int(guest.weighted_vcpus * scale),
+                name=guest.name,
+                label=guest.apart,
+                quota=quota_of(guest),
             )
             for guest in classes
             if guest.apart_count
         )
         guests = tuple(
-            PlacementItem(number, memory, vcpus, names[memory, vcpus, quota], None, quota)
+            PlacementItem(number, memory, vcpus, name=names[memory, vcpus, quota], quota=quota)
             for (memory, vcpus, quota), number in counts.items()
         )
-        return cls(guests, scale, anti_affinity, tuple(quota.per_node for quota in quotas))
+        return cls(guests, scale, anti_affinity, quotas=tuple(quota.per_node for quota in quotas))
+
+
+def _quota_indices(quotas: Sequence[GpuQuota]) -> dict[tuple[GpuNeed, bool], int]:
+    """Return the index of the quota for each GPU need, with and without HA."""
+    indices = {}
+    for index, quota in enumerate(quotas):
+        for need in quota.needs:
+            indices[need, quota.ha] = index
+    return indices
 
 
 def place(guest_set: GuestSet, nodes: Sequence[NodeSize], steps: int) -> Placement | UnplacedGuest:
@@ -141,32 +156,36 @@ def place(guest_set: GuestSet, nodes: Sequence[NodeSize], steps: int) -> Placeme
     Johnson (1973), Near-optimal bin packing algorithms: first-fit decreasing.
     """
     are_equal = not nodes or nodes.count(nodes[0]) == len(nodes)
-    rooms = [
-        _NodeRoom(max(0, node.memory_bytes), max(0, int(node.vcpus * guest_set.scale)))
-        for node in (nodes[:1] if are_equal else nodes)
-    ]
+    # The first of equal nodes stands for all.
+    distinct_nodes = nodes[:1] if are_equal else nodes
+    rooms = [_room_of(node, guest_set.scale) for node in distinct_nodes]
     smallest = _NodeRoom(
-        min((room.memory for room in rooms), default=0), min((room.vcpus for room in rooms), default=0)
+        memory=min((room.memory for room in rooms), default=0), vcpus=min((room.vcpus for room in rooms), default=0)
     )
     # What fits on copies of the smallest node also fits on the real ones.
+    smallest_rooms = [smallest] * len(nodes)
     orders = _sort_orders(guest_set, *smallest)
-    first_fit = _first_fit(orders[0], [smallest] * len(nodes), guest_set.quotas)
+    first_fit = _first_fit(orders[0], smallest_rooms, guest_set.quotas)
     if isinstance(first_fit, list):
         return Placement(first_fit)
-    attempts = chain(
-        _equal_node_attempts(guest_set, orders, [smallest] * len(nodes), steps) if nodes else (),
-        () if are_equal else _unequal_node_attempts(guest_set, rooms),
-    )
+    attempts = _equal_node_attempts(guest_set, orders, smallest_rooms, steps)
+    if not are_equal:
+        attempts = chain(attempts, _unequal_node_attempts(guest_set, rooms))
     for attempt in attempts:
         if isinstance(attempt, list) and _keeps_quotas(attempt, guest_set.quotas):
             return Placement(attempt)
     return UnplacedGuest(first_fit.name, first_fit.memory_bytes, Fraction(first_fit.vcpus, guest_set.scale))
 
 
+def _room_of(node: NodeSize, scale: int) -> _NodeRoom:
+    return _NodeRoom(max(0, node.memory_bytes), max(0, int(node.vcpus * scale)))
+
+
 def _keeps_quotas(allocations: Sequence[Allocation], quotas: Sequence[Sequence[int]]) -> bool:
     """Return whether no node has more guests than GPUs for them; only first-fit ensures that itself."""
     for index, limits in enumerate(quotas):
-        by_node = zip(*(per_node for item, per_node in allocations if item.quota == index), strict=True)
+        in_quota = [per_node for item, per_node in allocations if item.quota == index]
+        by_node = zip(*in_quota, strict=True)
         if any(sum(guests) > limit for guests, limit in zip(by_node, limits, strict=False)):
             return False
     return True
@@ -179,19 +198,26 @@ _Attempt = list[Allocation] | PlacementItem | None
 def _equal_node_attempts(
     guest_set: GuestSet, orders: list[list[PlacementItem]], rooms: list[_NodeRoom], steps: int
 ) -> Iterator[_Attempt]:
+    if not rooms:
+        return
     # Largest-first can put all CPU-heavy guests on one node and all memory-heavy ones on another, so try other ways.
     if not guest_set.anti_affinity:
-        yield from (_spread_evenly(order, len(rooms), *rooms[0]) for order in orders)
-    yield from (_first_fit(order, rooms, guest_set.quotas) for order in orders[1:])
+        for order in orders:
+            yield _spread_evenly(order, len(rooms), *rooms[0])
+    for order in orders[1:]:  # the caller has tried the first order
+        yield _first_fit(order, rooms, guest_set.quotas)
     if guest_set.quotas:
-        yield from (_first_fit(order, rooms, guest_set.quotas, spreads_gpus=True) for order in orders)
+        for order in orders:
+            yield _first_fit(order, rooms, guest_set.quotas, spreads_gpus=True)
     if not guest_set.anti_affinity:
         yield find_packing(guest_set.guests, len(rooms), *rooms[0], steps)
 
 
 def _unequal_node_attempts(guest_set: GuestSet, rooms: list[_NodeRoom]) -> Iterator[_Attempt]:
     # No exhaustive search here: within its step limit it can miss on larger nodes what it finds on smaller ones.
-    for order in _sort_orders(guest_set, sum(room.memory for room in rooms), sum(room.vcpus for room in rooms)):
+    total_memory = sum(room.memory for room in rooms)
+    total_vcpus = sum(room.vcpus for room in rooms)
+    for order in _sort_orders(guest_set, total_memory, total_vcpus):
         yield _first_fit(order, rooms, guest_set.quotas)
         yield _first_fit(order, rooms, guest_set.quotas, backwards=True)
         if guest_set.quotas:
@@ -217,28 +243,27 @@ def place_on_unequal_nodes(guest_set: GuestSet, nodes: tuple[NodeSize, ...], ste
 
 def _spread_proportionally(order: list[PlacementItem], rooms: list[_NodeRoom]) -> list[Allocation] | None:
     """Distribute identical guests in proportion to each node's room; return None if some do not fit."""
-    memory = [room.memory for room in rooms]
+    free_memory = [room.memory for room in rooms]
     free_vcpus = [room.vcpus for room in rooms]
     allocations = []
     for item in with_checkpoints(order):
-        number = item.number
-        size = item.memory_bytes
-        width = item.vcpus
-        capacities = [
-            min(free // size, vcpus // width if width else number)
-            for free, vcpus in zip(memory, free_vcpus, strict=True)
-        ]
-        remaining = number
-        total_capacity = sum(capacities)
-        per_node = [0] * len(rooms)
-        if total_capacity < number:
+        capacities = []
+        for memory, vcpus in zip(free_memory, free_vcpus, strict=True):
+            by_vcpus = vcpus // item.vcpus if item.vcpus else item.number
+            capacities.append(min(memory // item.memory_bytes, by_vcpus))
+        remaining = item.number
+        remaining_capacity = sum(capacities)
+        if remaining_capacity < remaining:
             return None
+        per_node = [0] * len(rooms)
+        # Shares are rounded down, so the node with the most room comes last and takes the rest.
         for node in sorted(range(len(capacities)), key=capacities.__getitem__):
-            per_node[node] = taken = remaining * capacities[node] // total_capacity
-            remaining = remaining - taken
-            total_capacity = total_capacity - capacities[node]
-            memory[node] -= taken * size
-            free_vcpus[node] -= taken * width
+            taken = remaining * capacities[node] // remaining_capacity
+            per_node[node] = taken
+            remaining -= taken
+            remaining_capacity -= capacities[node]
+            free_memory[node] -= taken * item.memory_bytes
+            free_vcpus[node] -= taken * item.vcpus
         allocations.append(Allocation(item, per_node))
     return allocations
 
@@ -257,12 +282,11 @@ class PlacementCache:
 
     def find_unplaced(self, nodes: int, memory: int, vcpus: Fraction) -> UnplacedGuest | None:
         """Return the result of :func:`place_on_equal_nodes`, from the cache if an earlier result implies it."""
-        if any(
-            known_nodes <= nodes and size <= memory and width <= vcpus for known_nodes, size, width in self._successes
-        ):
-            return None
-        for known_nodes, size, width, guest in self._failures:
-            if nodes <= known_nodes and memory <= size and vcpus <= width:
+        for known_nodes, known_memory, known_vcpus in self._successes:
+            if known_nodes <= nodes and known_memory <= memory and known_vcpus <= vcpus:
+                return None
+        for known_nodes, known_memory, known_vcpus, guest in self._failures:
+            if nodes <= known_nodes and memory <= known_memory and vcpus <= known_vcpus:
                 return guest
         result = place_on_equal_nodes(self.guest_set, nodes, memory, vcpus, self.steps)
         if result is None:
@@ -303,19 +327,27 @@ def _first_fit(
     min_memory = min((item.memory_bytes for item in order), default=0)
     min_vcpus = min((item.vcpus for item in order), default=0)
     nodes = sorted(range(len(rooms)), reverse=backwards)
-    free = _FreeCapacity([room.memory for room in rooms], [room.vcpus for room in rooms], nodes, min_memory, min_vcpus)
+    free = _FreeCapacity(
+        memory=[room.memory for room in rooms],
+        vcpus=[room.vcpus for room in rooms],
+        open_nodes=nodes,
+        min_guest_memory=min_memory,
+        min_guest_vcpus=min_vcpus,
+    )
     nodes_by_label: dict[str, set[int]] = {}
     allocations = []
     free_gpus = [list(quota) for quota in quotas]
     for item in with_checkpoints(order):
         per_node = [0] * len(rooms)
+        used_nodes = None
+        if item.label is not None:
+            used_nodes = nodes_by_label.setdefault(item.label, set())
         if item.quota is not None:
-            used_nodes = None if item.label is None else nodes_by_label.setdefault(item.label, set())
             remaining = _place_with_gpus(item, free, free_gpus[item.quota], used_nodes, per_node, evenly=spreads_gpus)
-        elif item.label is None:
+        elif used_nodes is None:
             remaining = _fill_nodes(item.number, item.memory_bytes, item.vcpus, free, per_node)
         else:
-            remaining = _place_one_per_node(item, free, nodes_by_label.setdefault(item.label, set()), per_node)
+            remaining = _place_one_per_node(item, free, used_nodes, per_node)
         if remaining:
             return item
         allocations.append(Allocation(item, per_node))
@@ -324,46 +356,59 @@ def _first_fit(
 
 def _spread_evenly(order: list[PlacementItem], nodes: int, memory: int, vcpus: int) -> list[Allocation] | None:
     """Spread identical guests evenly, the rest on the emptiest nodes; return None if some do not fit."""
-    free = _FreeCapacity([memory] * nodes, [vcpus] * nodes, list(range(nodes)))
-    free_memory = free.memory
-    free_vcpus = free.vcpus
+    free = _FreeCapacity(memory=[memory] * nodes, vcpus=[vcpus] * nodes, open_nodes=list(range(nodes)))
     allocations = []
     for item in with_checkpoints(order):
-        number = item.number
-        size = item.memory_bytes
-        width = item.vcpus
-        each, rest = divmod(number, nodes)
-        added_memory = each * size
-        added_vcpus = each * width
-        per_node = [each] * nodes
+        per_node = _place_equal_shares(item, free)
         allocations.append(Allocation(item, per_node))
-        if min(free_memory) >= added_memory and min(free_vcpus) >= added_vcpus:
-            free_memory[:] = [available - added_memory for available in free_memory]
-            free_vcpus[:] = [available - added_vcpus for available in free_vcpus]
-        else:
-            for node in range(nodes):
-                per_node[node] = taken = min(
-                    each, free_memory[node] // size, free_vcpus[node] // width if width else each
-                )
-                free_memory[node] -= taken * size
-                free_vcpus[node] -= taken * width
-                rest += each - taken
-        if not rest:
-            continue
-        emptiness = [
-            available * vcpus + threads * memory for available, threads in zip(free_memory, free_vcpus, strict=True)
-        ]
-        for node in sorted(range(nodes), key=emptiness.__getitem__, reverse=True):
-            if free_memory[node] >= size and free_vcpus[node] >= width:
-                free_memory[node] -= size
-                free_vcpus[node] -= width
-                per_node[node] += 1
-                rest -= 1
-                if not rest:
-                    break
-        if rest and _fill_nodes(rest, size, width, free, per_node):
+        rest = item.number - sum(per_node)
+        if rest:
+            rest = _place_on_emptiest(item, rest, free, per_node, memory, vcpus)
+        if rest:
+            rest = _fill_nodes(rest, item.memory_bytes, item.vcpus, free, per_node)
+        if rest:
             return None
     return allocations
+
+
+def _place_equal_shares(item: PlacementItem, free: _FreeCapacity) -> list[int]:
+    """Put the same number of guests on each node, or as many of them as fit; return the number on each node."""
+    nodes = len(free.memory)
+    share = item.number // nodes
+    share_memory = share * item.memory_bytes
+    share_vcpus = share * item.vcpus
+    if min(free.memory) >= share_memory and min(free.vcpus) >= share_vcpus:
+        free.memory = [available - share_memory for available in free.memory]
+        free.vcpus = [available - share_vcpus for available in free.vcpus]
+        return [share] * nodes
+    per_node = []
+    for node in range(nodes):
+        taken = min(share, free.memory[node] // item.memory_bytes)
+        if item.vcpus:
+            taken = min(taken, free.vcpus[node] // item.vcpus)
+        free.memory[node] -= taken * item.memory_bytes
+        free.vcpus[node] -= taken * item.vcpus
+        per_node.append(taken)
+    return per_node
+
+
+def _place_on_emptiest(
+    item: PlacementItem, number: int, free: _FreeCapacity, per_node: list[int], node_memory: int, node_vcpus: int
+) -> int:
+    """Put one more guest on each node with room, the emptiest first; return how many of ``number`` are left over."""
+    # The sum of a node's two free shares, compared without dividing.
+    emptiness = [
+        memory * node_vcpus + vcpus * node_memory for memory, vcpus in zip(free.memory, free.vcpus, strict=True)
+    ]
+    for node in sorted(range(len(emptiness)), key=emptiness.__getitem__, reverse=True):
+        if free.memory[node] >= item.memory_bytes and free.vcpus[node] >= item.vcpus:
+            free.memory[node] -= item.memory_bytes
+            free.vcpus[node] -= item.vcpus
+            per_node[node] += 1
+            number -= 1
+            if not number:
+                break
+    return number
 
 
 @dataclass(slots=True)
@@ -377,12 +422,14 @@ class _FreeCapacity:
     min_guest_vcpus: int = 0
 
     def close_full_nodes(self) -> None:
-        size = self.min_guest_memory
-        width = self.min_guest_vcpus
-        self.open_nodes = [node for node in self.open_nodes if self.memory[node] >= size and self.vcpus[node] >= width]
+        memory = self.min_guest_memory
+        vcpus = self.min_guest_vcpus
+        self.open_nodes = [
+            node for node in self.open_nodes if self.memory[node] >= memory and self.vcpus[node] >= vcpus
+        ]
 
 
-def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity, per_node: list[int]) -> int:
+def _fill_nodes(number: int, guest_memory: int, guest_vcpus: int, free: _FreeCapacity, per_node: list[int]) -> int:
     """Put as many identical guests as fit on each node in turn; return how many are left over."""
     memory = free.memory
     vcpus = free.vcpus
@@ -390,17 +437,18 @@ def _fill_nodes(number: int, size: int, width: int, free: _FreeCapacity, per_nod
     for node in free.open_nodes:
         if not number:
             break
-        if memory[node] < size or vcpus[node] < width:
+        if memory[node] < guest_memory or vcpus[node] < guest_vcpus:
             continue
-        capacity = memory[node] // size
-        if width:
-            capacity = min(capacity, vcpus[node] // width)
+        capacity = memory[node] // guest_memory
+        if guest_vcpus:
+            capacity = min(capacity, vcpus[node] // guest_vcpus)
         taken = min(capacity, number)
-        memory[node] -= taken * size
-        vcpus[node] -= taken * width
+        memory[node] -= taken * guest_memory
+        vcpus[node] -= taken * guest_vcpus
         per_node[node] += taken
         number -= taken
-        any_full = any_full or memory[node] < free.min_guest_memory or vcpus[node] < free.min_guest_vcpus
+        if memory[node] < free.min_guest_memory or vcpus[node] < free.min_guest_vcpus:
+            any_full = True
     if any_full:
         free.close_full_nodes()
     return number
@@ -417,21 +465,29 @@ def _place_with_gpus(
 ) -> int:
     """Put guests on nodes with a GPU for them, in turn or the emptiest first; return how many are left over."""
     number = item.number
-    size = item.memory_bytes
-    width = item.vcpus
 
     def room(node: int) -> int:
-        most = min(gpus[node], free.memory[node] // size, free.vcpus[node] // width if width else number)
-        return most if used_nodes is None else min(most, int(node not in used_nodes))
+        most = min(gpus[node], free.memory[node] // item.memory_bytes)
+        if item.vcpus:
+            most = min(most, free.vcpus[node] // item.vcpus)
+        if used_nodes is not None:
+            most = min(most, 0 if node in used_nodes else 1)
+        return most
 
-    while number and (nodes := list(filter(room, free.open_nodes))):
-        share = max(1, number // len(nodes)) if evenly else number
-        for node in sorted(nodes, key=free.memory.__getitem__, reverse=True) if evenly else nodes:
+    while number:
+        nodes = [node for node in free.open_nodes if room(node)]
+        if not nodes:
+            break
+        share = number
+        if evenly:
+            share = max(1, number // len(nodes))
+            nodes.sort(key=free.memory.__getitem__, reverse=True)
+        for node in nodes:
             taken = min(share, number, room(node))
             if taken and used_nodes is not None:
                 used_nodes.add(node)
-            free.memory[node] -= taken * size
-            free.vcpus[node] -= taken * width
+            free.memory[node] -= taken * item.memory_bytes
+            free.vcpus[node] -= taken * item.vcpus
             gpus[node] -= taken
             per_node[node] += taken
             number -= taken
@@ -441,15 +497,13 @@ def _place_with_gpus(
 def _place_one_per_node(item: PlacementItem, free: _FreeCapacity, used_nodes: set[int], per_node: list[int]) -> int:
     """Put one guest on each node that has none with the same label; return how many are left over."""
     number = item.number
-    size = item.memory_bytes
-    width = item.vcpus
     for node in free.open_nodes:
         if not number:
             break
-        if free.memory[node] >= size and free.vcpus[node] >= width and node not in used_nodes:
+        if free.memory[node] >= item.memory_bytes and free.vcpus[node] >= item.vcpus and node not in used_nodes:
             used_nodes.add(node)
-            free.memory[node] -= size
-            free.vcpus[node] -= width
+            free.memory[node] -= item.memory_bytes
+            free.vcpus[node] -= item.vcpus
             per_node[node] = 1
             number -= 1
     return number

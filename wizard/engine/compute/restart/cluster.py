@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import chain, combinations
+from itertools import combinations
 from math import comb
 from typing import NamedTuple
 
@@ -59,13 +59,17 @@ class PlannedNodes:
         """The nodes that remain after the planned failure that takes the most memory."""
         by_size = sorted(range(len(self.nodes)), key=self.memory_of)
         largest = frozenset(by_size[len(by_size) - self.failures :])
-        lost = max((*reversed(self.domains), largest), key=lambda nodes: sum(map(self.memory_of, nodes)))
+        candidates = (*reversed(self.domains), largest)
+        lost = max(candidates, key=self._total_memory)
         return [node for node in range(len(self.nodes)) if node not in lost]
 
     @cached_property
     def surviving_bytes(self) -> int:
         """The memory for VMs after that failure."""
-        return sum(map(self.memory_of, self.worst_survivors))
+        return self._total_memory(self.worst_survivors)
+
+    def _total_memory(self, nodes: Iterable[int]) -> int:
+        return sum(self.memory_of(node) for node in nodes)
 
     def memory_of(self, node: int) -> int:
         """Return a node's memory for VMs [bytes]."""
@@ -121,8 +125,9 @@ class RestartCluster:
     def has_only_small_vms(self) -> bool:
         """Whether the headroom holds two of any VM, which allows for a scheduler that also weighs the processors."""
         restarting = [vm for vm in self.vms if vm.restarts]
-        is_free = not any(vm.apart or vm.gpu for vm in restarting)
-        return is_free and all(2 * vm.memory_bytes <= self.headroom for vm in restarting)
+        if any(vm.apart or vm.gpu for vm in restarting):
+            return False
+        return all(2 * vm.memory_bytes <= self.headroom for vm in restarting)
 
     @cached_property
     def has_too_many_failures(self) -> bool:
@@ -133,27 +138,35 @@ class RestartCluster:
     def planned_failures(self) -> list[LostNodes]:
         """Each node, each site or rack, and the combinations of nodes; of too many, the runs of neighbours."""
         count = len(self.nodes)
-        sizes = range(1, min(self.planned.failures, count - 1) + 1)
-        lost: Iterable[Iterable[int]] = chain.from_iterable(combinations(range(count), size) for size in sizes)
-        if self.has_too_many_failures or self.has_only_small_vms:
-            # The largest VMs are placed on neighbours.
-            lost = ({(first + step) % count for step in range(size)} for size in sizes for first in range(count))
-        return list(dict.fromkeys((*map(frozenset, lost), *self.planned.domains)))
+        most_lost = min(self.planned.failures, count - 1)
+        # The largest VMs are placed on neighbours.
+        only_neighbours = self.has_too_many_failures or self.has_only_small_vms
+        failures: list[LostNodes] = []
+        for size in range(1, most_lost + 1):
+            if only_neighbours:
+                failures += [_neighbours(first, size, count) for first in range(count)]
+            else:
+                failures += [frozenset(lost) for lost in combinations(range(count), size)]
+        failures += self.planned.domains
+        return list(dict.fromkeys(failures))
 
     def hosts_of(self, vm: Vm) -> list[int]:
         """Return the nodes that have the storage and the threads to run a VM."""
-        if (key := (vm.medium, vm.vcpus)) not in self._hosts:
+        key = (vm.medium, vm.vcpus)
+        if key not in self._hosts:
             reachable = [index for index, node in enumerate(self.nodes) if vm.medium in node.media]
-            wide = [index for index in reachable if self.nodes[index].threads >= vm.vcpus]
-            self._hosts[key] = wide or reachable  # too few threads everywhere are a violation of their own
+            with_threads = [index for index in reachable if self.nodes[index].threads >= vm.vcpus]
+            self._hosts[key] = with_threads or reachable  # too few threads everywhere are a violation of their own
         return self._hosts[key]
 
     def quota_of(self, vm: Vm) -> int | None:
         """Return the index of a VM's GPU quota; None if it needs no GPU."""
         if vm.gpu is None:
             return None
-        quotas = enumerate(self.planned.quotas)
-        return next((index for index, quota in quotas if vm.gpu in quota.needs and quota.ha == vm.restarts), _NO_QUOTA)
+        for index, quota in enumerate(self.planned.quotas):
+            if vm.gpu in quota.needs and quota.ha == vm.restarts:
+                return index
+        return _NO_QUOTA
 
     def slots_of(self, vm: Vm) -> list[Slot]:
         """Return what a VM takes on its node besides memory."""
@@ -163,4 +176,12 @@ class RestartCluster:
         """Return how many VMs with this slot a node can run."""
         if isinstance(slot, str):
             return 1
-        return 0 if slot == _NO_QUOTA else self.planned.quotas[slot].per_node[node]
+        if slot == _NO_QUOTA:
+            return 0
+        return self.planned.quotas[slot].per_node[node]
+
+
+def _neighbours(first: int, size: int, node_count: int) -> LostNodes:
+    """Return ``size`` consecutive nodes from ``first`` on; the first node follows the last."""
+    nodes = {(first + step) % node_count for step in range(size)}
+    return frozenset(nodes)

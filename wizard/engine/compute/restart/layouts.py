@@ -39,10 +39,12 @@ class Layout:
             self._reservations.add(cluster.vms[index], node)
         for index in with_checkpoints(index for index in self._order if self._homes[index] is None):
             vm = cluster.vms[index]
-            self._homes[index] = home = self._reservations.choose_home(vm)
-            if home is not None:
-                self._reservations.add(vm, home)
-            if home is not None and reserving is not None:
+            home = self._reservations.choose_home(vm)
+            if home is None:
+                continue
+            self._homes[index] = home
+            self._reservations.add(vm, home)
+            if reserving is not None:
                 self._known_targets[index] = self._reservations.reserve(vm, home)
 
     @property
@@ -57,16 +59,21 @@ class Layout:
 
     def _placed(self) -> Iterator[tuple[int, Vm, int]]:
         for index in with_checkpoints(self._order):
-            if (home := self._homes[index]) is not None:
+            home = self._homes[index]
+            if home is not None:
                 yield index, self._cluster.vms[index], home
 
     @cached_property
     def _targets(self) -> dict[int, tuple[int, ...]]:
-        return self._known_targets or {n: self._reservations.reserve(vm, home) for n, vm, home in self._placed()}
+        """The nodes that take each VM over."""
+        if self._known_targets:
+            return self._known_targets
+        return {index: self._reservations.reserve(vm, home) for index, vm, home in self._placed()}
 
     @cached_property
     def _replicas(self) -> dict[int, tuple[int, ...]]:
-        if (replication := self._cluster.planned.replication) is None:
+        replication = self._cluster.planned.replication
+        if replication is None:
             return {}
         return {
             index: self._reservations.complete_replicas(vm, home, self._targets[index], replication.copies)
@@ -75,15 +82,17 @@ class Layout:
 
     def placement(self) -> VmPlacement:
         """Return the layout in which the scheduler chooses where VMs restart."""
-        return VmPlacement(self._cluster, self._homes, self._replicas, {}, self._is_even)
+        return VmPlacement(self._cluster, self._homes, self._replicas, priorities={}, is_even=self._is_even)
 
     def steered_placement(self, except_for: Collection[int] = ()) -> VmPlacement:
         """Return the layout with a node affinity rule for each VM that has a choice of nodes."""
-        priorities = {
-            index: rule
-            for index, vm, home in self._placed()
-            if vm.restarts and index not in except_for and (rule := self._priorities(index, home))
-        }
+        priorities = {}
+        for index, vm, home in self._placed():
+            if not vm.restarts or index in except_for:
+                continue
+            rule = self._priorities(index, home)
+            if rule:
+                priorities[index] = rule
         return VmPlacement(self._cluster, self._homes, self._replicas, priorities, self._is_even)
 
     def _priorities(self, index: int, home: int) -> NodePriorities:
@@ -95,16 +104,30 @@ class Layout:
         if len(choices) <= 1 or not targets:
             return ()
         if vm.apart is not None:  # Proxmox refuses priorities for a VM that is in a resource affinity rule
-            return () if index in self._replicas else (tuple(sorted((home, *targets))),)
+            if index in self._replicas:
+                return ()
+            only_tier = tuple(sorted((home, *targets)))
+            return (only_tier,)
+        tiers: list[tuple[int, ...]] = [(home,)]
+        tiers += [(target,) for target in targets]
         others = tuple(sorted(node for node in choices if node not in targets))
-        return tuple(filter(None, ((home,), *((target,) for target in targets), others)))
+        if others:
+            tiers.append(others)
+        return tuple(tiers)
 
 
 def _placement_order(cluster: RestartCluster, vm: Vm) -> tuple[int, ...]:
     """Return a sort key that puts the VMs with the fewest possible nodes first, then the largest."""
     has_whole_cards = vm.gpu is not None and bool(vm.gpu.cards) and not vm.restarts
-    is_free = vm.apart is None, not has_whole_cards, vm.gpu is None
-    return *is_free, not cluster.keeps_its_room(vm), -vm.memory_bytes, -vm.vcpus
+    # False sorts before True.
+    return (
+        vm.apart is None,
+        not has_whole_cards,
+        vm.gpu is None,
+        not cluster.keeps_its_room(vm),
+        -vm.memory_bytes,
+        -vm.vcpus,
+    )
 
 
 def uneven_layouts(cluster: RestartCluster) -> Iterator[Layout]:
@@ -113,9 +136,11 @@ def uneven_layouts(cluster: RestartCluster) -> Iterator[Layout]:
         yield Layout(cluster, reserving=Reservations(cluster))
         yield Layout(cluster, reserving=Reservations(cluster, counts_reserves=True))
         staying = [index for index, vm in enumerate(cluster.vms) if cluster.keeps_its_room(vm)]
-        if homes := _pack(cluster, staying, cluster.planned.worst_survivors):  # the other nodes stand by
+        homes = _pack(cluster, staying, cluster.planned.worst_survivors)  # the other nodes stand by
+        if homes:
             yield Layout(cluster, homes)
-    if homes := _pack(cluster, range(len(cluster.vms)), range(len(cluster.nodes))):
+    homes = _pack(cluster, range(len(cluster.vms)), range(len(cluster.nodes)))
+    if homes:
         yield Layout(cluster, homes)
 
 
@@ -126,19 +151,25 @@ def _pack(cluster: RestartCluster, indices: Sequence[int], candidates: Iterable[
     that is too small for the planned load may still have the memory for today's VMs.
     """
     vms = [cluster.vms[index] for index in indices]
-    usable = set(candidates).intersection(*{tuple(cluster.hosts_of(vm)) for vm in vms})
-    nodes = sorted(usable)
+    host_sets = {tuple(cluster.hosts_of(vm)) for vm in vms}
+    nodes = sorted(set(candidates).intersection(*host_sets))
     sizes = tuple(cluster.nodes[node].size for node in nodes)
     if sum(vm.memory_bytes for vm in vms) > sum(size.memory_bytes for size in sizes):
         return None
-    quotas = [quota._replace(per_node=tuple(quota.per_node[n] for n in nodes)) for quota in cluster.planned.quotas]
-    has_all = len(vms) == len(cluster.vms)
-    planned = (guest for guest in cluster.demand.classes if guest.ha or has_all)
-    by_memory = tuple(NodeSize(size.memory_bytes, Fraction(1)) for size in sizes)
-    for classes, node_sizes in ((planned, sizes), (_classes_without_vcpus(vms), by_memory)):
+    quotas = []
+    for quota in cluster.planned.quotas:
+        quotas.append(quota._replace(per_node=tuple(quota.per_node[node] for node in nodes)))
+    has_all_vms = len(vms) == len(cluster.vms)
+    planned_classes = (guest for guest in cluster.demand.classes if guest.ha or has_all_vms)
+    sizes_by_memory = tuple(NodeSize(size.memory_bytes, Fraction(1)) for size in sizes)
+    attempts = ((planned_classes, sizes), (_classes_without_vcpus(vms), sizes_by_memory))
+    for classes, node_sizes in attempts:
         guests = GuestSet.from_classes(classes, quotas)
         proof = _place_cached(guests, node_sizes, cluster.rules.whole("placement.steps"))
-        if isinstance(proof, Placement) and (homes := _follow(proof, cluster, indices, nodes)):
+        if not isinstance(proof, Placement):
+            continue
+        homes = _follow(proof, cluster, indices, nodes)
+        if homes:
             return homes
     return None
 
@@ -146,7 +177,17 @@ def _pack(cluster: RestartCluster, indices: Sequence[int], candidates: Iterable[
 def _classes_without_vcpus(vms: Iterable[Vm]) -> Iterator[GuestClass]:
     kinds = Counter((vm.memory_bytes, vm.restarts, vm.apart, vm.gpu) for vm in vms)
     for (memory, restarts, apart, gpu), count in kinds.items():
-        yield GuestClass("", 0, memory, Fraction(count), restarts, False, apart, count if apart else 0, gpu=gpu)
+        yield GuestClass(
+            name="",
+            vcpus=0,
+            memory_bytes=memory,
+            grown_count=Fraction(count),
+            ha=restarts,
+            container=False,
+            apart=apart,
+            apart_count=count if apart else 0,
+            gpu=gpu,
+        )
 
 
 def _follow(
@@ -155,12 +196,14 @@ def _follow(
     """Give each VM a place of its size, label and GPU; None if there are too few."""
     places: dict[tuple[int, str | None, int | None], list[int]] = {}
     for item, per_node in proof.allocations:
-        own = places.setdefault((item.memory_bytes, item.label, item.quota), [])
-        own += (node for node, number in zip(nodes, per_node, strict=True) for _ in range(number))
+        free = places.setdefault((item.memory_bytes, item.label, item.quota), [])
+        for node, number in zip(nodes, per_node, strict=True):
+            free += [node] * number
     homes = {}
     for index in indices:
         vm = cluster.vms[index]
-        if not (free := places.get((vm.memory_bytes, vm.apart, cluster.quota_of(vm)))):
+        key = (vm.memory_bytes, vm.apart, cluster.quota_of(vm))
+        if not places.get(key):
             return None
-        homes[index] = free.pop()
+        homes[index] = places[key].pop()
     return homes

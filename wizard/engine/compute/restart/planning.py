@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from enum import IntEnum
-from itertools import chain, tee
+from itertools import tee
 from typing import NamedTuple
 
 from wizard.engine.compute.restart.cluster import LostNodes, RestartCluster
@@ -49,33 +49,36 @@ def plan_placement(cluster: RestartCluster) -> VmPlacement:
     If nothing works, the placement with the least harm is returned.
     """
     even = Layout(cluster)
-    plain = even.placement()
-    if even.is_complete and (not cluster.planned.failures or _is_robust(plain)):
-        return plain
-    least: tuple[Harm, VmPlacement] | None = None
+    unsteered = even.placement()
+    if even.is_complete and (not cluster.planned.failures or _is_robust(unsteered)):
+        return unsteered
+    best = unsteered
+    least_harm: Harm | None = None
     for placement in _placements(cluster, even):
-        if (failure := find_failed_restart(placement)) is None:
+        failure = find_failed_restart(placement)
+        if failure is None:
             return placement
-        if least is None or failure.harm < least[0]:
-            least = failure.harm, placement
-    return plain if least is None else least[1]
+        if least_harm is None or failure.harm < least_harm:
+            least_harm = failure.harm
+            best = placement
+    return best
 
 
 def find_unavoidable_failure(cluster: RestartCluster) -> FailedRestart | None:
     """Return the failure of :func:`plan_placement`, if it has one, without looking for the simplest placement."""
-    least = None
+    mildest = None
     for placement in _placements(cluster, Layout(cluster)):
-        if (failure := find_failed_restart(placement)) is None:
+        failure = find_failed_restart(placement)
+        if failure is None:
             return None
-        if least is None or failure.harm < least.harm:
-            least = failure
-    return least
+        if mildest is None or failure.harm < mildest.harm:
+            mildest = failure
+    return mildest
 
 
 def _placements(cluster: RestartCluster, even: Layout) -> Iterator[VmPlacement]:
     """Yield the placements with rules, then those that depend on the scheduler and on the order of the IDs."""
-    uneven = (layout for layout in uneven_layouts(cluster) if not (layout.overfills_disks and even.is_complete))
-    to_steer, to_leave = tee(layout for layout in chain([even], uneven) if layout.is_complete)
+    to_steer, to_leave = tee(_complete_layouts(cluster, even))
     # An administrator follows no rules, and rules for a sample of the failures would not cover the others.
     if cluster.demand.restarts_manually or cluster.has_too_many_failures:
         yield from (layout.placement() for layout in to_leave)
@@ -89,6 +92,17 @@ def _placements(cluster: RestartCluster, even: Layout) -> Iterator[VmPlacement]:
             yield layout.steered_placement(except_for=small_apart)
         yield layout.steered_placement()
     yield from (layout.placement() for layout in to_leave)
+
+
+def _complete_layouts(cluster: RestartCluster, even: Layout) -> Iterator[Layout]:
+    """Yield the layouts in which every VM has a node. An uneven one may overfill disks only as a last resort."""
+    if even.is_complete:
+        yield even
+    for layout in uneven_layouts(cluster):
+        if layout.overfills_disks and even.is_complete:
+            continue
+        if layout.is_complete:
+            yield layout
 
 
 def _is_robust(placement: VmPlacement) -> bool:
@@ -105,7 +119,8 @@ def find_failed_restart(placement: VmPlacement, *, largest_last: bool = False) -
         failure = _replay(placement, lost, largest_last=largest_last)
         if failure is not None and failure.harm is Harm.NO_ROOM:
             return failure
-        worst = worst or failure
+        if worst is None:
+            worst = failure
     return worst
 
 
@@ -119,5 +134,6 @@ def _replay(placement: VmPlacement, lost: LostNodes, *, largest_last: bool) -> F
         harm = Harm.OTHERS_MUST_STOP
     else:
         return None
-    displaced = (cluster.vms[vm] for vm in restart.without_node or placement.displaced_by(lost))
-    return FailedRestart(harm, lost, max(displaced, key=lambda vm: vm.memory_bytes))
+    displaced = restart.without_node or placement.displaced_by(lost)
+    largest = max((cluster.vms[index] for index in displaced), key=lambda vm: vm.memory_bytes)
+    return FailedRestart(harm, lost, largest)

@@ -58,7 +58,7 @@ class VmPlacement:
     def loads(self) -> _NodeLoads:
         """What each node runs in normal operation."""
         cluster = self.cluster
-        loads = _NodeLoads([], [], [], [], Counter())
+        loads = _NodeLoads(vcpus=[], configured_bytes=[], free_bytes=[], yielding_bytes=[], slots=Counter())
         for node, indices in enumerate(self.by_node):
             vms = [cluster.vms[index] for index in indices]
             loads.vcpus.append(sum(vm.vcpus for vm in vms))
@@ -66,13 +66,17 @@ class VmPlacement:
             loads.free_bytes.append(cluster.planned.memory_of(node) - sum(vm.memory_bytes for vm in vms))
             loads.yielding_bytes.append(sum(vm.memory_bytes for vm in vms if not vm.restarts))
             # HA's rules know only its own VMs.
-            limited = (vm for vm in vms if vm.restarts and (vm.apart or vm.gpu))
-            loads.slots.update((node, slot) for vm in limited for slot in cluster.slots_of(vm))
+            for vm in vms:
+                if vm.restarts and (vm.apart or vm.gpu):
+                    loads.slots.update((node, slot) for slot in cluster.slots_of(vm))
         return loads
 
     def displaced_by(self, lost: Iterable[int]) -> list[int]:
         """Return the VMs that have to restart if some nodes are lost."""
-        return [vm for node in lost for vm in self.by_node[node] if self.cluster.vms[vm].restarts]
+        displaced = []
+        for node in lost:
+            displaced += [vm for vm in self.by_node[node] if self.cluster.vms[vm].restarts]
+        return displaced
 
 
 @dataclass
@@ -119,12 +123,14 @@ def restart_vms(
     """
     vms = placement.cluster.vms
     order = sorted(placement.displaced_by(lost), key=lambda vm: vms[vm].resource_id)
-    is_manual = placement.cluster.demand.restarts_manually
-    if is_manual or largest_last:
-        order.sort(key=lambda vm: vms[vm].memory_bytes, reverse=is_manual)
+    if placement.cluster.demand.restarts_manually:
+        order.sort(key=lambda vm: vms[vm].memory_bytes, reverse=True)
+    elif largest_last:
+        order.sort(key=lambda vm: vms[vm].memory_bytes)
     survivors = _Survivors(placement, lost)
     for vm in with_checkpoints(order):
-        if usable := survivors.online if serving is None else serving[vms[vm].medium]:
+        usable = survivors.online if serving is None else serving[vms[vm].medium]
+        if usable:
             survivors.restart(vm, usable)
     return survivors.finish()
 
@@ -173,8 +179,11 @@ class _Survivors:
         allowed = self._nodes
         if vm in placement.replicas:
             allowed = tuple(sorted(placement.replicas[vm]))
-        tiers = ([node for node in tier if node in usable] for tier in placement.priorities.get(vm, (allowed,)))
-        return next(filter(None, tiers), [])
+        for tier in placement.priorities.get(vm, (allowed,)):
+            nodes = [node for node in tier if node in usable]
+            if nodes:
+                return nodes
+        return []
 
     def _has_room(self, vm: Vm, node: int) -> bool:
         cluster = self._cluster
@@ -186,7 +195,9 @@ class _Survivors:
     def finish(self) -> Restart:
         """Return the result, with the VMs without HA that must stop on overloaded nodes, largest first."""
         vms = self._cluster.vms
-        for node in (node for node in self._nodes if self._free[node] < 0):
+        for node in self._nodes:
+            if self._free[node] >= 0:
+                continue
             others = (vm for vm in self._placement.by_node[node] if not vms[vm].restarts)
             for vm in sorted(others, key=lambda vm: -vms[vm].memory_bytes):
                 if self._free[node] < 0:

@@ -56,7 +56,9 @@ class StaticScheduler:
         def score(node: int) -> float:
             rating = ratings[self._positions[node]]
             from_worst = dist(rating, worst)
-            return from_worst and from_worst / (from_worst + dist(rating, best))
+            if from_worst == 0:  # if all nodes are rated alike, the divisor is 0 too
+                return 0.0
+            return from_worst / (from_worst + dist(rating, best))
 
         return max(candidates, key=score)
 
@@ -70,7 +72,7 @@ def _criteria(used: Sequence[int], sizes: Sequence[int], added: int) -> Iterator
     # Proxmox adds one, so that small differences between nearly idle nodes do not count as large ones.
     yield [1 + sqrt((squares - old * old + new * new) / count) for old, new in zip(before, after, strict=True)]
     highest = max(before)
-    yield [1 + (max(highest, new)) for new in after]
+    yield [1 + max(highest, new) for new in after]
 
 
 def _weighted(values: Sequence[float], weight: float) -> list[float]:

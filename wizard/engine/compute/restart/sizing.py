@@ -29,7 +29,8 @@ def plan_failures(
     if 1 < racks < len(nodes):
         domains = [frozenset(indices[rack::racks]) for rack in range(racks)]
     elif len(sites) > 1:
-        domains = [frozenset(index for index in indices if nodes[index].site == site) for site in sites]
+        for site in sites:
+            domains.append(frozenset(index for index in indices if nodes[index].site == site))
     if domains:  # with room for a whole site or rack, a bid also promises any two nodes
         failures = min(failures, max(2, answers.node_failures))
     return PlannedNodes(tuple(nodes), failures, tuple(domains), replication, tuple(quotas))

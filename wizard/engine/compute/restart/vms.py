@@ -46,11 +46,11 @@ def guest_names(groups: Sequence[GuestGroup]) -> Iterator[tuple[GuestGroup, list
         name_counts[group.name] += group.count
     for group in groups:
         name = group.name or "VM"
-        first = seen[group.name] + 1
-        yield (
-            group,
-            [name] if name_counts[group.name] == 1 else [f"{name} {n}" for n in range(first, first + group.count)],
-        )
+        if name_counts[group.name] == 1:
+            yield group, [name]
+        else:
+            first = seen[group.name] + 1
+            yield group, [f"{name} {number}" for number in range(first, first + group.count)]
         seen[group.name] += group.count
 
 
@@ -64,29 +64,30 @@ def list_vms(
 ) -> tuple[Vm, ...]:
     """Return the running guests of some groups. Without ``ids``, they are numbered as a handover proposes."""
     numbers = count(rules.whole("placement.first_id")) if ids is None else iter(ids)
-    on_hard_disks = set(map(id, classify_by_medium(summarise_guests(groups), rules).disk.groups))
+    disk_groups = classify_by_medium(summarise_guests(groups), rules).disk.groups
+    on_hard_disks = {id(group) for group in disk_groups}
     overheads: dict[tuple[str, int], int] = {}
     vms = list[Vm]()
     for group, names in with_checkpoints(guest_names(groups)):
-        if (size := (group.kind, group.vcpus)) not in overheads:
-            overheads[size] = memory_overhead(group, rules)
+        overhead_key = (group.kind, group.vcpus)
+        if overhead_key not in overheads:
+            overheads[overhead_key] = memory_overhead(group, rules)
         prefix = "ct" if group.kind == "container" else "vm"
         medium: StorageMedium = "disk" if id(group) in on_hard_disks else "flash"
         restarts = answers.restarts_manually or (plans_failure and is_restarted_by_ha(group, answers))
-        vms += (
-            Vm(
-                name,
-                f"{prefix}:{next(numbers)}",
-                group.memory + overheads[size],
-                group.memory,
-                group.vcpus,
-                group.disk,
-                medium,
-                restarts,
-                group.apart,
-                group.site,
-                group.gpu,
+        for name in names:
+            vm = Vm(
+                name=name,
+                resource_id=f"{prefix}:{next(numbers)}",
+                memory_bytes=group.memory + overheads[overhead_key],
+                configured_bytes=group.memory,
+                vcpus=group.vcpus,
+                disk_bytes=group.disk,
+                medium=medium,
+                restarts=restarts,
+                apart=group.apart,
+                site=group.site,
+                gpu=group.gpu,
             )
-            for name in names
-        )
+            vms.append(vm)
     return tuple(vms)
