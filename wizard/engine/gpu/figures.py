@@ -14,6 +14,7 @@ from wizard.engine.gpu.installed import InstalledCards, installed_cards
 from wizard.engine.gpu.quotas import GpuQuota, quotas_of
 from wizard.engine.gpu.sizing import CARDS_FORMULA, CardPlan, GpuProfile
 from wizard.engine.requirements.context import Context
+from wizard.model.parts.node_group import total_count
 from wizard.model.results.gpu import GpuFigures, GpuUse, describe_gpu
 from wizard.model.results.runway import ResourceRunway
 from wizard.model.values.calculation import FormulaInputs
@@ -39,40 +40,48 @@ def build_gpu_figures(
     cluster: ResolvedCluster, context: Context, ledger: Ledger
 ) -> tuple[GpuFigures | None, ResourceRunway | None]:
     """Return the figures of a cluster's cards, and the undated runway of their most loaded use."""
-    if (installed := installed_cards(cluster, context)) is None:
+    installed = installed_cards(cluster, context)
+    if installed is None:
         return None, None
     hardware = cluster.hardware
     card = installed.card
     plan = installed.plan
-    in_groups = [group.count * cards.count for group in hardware.groups for cards in group.gpus]
-    counts = {"equal_cards": (sum(in_groups), ""), "dedicated_cards": (sum(installed.dedicated), "")}
+    equal_cards = sum(group.count * total_count(group.gpus) for group in hardware.groups)
+    counts = {"equal_cards": (equal_cards, ""), "dedicated_cards": (sum(installed.dedicated), "")}
     cards = ledger.record_figure("gpu.cards", Text("Graphics cards"), "equal_cards + dedicated_cards", "", counts)
     inputs: FormulaInputs = {"cards": cards, "card_watts": (card.maximum_watts, "watts")}
     title = Text("Power draw of the graphics cards, maximum")
     watts = ledger.record_figure("gpu.maximum_watts", title, "ceil(cards * card_watts)", "watts", inputs)
-    cards_needed = _record_cards_needed(plan, cluster.shape, ledger) if plan else 0
-    uses = tuple(_record_uses(installed, plan, cluster.shape, ledger)) if plan else ()
-    runway = _record_load(plan, uses, cluster.shape, ledger) if plan else None
-    needed, available = (runway.needed, runway.available) if runway else (0, 0)
+    cards_needed = 0
+    uses: tuple[GpuUse, ...] = ()
+    runway = None
+    if plan is not None:
+        cards_needed = _record_cards_needed(plan, cluster.shape, ledger)
+        uses = tuple(_record_uses(installed, plan, cluster.shape, ledger))
+        runway = _record_load(plan, uses, cluster.shape, ledger)
     figures = GpuFigures(
-        card.id,
-        card.full_name,
-        cards,
-        installed.per_node,
-        cards_needed,
-        installed.dedicated,
-        watts,
-        uses,
-        needed,
-        available,
+        part=card.id,
+        text=card.full_name,
+        cards=cards,
+        cards_per_node=installed.per_node,
+        cards_needed=cards_needed,
+        dedicated_by_node=installed.dedicated,
+        maximum_watts=watts,
+        uses=uses,
+        needed_bytes=runway.needed if runway else 0,
+        available_bytes=runway.available if runway else 0,
     )
     return figures, runway
 
 
 def planned_quotas(installed: InstalledCards, shape: Shape, context: Context) -> tuple[GpuQuota, ...]:
     """Return the quotas that some cards give the guests at the end of the planning period."""
-    uses = _record_uses(installed, installed.plan, shape, Ledger(context.rules)) if installed.plan else ()
-    return tuple(quota for use in uses for quota in quotas_of(use, use.ha_guests, use.guests - use.ha_guests))
+    if installed.plan is None:
+        return ()
+    quotas: list[GpuQuota] = []
+    for use in _record_uses(installed, installed.plan, shape, Ledger(context.rules)):
+        quotas += quotas_of(use, with_ha=use.ha_guests, without_ha=use.guests - use.ha_guests)
+    return tuple(quotas)
 
 
 def _allot_gpus(installed: InstalledCards, plan: CardPlan) -> list[int]:
@@ -80,28 +89,35 @@ def _allot_gpus(installed: InstalledCards, plan: CardPlan) -> list[int]:
     left = installed.per_node * plan.card.chips
     allotted = []
     for needed in plan.gpus:
-        allotted.append(min(left, needed))
-        left -= allotted[-1]
-    for_dedicated = max(needed - there for needed, there in zip(plan.dedicated, installed.dedicated, strict=True))
-    allotted[plan.gpus.index(max(plan.gpus))] += max(0, left - max(0, for_dedicated))
+        gpus = min(left, needed)
+        allotted.append(gpus)
+        left -= gpus
+    # Spare cards first make up for missing dedicated ones.
+    shortfalls = [needed - present for needed, present in zip(plan.dedicated, installed.dedicated, strict=True)]
+    kept_for_dedicated = max(0, *shortfalls)
+    neediest = plan.gpus.index(max(plan.gpus))
+    allotted[neediest] += max(0, left - kept_for_dedicated)
     return allotted
 
 
 def _record_uses(installed: InstalledCards, plan: CardPlan, shape: Shape, ledger: Ledger) -> Iterator[GpuUse]:
     allotted = _allot_gpus(installed, plan)
-    free = [installed.per_node - ceil_div(sum(allotted), plan.card.chips) + cards for cards in installed.dedicated]
-    for number, (profile, gpus, guests) in enumerate(
-        zip(plan.profiles, allotted, plan.dedicated_guests, strict=True), 1
-    ):
-        own = [min(wanted, cards // (profile.cards or 1)) for wanted, cards in zip(guests, free, strict=True)]
-        free = [cards - served * profile.cards for cards, served in zip(free, own, strict=True)]
-        yield _UseRecorder(f"gpu.{number}", profile, ledger).record_use(gpus, own, shape)
+    unallotted_cards = installed.per_node - ceil_div(sum(allotted), plan.card.chips)
+    free_cards = [unallotted_cards + cards for cards in installed.dedicated]
+    demands = zip(plan.profiles, allotted, plan.dedicated_guests, strict=True)
+    for number, (profile, gpus, wanted_by_node) in enumerate(demands, start=1):
+        dedicated_guests = []
+        for node, wanted in enumerate(wanted_by_node):
+            served = min(wanted, free_cards[node] // (profile.cards or 1))
+            dedicated_guests.append(served)
+            free_cards[node] -= served * profile.cards
+        yield _UseRecorder(f"gpu.{number}", profile, ledger).record_use(gpus, dedicated_guests, shape)
 
 
 def _record_cards_needed(plan: CardPlan, shape: Shape, ledger: Ledger) -> int:
-    needed = [
-        _UseRecorder(f"gpu.{n}", profile, ledger).record_need(shape) for n, profile in enumerate(plan.profiles, 1)
-    ]
+    needed = []
+    for number, profile in enumerate(plan.profiles, start=1):
+        needed.append(_UseRecorder(f"gpu.{number}", profile, ledger).record_need(shape))
     inputs = {"gpus": (needed, ""), "per_card": (plan.card.chips, "")}
     return ledger.record_figure(
         "gpu.cards_needed", Text("Graphics cards that every node needs"), CARDS_FORMULA, "", inputs
@@ -123,20 +139,21 @@ class _UseRecorder(NamedTuple):
         return gpus
 
     def _record_guests(self, name: str, figure: Text, *, only_ha: bool) -> int:
-        numbers = [guests.number for guests in self.profile.members if guests.ha or not only_ha] or [0]
-        inputs = {"gpu_guests": (numbers, "guests")}
+        numbers = [guests.number for guests in self.profile.members if guests.ha or not only_ha]
+        inputs = {"gpu_guests": (numbers or [0], "guests")}
         return self.ledger.record_figure(f"{self.key}.{name}", self._title(figure), "sum(gpu_guests)", "guests", inputs)
 
     def record_use(self, gpus: int, dedicated: Sequence[int], shape: Shape) -> GpuUse:
         profile = self.profile
         record = self.ledger.record_figure
-        formula = "gpus * per_gpu"
-        each = {"per_gpu": (profile.per_gpu, "guests")}
         if profile.cards:
             formula = "floor(gpus / cards_per_vm)"
-            each = {"cards_per_vm": (profile.cards, "")}
+            inputs = {"gpus": (gpus, ""), "cards_per_vm": (profile.cards, "")}
+        else:
+            formula = "gpus * per_gpu"
+            inputs = {"gpus": (gpus, ""), "per_gpu": (profile.per_gpu, "guests")}
         title = self._title(Text("VMs that a node can run"))
-        per_node = record(f"{self.key}.per_node", title, formula, "guests", {"gpus": (gpus, ""), **each})
+        per_node = record(f"{self.key}.per_node", title, formula, "guests", inputs)
         nodes: dict[str, Any] = {"nodes": (shape.nodes, "nodes"), "each": per_node}
         title = self._title(Text("VMs that all nodes can run"))
         inputs = {"dedicated_guests": (sum(dedicated), "guests")}
@@ -159,27 +176,34 @@ class _UseRecorder(NamedTuple):
 
 
 def _loads(profile: GpuProfile, use: GpuUse, shape: Shape) -> Iterator[_Load]:
-    each = use.memory_bytes * (use.cards or 1)
+    bytes_each = use.memory_bytes * (use.cards or 1)
     if shape.failures and use.ha_guests:
         today = sum(guests.today for guests in profile.members if guests.ha)
-        yield _Load(shape.failures, each, today, use.ha_guests, use.available_after_failure)
-    yield _Load(0, each, sum(guests.today for guests in profile.members), use.guests, use.available)
+        yield _Load(shape.failures, bytes_each, today, guests=use.ha_guests, room=use.available_after_failure)
+    today = sum(guests.today for guests in profile.members)
+    yield _Load(failures=0, bytes_each=bytes_each, today=today, guests=use.guests, room=use.available)
 
 
 def _record_load(plan: CardPlan, uses: Sequence[GpuUse], shape: Shape, ledger: Ledger) -> ResourceRunway:
-    loads = (load for profile, use in zip(plan.profiles, uses, strict=True) for load in _loads(profile, use, shape))
-    load = max(loads, key=lambda load: load.share)
-    needed, available = (
-        ledger.record_figure(
-            key,
-            title,
-            "guests * gpu_memory",
-            "bytes",
-            {"guests": (n, "guests"), "gpu_memory": (load.bytes_each, "bytes")},
-        )
-        for key, title, n in (
-            ("gpu.needed_bytes", Text("Graphics memory required, for the most loaded profile"), load.guests),
-            ("gpu.available_bytes", Text("Graphics memory available, for the most loaded profile"), load.room),
-        )
+    loads: list[_Load] = []
+    for profile, use in zip(plan.profiles, uses, strict=True):
+        loads += _loads(profile, use, shape)
+    highest = max(loads, key=lambda load: load.share)
+
+    def record_memory(key: str, title: Text, guests: int) -> int:
+        inputs = {"guests": (guests, "guests"), "gpu_memory": (highest.bytes_each, "bytes")}
+        return ledger.record_figure(key, title, "guests * gpu_memory", "bytes", inputs)
+
+    title = Text("Graphics memory required, for the most loaded profile")
+    needed = record_memory("gpu.needed_bytes", title, highest.guests)
+    title = Text("Graphics memory available, for the most loaded profile")
+    available = record_memory("gpu.available_bytes", title, highest.room)
+    return ResourceRunway(
+        resource="gpu",
+        failures=highest.failures,
+        today=highest.today * highest.bytes_each,
+        needed=needed,
+        available=available,
+        months=None,
+        until=None,
     )
-    return ResourceRunway("gpu", load.failures, load.today * load.bytes_each, needed, available, None, None)

@@ -18,11 +18,11 @@ _SHARE_RULE = "gpu.vpc_memory"
 def check_gpus(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Report what a cluster's graphics cards need from the seller and mean for the customer."""
     needs = [guests.need for guests in context.demand.gpus]
-    cards = cluster.hardware.gpus
-    if not needs and (cards or context.answers.pins.gpu):
+    installed = cluster.hardware.gpus
+    if not needs and (installed or context.answers.pins.gpu):
         text = Text("Graphics cards are specified, but no VM asks for a GPU. Enter it with the VMs.")
         yield context.finding(Level.ADVICE, GPU_RULE, text)
-    if not all(one.owned for one in cards):
+    if not all(cards.owned for cards in installed):
         yield context.seller_warning(f"{GPU_RULE}/configurator", CONFIGURATOR_NOTICE)
     if needs and cluster.shape.nodes > 1:
         yield context.finding(Level.ADVICE, GPU_RULE, RESTART_NOTICE)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from wizard.engine.cluster.resolved import ResolvedCluster
@@ -33,19 +33,34 @@ def installed_cards(cluster: ResolvedCluster, context: Context) -> InstalledCard
         return None
     card = hardware.gpus[0].part
     per_node = min(total_count(group.gpus) for group in hardware.groups)
-    plan = plan_cards(card, cluster.shape, context) if context.demand.gpus and suits(card, context) else None
-    left = total_count(hardware.dedicated_gpus)
+    plan = None
+    missing_by_node = [0] * hardware.nodes
+    if context.demand.gpus and suits(card, context):
+        plan = plan_cards(card, cluster.shape, context)
+        spare = max(0, per_node - plan.per_node)
+        missing_by_node = [max(0, wanted - spare) for wanted in plan.dedicated]
+    dedicated = _distribute_cards(total_count(hardware.dedicated_gpus), missing_by_node)
+    return InstalledCards(card, per_node, dedicated, plan)
+
+
+def _distribute_cards(count: int, missing_by_node: Sequence[int]) -> tuple[int, ...]:
+    """Give each node in turn the cards that it lacks, and spread the rest evenly."""
+    left = count
     placed = []
-    for wanted in plan.dedicated if plan else [0] * hardware.nodes:
-        placed.append(min(left, max(0, wanted - max(0, per_node - (plan.per_node if plan else 0)))))
-        left -= placed[-1]
-    return InstalledCards(card, per_node, tuple(map(sum, zip(placed, spread(left, placed), strict=True))), plan)
+    for missing in missing_by_node:
+        cards = min(left, missing)
+        placed.append(cards)
+        left -= cards
+    return tuple(cards + extra for cards, extra in zip(placed, spread(left, placed), strict=True))
 
 
 def with_dedicated_cards(group: NodeGroup, cluster: ResolvedCluster, context: Context) -> NodeGroup:
     """Return a node with as many dedicated cards as any node of the cluster has."""
     dedicated = cluster.hardware.dedicated_gpus
-    if not dedicated or (installed := installed_cards(cluster, context)) is None:
+    if not dedicated:
+        return group
+    installed = installed_cards(cluster, context)
+    if installed is None:
         return group
     return group.changed(gpus=(*group.gpus, dedicated[-1].changed(count=max(installed.dedicated))))
 
@@ -57,10 +72,13 @@ def fullest_nodes(cluster: ResolvedCluster, context: Context) -> Iterator[NodeGr
 
 def gpu_violations(cluster: ResolvedCluster, context: Context) -> Iterator[Reason]:
     """Yield why a cluster's cards cannot serve its VMs before or after the planned failure."""
-    if (reason := unmet_need_reason(context, [cards.part for cards in cluster.hardware.gpus])) is not None:
+    reason = unmet_need_reason(context, [cards.part for cards in cluster.hardware.gpus])
+    if reason is not None:
         yield reason
-    elif (text := _describe_shortage(cluster, context)) is not None:
-        yield context.reason(GPU_RULE, text)
+        return
+    shortage = _describe_shortage(cluster, context)
+    if shortage is not None:
+        yield context.reason(GPU_RULE, shortage)
 
 
 def _describe_shortage(cluster: ResolvedCluster, context: Context) -> Text | None:
@@ -88,8 +106,9 @@ def _describe_shortage(cluster: ResolvedCluster, context: Context) -> Text | Non
             )
         return text.filled(n=plan.per_node, name=name, there=installed.per_node)
     spare = installed.per_node - plan.per_node
-    if missing := sum(
-        max(0, needed - spare - there) for needed, there in zip(plan.dedicated, installed.dedicated, strict=True)
-    ):
+    missing = 0
+    for needed, present in zip(plan.dedicated, installed.dedicated, strict=True):
+        missing += max(0, needed - spare - present)
+    if missing:
         return Text("Short of graphics cards: the VMs without HA need {n} × {name:part} more.", n=missing, name=name)
     return None

@@ -16,14 +16,20 @@ _EDITIONS = {"vpc": ("NVIDIA vPC", "gpu.vpc_price"), "vws": ("NVIDIA RTX vWS", "
 
 def gpu_licence_items(context: Context) -> Iterator[BillItem]:
     """Yield one licence for each of today's running VMs with a share. A standby site uses the same ones."""
+    if not context.answers.buys_gpu_licences:
+        return
     counts = dict.fromkeys(_EDITIONS, 0)
-    for group in context.answers.guests.with_gpu if context.answers.buys_gpu_licences else ():
-        if group.gpu and group.gpu.memory and not (group.gpu.cards or group.disks_only):
-            counts["vpc" if group.gpu.memory <= context.rules("gpu.vpc_memory") else "vws"] += group.count
+    for group in context.answers.guests.with_gpu:
+        need = group.gpu
+        if need is None or not need.memory or need.cards or group.disks_only:
+            continue
+        edition = "vpc" if need.memory <= context.rules("gpu.vpc_memory") else "vws"
+        counts[edition] += group.count
     for edition, (name, rule) in _EDITIONS.items():
-        if counts[edition]:
-            price = rule_price(context.rules[rule], context.catalogue).model_copy(update={"date": context.on})
-            part = Part(id=GPU_LICENCE_PREFIX + edition, vendor="NVIDIA", name=name, price=price)
-            purpose = Text("One licence per running VM with a GPU share")
-            text = Text("{name}, 1 year", name=name)
-            yield BillItem("subscriptions", part, counts[edition], purpose, "year", text=text)
+        if not counts[edition]:
+            continue
+        price = rule_price(context.rules[rule], context.catalogue).model_copy(update={"date": context.on})
+        part = Part(id=GPU_LICENCE_PREFIX + edition, vendor="NVIDIA", name=name, price=price)
+        purpose = Text("One licence per running VM with a GPU share")
+        text = Text("{name}, 1 year", name=name)
+        yield BillItem("subscriptions", part, counts[edition], purpose, per="year", text=text)

@@ -24,12 +24,16 @@ def quotas_of(use: GpuUse, with_ha: int, without_ha: int) -> Iterator[GpuQuota]:
     The given guests come first. Those without HA also get room to grow, unless those with HA need it.
     """
     nodes = len(use.dedicated_by_node)
-    each = int(use.guests_per_node)
-    shared = 0
+    per_node = int(use.guests_per_node)
+    without_ha_per_node = 0
     if not with_ha:
-        shared = each
+        without_ha_per_node = per_node
     elif not use.cards and use.available_after_failure:
-        spare = each - ceil_div(use.ha_guests * each, use.available_after_failure)
-        shared = min(each, max(ceil_div(without_ha, nodes), min(ceil_div(use.guests - use.ha_guests, nodes), spare)))
-    yield GpuQuota(use.needs, False, tuple(shared + own for own in use.dedicated_by_node))
-    yield GpuQuota(use.needs, True, (each - shared,) * nodes)
+        given = ceil_div(without_ha, nodes)
+        grown = ceil_div(use.guests - use.ha_guests, nodes)
+        needed_for_ha = ceil_div(use.ha_guests * per_node, use.available_after_failure)
+        with_room_to_grow = min(grown, per_node - needed_for_ha)
+        without_ha_per_node = min(per_node, max(given, with_room_to_grow))
+    with_dedicated = tuple(without_ha_per_node + guests for guests in use.dedicated_by_node)
+    yield GpuQuota(use.needs, ha=False, per_node=with_dedicated)
+    yield GpuQuota(use.needs, ha=True, per_node=(per_node - without_ha_per_node,) * nodes)

@@ -13,19 +13,22 @@ from wizard.model.values.text import Text
 
 
 def _limits_of(platform: Platform, catalogue: Catalogue) -> tuple[GpuLimit, ...]:
+    if platform.gpu_limits:
+        return platform.gpu_limits
     listed = catalogue.parts.get(platform.id)
-    return platform.gpu_limits or (listed.gpu_limits if isinstance(listed, Platform) else ())
+    return listed.gpu_limits if isinstance(listed, Platform) else ()
 
 
 def most_cards(platform: Platform, cpu: Cpu, sockets: int, card: Gpu, catalogue: Catalogue) -> int:
     """Return how many cards of a model a server with these processors is known to take."""
-    counts = (
-        limit.count
-        for limit in _limits_of(platform, catalogue)
-        if limit.width == card.width and card.maximum_watts <= limit.card_watts
-        if sockets >= (limit.cpus or 1) and cpu.tdp_watts <= (limit.cpu_watts or cpu.tdp_watts)
-    )
-    return max(counts, default=0)
+    most = 0
+    for limit in _limits_of(platform, catalogue):
+        allows_card = limit.width == card.width and card.maximum_watts <= limit.card_watts
+        has_enough_cpus = sockets >= (limit.cpus or 1)
+        allows_cpu = not limit.cpu_watts or cpu.tdp_watts <= limit.cpu_watts
+        if allows_card and has_enough_cpus and allows_cpu:
+            most = max(most, limit.count)
+    return most
 
 
 def gpu_faults(group: NodeGroup, catalogue: Catalogue) -> Iterator[Text]:
@@ -54,12 +57,15 @@ def with_cards(cluster: ClusterConfiguration, plan: CardPlan, catalogue: Catalog
     def filled(present: tuple[Gpus, ...], total: int, included: int = 0) -> tuple[Gpus, ...]:
         owned = tuple(cards for cards in present if cards.owned)
         missing = max(total - total_count(owned), included)
-        return (*owned, Gpus(part=plan.card, count=missing)) if missing > 0 else owned
+        if missing <= 0:
+            return owned
+        return (*owned, Gpus(part=plan.card, count=missing))
 
     def equipped(group: NodeGroup) -> NodeGroup:
-        if (chassis := group.chassis) is not None and not chassis.owned:
-            limits = {"gpu_limits": _limits_of(chassis.part, catalogue)}
-            group = group.changed(chassis=chassis.changed(part=chassis.part.model_copy(update=limits)))
+        chassis = group.chassis
+        if chassis is not None and not chassis.owned:
+            platform = chassis.part.model_copy(update={"gpu_limits": _limits_of(chassis.part, catalogue)})
+            group = group.changed(chassis=chassis.changed(part=platform))
         return group.changed(gpus=filled(group.gpus, plan.per_node, group.included_parts()[plan.card.id]))
 
     groups = tuple(map(equipped, cluster.groups))

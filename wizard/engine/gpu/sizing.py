@@ -62,9 +62,11 @@ class CardPlan(NamedTuple):
     @property
     def dedicated(self) -> tuple[int, ...]:
         """The further cards that each node needs."""
-        cards = [profile.cards for profile in self.profiles]
-        by_node = zip(*self.dedicated_guests, strict=True)
-        return tuple(sum(n * each for n, each in zip(guests, cards, strict=True)) for guests in by_node)
+        cards_by_node = []
+        for guests_by_profile in zip(*self.dedicated_guests, strict=True):
+            in_node = zip(guests_by_profile, self.profiles, strict=True)
+            cards_by_node.append(sum(guests * profile.cards for guests, profile in in_node))
+        return tuple(cards_by_node)
 
     @property
     def most(self) -> int:
@@ -77,10 +79,17 @@ def required_memory(need: GpuNeed, rules: Rulebook) -> int:
     return need.memory or rules.whole("gpu.card_memory")
 
 
+def offered_sizes(card: Gpu, need: GpuNeed) -> list[int]:
+    """Return the sizes of a card's profiles or, for whole cards, its own size if it has a single GPU [bytes]."""
+    if need.cards:
+        return [card.size] if card.chips == 1 else []
+    return [size * GIB for size in card.profiles_gib if size * GIB <= card.size]
+
+
 def granted_memory(card: Gpu, need: GpuNeed, rules: Rulebook) -> int | None:
     """Return the memory of the profile or whole card that a VM gets [bytes]; None if the card cannot serve it."""
-    sizes = [card.size] * (card.chips == 1) if need.cards else [size * GIB for size in card.profiles_gib]
-    return min((size for size in sizes if required_memory(need, rules) <= size <= card.size), default=None)
+    required = required_memory(need, rules)
+    return min((size for size in offered_sizes(card, need) if size >= required), default=None)
 
 
 def suits(card: Gpu, context: Context) -> bool:
@@ -100,7 +109,8 @@ def plan_cards(card: Gpu, shape: Shape, context: Context) -> CardPlan:
     loads = [0] * shape.nodes
     dedicated = []
     for profile in profiles:
-        guests = spread(profile.count_guests(ha=False) if profile.cards else 0, loads)
+        with_dedicated_cards = profile.count_guests(ha=False) if profile.cards else 0
+        guests = spread(with_dedicated_cards, loads)
         loads = [load + number * profile.cards for load, number in zip(loads, guests, strict=True)]
         dedicated.append(guests)
     gpus = tuple(profile.gpus_per_node(shape).value(context.rules) for profile in profiles)
@@ -115,7 +125,10 @@ def _profiles(card: Gpu, context: Context) -> Iterator[GpuProfile]:
         assert size is not None
         members.setdefault((guests.need.cards or 0, size), []).append(guests)
     for (cards, size), alike in sorted(members.items(), reverse=True):
-        yield GpuProfile(cards, size, min(card.size // size, card.most_shares or card.size), tuple(alike))
+        per_gpu = card.size // size
+        if card.most_shares:
+            per_gpu = min(per_gpu, card.most_shares)
+        yield GpuProfile(cards, size, per_gpu, members=tuple(alike))
 
 
 def spread(number: int, loads: Sequence[int]) -> tuple[int, ...]:
@@ -126,6 +139,9 @@ def spread(number: int, loads: Sequence[int]) -> tuple[int, ...]:
     >>> spread(4, [2, 0, 0])
     (1, 2, 1)
     """
-    each, rest = divmod(number, len(loads))
-    emptiest = set(sorted(range(len(loads)), key=loads.__getitem__)[:rest])
-    return tuple(each + (node in emptiest) for node in range(len(loads)))
+    share, rest = divmod(number, len(loads))
+    shares = [share] * len(loads)
+    emptiest_first = sorted(range(len(loads)), key=loads.__getitem__)
+    for node in emptiest_first[:rest]:
+        shares[node] += 1
+    return tuple(shares)
