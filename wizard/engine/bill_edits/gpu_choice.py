@@ -22,7 +22,7 @@ def with_enough_gpus(hardware: ClusterConfiguration, context: Context) -> Cluste
         return hardware
     shape = resolve_cluster(hardware, context).shape
     catalogue = context.catalogue
-    own = [cards.part for cards in hardware.gpus[:1] if suits(cards.part, context)]
+    current = [cards.part for cards in hardware.gpus[:1] if suits(cards.part, context)]
     listed = suitable_cards(options_for(catalogue, hardware.groups[0].model).gpus, context)
 
     def rank(option: tuple[bool, int, ClusterConfiguration]) -> tuple[int, bool, int]:
@@ -31,8 +31,8 @@ def with_enough_gpus(hardware: ClusterConfiguration, context: Context) -> Cluste
         return sum(1 for node in nodes for _ in machine_faults(node, shape.storage, context)), is_other_model, cents
 
     options = []
-    for card in (*own, *listed):
+    for card in (*current, *listed):
         plan = plan_cards(card, shape, context)
         cents = card.cents * (shape.nodes * plan.per_node + sum(plan.dedicated))
-        options.append((card not in own, cents, with_cards(hardware, plan, catalogue)))
+        options.append((card not in current, cents, with_cards(hardware, plan, catalogue)))
     return min(options, key=rank)[-1] if options else hardware

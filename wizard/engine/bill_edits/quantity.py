@@ -81,11 +81,12 @@ def is_server_line(line: BillLine) -> bool:
 
 def _bought_elsewhere(configuration: Configuration, line: BillLine, path: ConfigurationPath) -> int:
     """Return how many of a cluster's switches or cables of this line's part are bought for its other rooms."""
-    own = [source for source in line.sources if source.path == path]
-    if line.location is None or not own[0].is_pooled:
+    sources = [source for source in line.sources if source.path == path]
+    if line.location is None or not sources[0].is_pooled:
         return 0
-    bought = total_count(parts for parts in value_at(configuration, path) or () if _is_bought(parts, line.part))
-    return max(0, bought - sum(source.count for source in own))
+    components = value_at(configuration, path) or ()
+    bought = total_count(parts for parts in components if _is_bought(parts, line.part))
+    return max(0, bought - sum(source.count for source in sources))
 
 
 def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[ConfigurationPath, int]:
@@ -186,12 +187,13 @@ def _with_equal_servers(
     owned = backup.servers.count if backup.servers.owned else 0
     locations = min(backup.locations, owned + quantity)
     if line.location is not None and backup.locations > 1:
-        each = backup.servers_per_location + quantity - line.quantity
+        per_location = backup.servers_per_location + quantity - line.quantity
         locations = backup.locations
-        if not each:  # without the first location, there is nothing to copy to the second
-            each = backup.servers_per_location
-            locations = int(line.location == backup_location(1, context))
-        quantity = max(0, each * locations - owned)
+        if not per_location:  # without the first location, there is nothing to copy to the second
+            per_location = backup.servers_per_location
+            removes_second_location = line.location == backup_location(1, context)
+            locations = 1 if removes_second_location else 0
+        quantity = max(0, per_location * locations - owned)
     if not locations:
         return None
     if owned:

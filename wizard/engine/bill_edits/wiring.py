@@ -116,13 +116,13 @@ def _existing_server_gbps(need: NetworkNeed, cluster: ResolvedCluster) -> int:
     """Return the slowest link of any existing server in a network that carries data; otherwise 0."""
     if need.gbps == 1:
         return 0
-    speeds = (
-        link.gbps
-        for (group, _), links in zip(cluster.groups, cluster.network.links, strict=True)
-        for other, own in zip(cluster.shape.networks, links, strict=True)
-        if group.server is not None and other.name == need.name
-        for link in own
-    )
+    speeds = []
+    for (group, _), links_by_network in zip(cluster.groups, cluster.network.links, strict=True):
+        if group.server is None:
+            continue
+        for network, links in zip(cluster.shape.networks, links_by_network, strict=True):
+            if network.name == need.name:
+                speeds += [link.gbps for link in links]
     return min(speeds, default=0)
 
 

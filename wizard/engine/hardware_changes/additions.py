@@ -45,8 +45,10 @@ def unchanged(hardware: Configuration, _context: Context) -> Iterator[Configurat
 
 def with_requested_backup(hardware: Configuration, context: Context) -> Iterator[Configuration]:
     """Yield the hardware with exactly the backup and the copies that the answers ask for."""
-    if hardware.backup is not None and (unwanted := unwanted_items(hardware, context.answers)):
-        hardware = with_backup(hardware, without_items(hardware.backup, unwanted), context)
+    if hardware.backup is not None:
+        unwanted = unwanted_items(hardware, context.answers)
+        if unwanted:
+            hardware = with_backup(hardware, without_items(hardware.backup, unwanted), context)
     if not context.answers.backup_wanted and hardware.backup is None:
         yield hardware
         return
@@ -56,7 +58,7 @@ def with_requested_backup(hardware: Configuration, context: Context) -> Iterator
         pinned, bool(context.demand.licensed)
     )
     cache = SearchCache(replace(context, catalogue=parts))
-    if any(one.replication and one.replication.method == "backup-sync" for one in hardware.clusters):
+    if any(cluster.replication and cluster.replication.method == "backup-sync" for cluster in hardware.clusters):
         plan = plan_standby_backup(cache.context)
     elif hardware.topology is Topology.FLEET:
         plan = with_fleet_locations(plan_backup(cache), context.answers)
@@ -64,9 +66,8 @@ def with_requested_backup(hardware: Configuration, context: Context) -> Iterator
         plan = plan_backup(cache)
     if plan is None:
         return
-    planned = backup_configuration(
-        connected_backup(plan, hardware.clusters, ProjectSearch(cache, plan, context)), context
-    )
+    connected = connected_backup(plan, hardware.clusters, ProjectSearch(cache, plan, context))
+    planned = backup_configuration(connected, context)
     for option in with_backup_additions(hardware, hardware.changed(backup=planned)):
         if not any(backup_violations(option.backup, resolve_backup(option.backup, context), context)):
             yield with_backup(hardware, option.backup, context)

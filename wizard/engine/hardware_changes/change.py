@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
@@ -19,7 +19,8 @@ from wizard.engine.violations.cluster import hardware_violations
 from wizard.model.inputs.pins import BACKUP_PINS, PORT_PINS
 from wizard.model.labels.pin_table import backup_values, data_pools, main_nodes
 from wizard.model.parts.catalogue import Cpu, Drive, Gpu, Part, Platform
-from wizard.model.parts.configuration import Configuration, storage_family
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration, storage_family
+from wizard.model.parts.node_group import PoolLayout
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -39,31 +40,59 @@ class ChangedHardware(NamedTuple):
 
 def changeable_pins(configuration: Configuration, index: int) -> frozenset[str]:
     """Return the properties of a cluster and of the backup servers that can be changed; owned parts cannot."""
+    pins: set[str] = set()
     backup = configuration.backup
-    pins = set(BACKUP_PINS if backup is not None and not backup.servers.owned else ())
-    if not configuration.clusters:
-        return frozenset(pins)
-    cluster = configuration.clusters[index]
-    nodes = main_nodes(cluster)
-    array = cluster.array
-    pools = data_pools(cluster)
-    pins |= {"nodes_per_site", *["copies"] * (cluster.copies > 1 and not nodes.owned)}
-    pins |= {"erasure"} if storage_family(cluster.topology) == "ceph" and not nodes.owned else set()
-    pins |= {"drives_per_node"} if pools and (array is not None or not nodes.owned) else set()
-    pins |= {"single_drive"} if pools and cluster.topology is Topology.SINGLE_DISK and not nodes.owned else set()
-    if not nodes.owned and nodes.chassis is not None and len({modules.part.id for modules in nodes.memory}) == 1:
-        pins.add("memory_per_node")
-    if machines.is_built_to_order(nodes):
-        pins |= {"platform", "vendor", "cpu", "sockets"}
-        has_new_drives = nodes.pools and not any(part.owned for pool in nodes.pools for part in pool.components)
-        pins |= {"drive", "drive_kind"} if has_new_drives else set()
-    if all(group.chassis for group in cluster.groups) and not any(cards.owned for cards in cluster.gpus):
-        pins.add("gpu")
-    if has_new_network(cluster):
-        pins |= {*PORT_PINS, *["topology"] * (not any(part.owned for part in nodes.components()))}
-    if is_quoted(nodes) and not any(group.owned for group in cluster.groups):
-        pins.add("topology")
+    if backup is not None and not backup.servers.owned:
+        pins.update(BACKUP_PINS)
+    if configuration.clusters:
+        cluster = configuration.clusters[index]
+        pins.update(_changeable_storage_pins(cluster))
+        pins.update(_changeable_node_pins(cluster))
+        pins.update(_changeable_cluster_pins(cluster))
     return frozenset(pins)
+
+
+def _changeable_storage_pins(cluster: ClusterConfiguration) -> Iterator[str]:
+    nodes = main_nodes(cluster)
+    pools = data_pools(cluster)
+    if pools and (cluster.array is not None or not nodes.owned):
+        yield "drives_per_node"
+    if nodes.owned:
+        return
+    if cluster.copies > 1:
+        yield "copies"
+    if storage_family(cluster.topology) == "ceph":
+        yield "erasure"
+    if pools and cluster.topology is Topology.SINGLE_DISK:
+        yield "single_drive"
+
+
+def _changeable_node_pins(cluster: ClusterConfiguration) -> Iterator[str]:
+    nodes = main_nodes(cluster)
+    has_one_module_model = len({modules.part.id for modules in nodes.memory}) == 1
+    if not nodes.owned and nodes.chassis is not None and has_one_module_model:
+        yield "memory_per_node"
+    if machines.is_built_to_order(nodes):
+        yield from ("platform", "vendor", "cpu", "sockets")
+        if nodes.pools and not any(_has_owned_drives(pool) for pool in nodes.pools):
+            yield from ("drive", "drive_kind")
+    if all(group.chassis for group in cluster.groups) and not any(cards.owned for cards in cluster.gpus):
+        yield "gpu"
+
+
+def _has_owned_drives(pool: PoolLayout) -> bool:
+    return any(drives.owned for drives in pool.components)
+
+
+def _changeable_cluster_pins(cluster: ClusterConfiguration) -> Iterator[str]:
+    nodes = main_nodes(cluster)
+    yield "nodes_per_site"
+    if has_new_network(cluster):
+        yield from PORT_PINS
+        if not any(part.owned for part in nodes.components()):
+            yield "topology"
+    if is_quoted(nodes) and not any(group.owned for group in cluster.groups):
+        yield "topology"
 
 
 def set_value(configuration: Configuration, index: int, pin: str, value: Any, context: Context) -> ChangedHardware:

@@ -110,20 +110,20 @@ def _describe(title: Text, changes: Sequence[Text], stages: tuple[Configuration,
     return HardwareFix(steps[0] if len(changes) <= 1 else title, join_texts(steps, "; "), fixed)
 
 
-def _with_sites_of(proposed: Configuration, own: Configuration, context: Context) -> Configuration:
+def _with_sites_of(proposed: Configuration, hardware: Configuration, context: Context) -> Configuration:
     """Return the hardware with one cluster for each site of the proposal: its own where it has one."""
-    if [cluster.key for cluster in proposed.clusters] == [cluster.key for cluster in own.clusters]:
-        return own
+    if [cluster.key for cluster in proposed.clusters] == [cluster.key for cluster in hardware.clusters]:
+        return hardware
     main = cluster_key(context.answers.main_site.name)
-    by_key = {cluster.key or main: cluster for cluster in own.clusters}
+    by_key = {cluster.key or main: cluster for cluster in hardware.clusters}
 
     def kept(cluster: ClusterConfiguration) -> ClusterConfiguration:
-        mine = by_key.get(cluster.key or main)
-        if mine is None or mine.rooms != cluster.rooms:
+        current = by_key.get(cluster.key or main)
+        if current is None or current.rooms != cluster.rooms:
             return cluster
-        return mine.changed(site=cluster.site, replication=cluster.replication)
+        return current.changed(site=cluster.site, replication=cluster.replication)
 
-    merged = own.changed(clusters=tuple(map(kept, proposed.clusters)), backup=own.backup or proposed.backup)
+    merged = hardware.changed(clusters=tuple(map(kept, proposed.clusters)), backup=hardware.backup or proposed.backup)
     return with_offline_mirror(with_third_vote(merged, context), context)
 
 
@@ -131,28 +131,40 @@ def _repair_clusters(
     configuration: Configuration, repair: _Repair, context: Context
 ) -> tuple[Configuration | None, list[Text]]:
     """Return the hardware with each faulty cluster repaired, or None if one cannot be, and the changed values."""
-    sites: dict[Text, list[str]] = {}
+    sites_by_change: dict[Text, list[str]] = {}
     for index in range(len(configuration.clusters)):
         edit = ClusterEdit.of(configuration, index, context)
         if not _has_faults(edit):
             continue
-        if (repaired := repair(edit)) is None:
+        repaired = repair(edit)
+        if repaired is None:
             return None, []
         configuration = repaired.configuration
-        site = edit.cluster.key
-        for pin in _NAMED_PINS:
-            if (value := repaired.values.get(pin)) not in (None, edit.values.get(pin)):
-                text = describe_pin(pin, value, configuration.parts())
-                text = Text("{n:node|nodes}", n=repaired.cluster.nodes) if pin == "nodes_per_site" else text
-                sites.setdefault(text, []).extend(filter(None, [site]))
-        for cards in repaired.cluster.gpus[:1] if repaired.cluster.gpus != edit.cluster.gpus else ():
-            text = Text("Graphics cards: {name:part}", name=cards.part.full_name)
-            sites.setdefault(text, []).extend(filter(None, [site]))
-    at_sites = Text("{site}: {reason}")
-    changes = (
-        at_sites.filled(site=abbreviate_names(names), reason=text) if names else text for text, names in sites.items()
-    )
-    return configuration, list(changes)
+        for change in _describe_repair(edit, repaired):
+            sites = sites_by_change.setdefault(change, [])
+            if edit.cluster.key:
+                sites.append(edit.cluster.key)
+    changes = []
+    for change, sites in sites_by_change.items():
+        if sites:
+            change = Text("{site}: {reason}").filled(site=abbreviate_names(sites), reason=change)
+        changes.append(change)
+    return configuration, changes
+
+
+def _describe_repair(before: ClusterEdit, repaired: ClusterEdit) -> Iterator[Text]:
+    """Yield each value of a cluster that a repair changed."""
+    for pin in _NAMED_PINS:
+        value = repaired.values.get(pin)
+        if value in (None, before.values.get(pin)):
+            continue
+        if pin == "nodes_per_site":
+            yield Text("{n:node|nodes}", n=repaired.cluster.nodes)
+        else:
+            yield describe_pin(pin, value, repaired.configuration.parts())
+    gpus = repaired.cluster.gpus
+    if gpus and gpus != before.cluster.gpus:
+        yield Text("Graphics cards: {name:part}", name=gpus[0].part.full_name)
 
 
 def _has_faults(edit: ClusterEdit) -> bool:
@@ -217,16 +229,18 @@ def _scaled_out(edit: ClusterEdit) -> ClusterEdit | None:
 
 
 def _as_proposed(edit: ClusterEdit, proposed: Configuration | None) -> ClusterEdit | None:
-    for cluster in proposed.clusters if proposed else ():
+    if proposed is None:
+        return None
+    for cluster in proposed.clusters:
         if cluster.key == edit.cluster.key:
             changed = edit.with_cluster(cluster)
             return changed.with_configuration(with_third_vote(changed.configuration, edit.project))
     return None
 
 
-def _with_enough_backup(own: Configuration, context: Context, is_complete: bool) -> Configuration | None:
+def _with_enough_backup(hardware: Configuration, context: Context, is_complete: bool) -> Configuration | None:
     """Return the hardware with the fewest changes to its backup that leave no blocker; None if one remains."""
-    for option in chain([own], with_requested_backup(own, context)):
+    for option in chain([hardware], with_requested_backup(hardware, context)):
         checkpoint()
         is_short = any(backup_violations(option.backup, resolve_backup(option.backup, context), context))
         lacks_copies = is_complete and missing_items(option.backup, context.answers)

@@ -16,6 +16,7 @@ from wizard.engine.storage.bays import cheapest_controller, count_sata_drives, w
 from wizard.engine.violations.assembly import machine_faults
 from wizard.model.parts.catalogue import ConfiguredPlatform, Cpu, Platform
 from wizard.model.parts.node_group import (
+    Cards,
     Chassis,
     Controllers,
     Cpus,
@@ -98,7 +99,6 @@ def memory_steps(edit: ClusterEdit, direction: int) -> Iterator[int]:
     context = edit.context
     assert nodes.chassis is not None
     current = nodes.memory_bytes
-    own = nodes.chassis.part
 
     def beyond(sizes: Iterable[int]) -> list[int]:
         return sorted({size for size in sizes if (size - current) * direction > 0}, reverse=direction < 0)
@@ -110,9 +110,14 @@ def memory_steps(edit: ClusterEdit, direction: int) -> Iterator[int]:
         fewest = nodes.changed(memory=with_total(nodes.memory, _fixed_modules(nodes) or nodes.sockets or 1))
         yield from beyond(kit.bytes for kit in larger_memory_sets(fewest, context.rules))
         return
-    yield from beyond(sizes_of(own, nodes.sockets or 1))
-    others = _replacements(edit) if direction > 0 else ()
-    yield from beyond(size for one in others for n in range(1, one.sockets + 1) for size in sizes_of(one, n))
+    yield from beyond(sizes_of(nodes.chassis.part, nodes.sockets or 1))
+    if direction <= 0:
+        return
+    sizes_in_other_servers: list[int] = []
+    for platform in _replacements(edit):
+        for sockets in range(1, platform.sockets + 1):
+            sizes_in_other_servers += sizes_of(platform, sockets)
+    yield from beyond(sizes_in_other_servers)
 
 
 def fit_nodes(changed: ClusterEdit, before: ClusterEdit, pin: str) -> ClusterEdit:
@@ -238,17 +243,20 @@ def _builds(wanted: NodeGroup, platform: Platform, pin: str, context: Context) -
     """Yield the machine in a server with each number and model of processors that ``pin`` and the project allow."""
     assert wanted.cpus is not None
     pins = context.answers.pins
-    own = wanted.cpus
+    current = wanted.cpus
     keeps_cpu = pin == "cpu" or (pins.cpu is not None and pin not in _SERVER_PINS)
     listed = options_for(context.catalogue, platform).cpus
     others = () if keeps_cpu else (cpu for cpu in listed if pins.cpu_vendor in (None, cpu.vendor))
-    is_fixed = pin == "cpu" or pins.cpu == own.part.id
-    same = () if is_fixed and not is_option_for(own.part, platform) else (own.part,)
+    is_fixed = pin == "cpu" or pins.cpu == current.part.id
+    same = () if is_fixed and not is_option_for(current.part, platform) else (current.part,)
     cpus = [cpu for cpu in (*same, *others) if cpu.family in platform.cpu_families]
+    if not cpus:
+        return
     for sockets in range(1, platform.sockets + 1):
-        if pin == "sockets" and sockets != own.count:
+        if pin == "sockets" and sockets != current.count:
             continue
-        if cpus and (memory := _memory_for(wanted, platform, sockets, pin, context)):
+        memory = _memory_for(wanted, platform, sockets, pin, context)
+        if memory:
             base = wanted.changed(chassis=Chassis(part=platform), memory=memory)
             fitting = (cpu for cpu in cpus if sockets <= cpu.maximum_sockets)
             yield from (base.changed(cpus=Cpus(part=cpu, count=sockets)) for cpu in fitting)
@@ -260,9 +268,10 @@ def _memory_for(wanted: NodeGroup, platform: Platform, sockets: int, pin: str, c
     catalogue = context.catalogue
     rules = context.rules
     kits = platform_memory_sets(platform, sockets, catalogue, rules)
-    own = wanted.changed(chassis=Chassis(part=platform), cpus=wanted.cpus and wanted.cpus.changed(count=sockets))
-    fitted = with_fitting_options(own, context).memory
-    if _is_evenly_populated(own, context) and all(is_option_for(modules.part, platform) for modules in fitted):
+    cpus = None if wanted.cpus is None else wanted.cpus.changed(count=sockets)
+    in_server = wanted.changed(chassis=Chassis(part=platform), cpus=cpus)
+    fitted = with_fitting_options(in_server, context).memory
+    if _is_evenly_populated(in_server, context) and all(is_option_for(modules.part, platform) for modules in fitted):
         return wanted.memory
     kit = min(kits, key=lambda kit: (kit.bytes < size, abs(kit.bytes - size)), default=None)
     if pin == "memory_per_node" and (kit is None or kit.bytes != size):
@@ -281,14 +290,17 @@ def _is_evenly_populated(group: NodeGroup, context: Context) -> bool:
 def _with_pcie_cards(group: NodeGroup, context: Context) -> NodeGroup:
     """Return a machine whose bought OCP cards are replaced with PCIe cards of the same ports."""
     listed = options_for(context.catalogue, group.model).adapters
-    pcie = sorted((card for card in listed if "pcie" in card.slots), key=lambda card: card.cents)
-    cards = (
-        cards
-        if cards.owned or "pcie" in cards.part.slots
-        else cards.changed(part=next((one.specification for one in pcie if one.ports == cards.part.ports), cards.part))
-        for cards in group.cards
-    )
-    return group.changed(cards=tuple(cards))
+    cheapest_first = sorted((card for card in listed if "pcie" in card.slots), key=lambda card: card.cents)
+
+    def as_pcie(cards: Cards) -> Cards:
+        if cards.owned or "pcie" in cards.part.slots:
+            return cards
+        for card in cheapest_first:
+            if card.ports == cards.part.ports:
+                return cards.changed(part=card.specification)
+        return cards
+
+    return group.changed(cards=tuple(as_pcie(cards) for cards in group.cards))
 
 
 def _cores(group: NodeGroup) -> int:
@@ -301,17 +313,22 @@ def _measure(build: NodeGroup, wanted: NodeGroup, cores: int, edit: ClusterEdit)
     cpu = build.cpus.part
     limits = edit.limits
     parts = edit.context.catalogue.parts
-    priced = ((parts.get(one.part.id), one.count) for one in (build.chassis, build.cpus, *build.memory))
+    cents = 0
+    for component in (build.chassis, build.cpus, *build.memory):
+        listed = parts.get(component.part.id)
+        if listed is not None:
+            cents += component.count * listed.cents
+    changes = len(_differences(build, wanted))
     return _Distance(
-        max(0, cores - _cores(build)),
-        max(0, wanted.memory_bytes - build.memory_bytes),
-        len(_differences(build, wanted)),
-        not (limits.allows_platform(platform, edit.cluster.nodes) and limits.allows_cpu(cpu)),
-        cpu.vendor != wanted.cpus.part.vendor,
-        abs(_cores(build) - _cores(wanted)),
-        platform.makers != wanted.chassis.part.makers,
-        not _differences(build, wanted),
-        sum(count * part.cents for part, count in priced if part is not None),
+        missing_cores=max(0, cores - _cores(build)),
+        missing_memory=max(0, wanted.memory_bytes - build.memory_bytes),
+        changes=changes,
+        is_outside_standard=not (limits.allows_platform(platform, edit.cluster.nodes) and limits.allows_cpu(cpu)),
+        has_other_cpu_vendor=cpu.vendor != wanted.cpus.part.vendor,
+        core_difference=abs(_cores(build) - _cores(wanted)),
+        has_other_maker=platform.makers != wanted.chassis.part.makers,
+        is_unchanged=changes == 0,
+        cents=cents,
     )
 
 

@@ -16,7 +16,7 @@ from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.network import with_backup_ports
-from wizard.engine.hardware_changes.switches import switched_networks, with_planned_switches
+from wizard.engine.hardware_changes.switches import has_owned_switches, switched_networks, with_planned_switches
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
@@ -104,7 +104,7 @@ def with_quoted_nodes(
         raise InputFault(_describe_impossible(topology, servers, possible))
     cluster = _cluster_of(edit, servers, topology)
     designed = _designed_ports(edit.cluster, topology)
-    keeps_switches |= any(switches.owned for one in edit.cluster.switch_sets for switches in one.switches)
+    keeps_switches = keeps_switches or has_owned_switches(edit.cluster)
     required = switched_networks(edit.cluster) if keeps_switches else set()
     cluster = _with_own_ports(cluster, designed, required, edit)
     changed = _with_switches(edit.with_cluster(with_enough_gpus(cluster, edit.context)), edit, keeps_switches)
@@ -184,11 +184,15 @@ def _with_switches(changed: ClusterEdit, before: ClusterEdit, keeps_switches: bo
     on_earlier = changed.with_cluster(kept)
     if keeps_switches:
         return on_earlier
-    has_same_switches = [one.model.id for one in kept.switch_sets] == [one.model.id for one in earlier.switch_sets]
+    has_same_switches = _switch_models(kept) == _switch_models(earlier)
     is_same_kind = bool(_designed_ports(earlier, kept.topology))
     if is_same_kind and has_same_switches and not any(network_violations(on_earlier.resolved, context)):
         return on_earlier
     return with_planned_switches(changed.with_cluster(connect_cluster(changed.cluster, context, changed.backup)))
+
+
+def _switch_models(cluster: ClusterConfiguration) -> list[str]:
+    return [switch_set.model.id for switch_set in cluster.switch_sets]
 
 
 def _designed_ports(cluster: ClusterConfiguration, topology: Topology) -> dict[str, PortClass]:

@@ -23,22 +23,32 @@ def switched_networks(cluster: ClusterConfiguration) -> set[str]:
     return {network for switch_set in cluster.switch_sets for network in switch_set.networks}
 
 
+def has_owned_switches(cluster: ClusterConfiguration) -> bool:
+    """Return whether the customer already has any of a cluster's switches."""
+    for switch_set in cluster.switch_sets:
+        for switches in switch_set.switches:
+            if switches.owned:
+                return True
+    return False
+
+
 def with_planned_switches(edit: ClusterEdit) -> ClusterEdit:
     """Return the cluster with the cheapest switches for the ports that its nodes have."""
     cluster = edit.cluster
-    has_owned_switches = any(switches.owned for one in cluster.switch_sets for switches in one.switches)
     ports = {need.name: kind for need, kind in edit.resolved.network.ports}
-    if has_owned_switches or any(group.owned for group in cluster.groups) or "production" not in ports:
+    if has_owned_switches(cluster) or any(group.owned for group in cluster.groups) or "production" not in ports:
         return edit.with_cluster(connect_cluster(cluster, edit.context, edit.backup))
     context = replace(edit.context, limits=replace(edit.limits, vm_gbps=ports["production"].gbps))
     planned = with_planned_networks([edit.resolved.shape], context, local_server_count(edit.backup))
     planner = SwitchPlanner(context.catalogue, context.rules)
     for shape in with_pinned_ports(planned, context):
         # The ports are given, so a speed that the standard would prefer is no reason for new switches.
-        needs = tuple(
-            (replace(need, gbps=min(need.gbps, ports[need.name].gbps)), ports[need.name]) for need in shape.networks
-        )
-        if (stacks := planner.select_stacks(shape, needs, floor_exact(context.answers.switch_gbps))) is None:
+        needs = []
+        for need in shape.networks:
+            kind = ports[need.name]
+            needs.append((replace(need, gbps=min(need.gbps, kind.gbps)), kind))
+        stacks = planner.select_stacks(shape, tuple(needs), floor_exact(context.answers.switch_gbps))
+        if stacks is None:
             continue
         switch_sets = tuple(stack.as_configuration() for stack in stacks)
         if switch_sets == cluster.switch_sets:
@@ -51,7 +61,8 @@ def with_planned_switches(edit: ClusterEdit) -> ClusterEdit:
 
 def with_fixed_switches(edit: ClusterEdit, source: ClusterConfiguration) -> ClusterEdit:
     """Return nodes from the search on the switches of another cluster; their ports follow these where they can."""
-    model = next((one.model.id for one in source.switch_sets if one.networks != ("corosync",)), None)
+    data_sets = [switch_set for switch_set in source.switch_sets if switch_set.networks != ("corosync",)]
+    model = data_sets[0].model.id if data_sets else None
     if model in edit.context.catalogue.parts and model != edit.values.get("switch") and has_new_network(edit.cluster):
         with suppress(InputFault):  # the evaluation then says why they do not fit
             edit = set_network(edit, "switch", model)
@@ -59,9 +70,11 @@ def with_fixed_switches(edit: ClusterEdit, source: ClusterConfiguration) -> Clus
     switch_sets = []
     for fixed in source.switch_sets:
         # The networks depend on the topology, which is not part of the switches.
-        match = next((one for one in unused if one.model.id == fixed.model.id), None)
-        if match is not None:
+        match = next((switch_set for switch_set in unused if switch_set.model.id == fixed.model.id), None)
+        if match is None:
+            switch_sets.append(fixed)
+        else:
             unused.remove(match)
-        switch_sets.append(fixed if match is None else match.changed(switches=fixed.switches))
+            switch_sets.append(match.changed(switches=fixed.switches))
     cluster = edit.cluster.changed(switch_sets=tuple(switch_sets), cables=source.cables)
     return edit.with_cluster(with_cables(cluster, edit.context, edit.backup))

@@ -21,6 +21,7 @@ from wizard.engine.violations.network import network_violations
 from wizard.model.inputs.pins import NODE_PINS, PORT_PINS
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.configuration import MAX_NODES, ClusterConfiguration, components_of, storage_family, unowned
+from wizard.model.parts.erasure import Chunks
 from wizard.model.parts.node_group import Drives, NodeGroup
 from wizard.model.parts.server_options import options_for
 from wizard.model.parts.topology import Topology
@@ -101,8 +102,11 @@ def _cluster_cents(edit: ClusterEdit) -> int:
     parts = edit.context.catalogue.parts
 
     def cents(hardware: object) -> int:
-        bought = (one for one in components_of(hardware) if not one.owned and one.part.id in parts)
-        return sum(one.count * parts[one.part.id].cents for one in bought)
+        total = 0
+        for component in components_of(hardware):
+            if not component.owned and component.part.id in parts:
+                total += component.count * parts[component.part.id].cents
+        return total
 
     cluster = edit.cluster
     return sum(group.count * cents(group) for group in cluster.groups) + cents((cluster.switch_sets, cluster.cables))
@@ -111,17 +115,24 @@ def _cluster_cents(edit: ClusterEdit) -> int:
 def _fitting_profile(edit: ClusterEdit, nodes: int) -> str | None:
     """Return the cluster's erasure coding, or a narrower profile if fewer nodes need one; else raise InputFault."""
     rules = edit.context.rules
-    is_built = any(group.owned for group in edit.cluster.groups)
-    if (current := edit.resolved.shape.erasure) is None:
+    current = edit.resolved.shape.erasure
+    if current is None:
         asked = erasure.requested_profiles(edit.context) if edit.context.answers.guests.asks_for_erasure else ()
-        chunks = erasure.widest_profile(asked, nodes, rules)
-        return edit.cluster.erasure or (chunks and chunks.profile)
+        widest = erasure.widest_profile(asked, nodes, rules)
+        if edit.cluster.erasure:
+            return edit.cluster.erasure
+        return None if widest is None else widest.profile
     if nodes >= edit.cluster.nodes:
         return current.profile
-    profiles = (*(one for one in erasure.standard_profiles(rules) if one < current and not is_built), current)
+    profiles: tuple[Chunks, ...] = (current,)
+    is_built = any(group.owned for group in edit.cluster.groups)
+    if not is_built:  # the profile of an existing pool cannot be changed
+        narrower = [chunks for chunks in erasure.standard_profiles(rules) if chunks < current]
+        profiles = (*narrower, current)
     if reason := erasure.node_count_reason(profiles[0], nodes, edit.context):
         raise InputFault(reason.text)
-    return (erasure.widest_profile(profiles, nodes, rules) or current).profile
+    widest = erasure.widest_profile(profiles, nodes, rules)
+    return current.profile if widest is None else widest.profile
 
 
 def _checked_topology(edit: ClusterEdit, nodes: int) -> Topology:
