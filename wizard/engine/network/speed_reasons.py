@@ -61,15 +61,15 @@ def _why_slower(gbps: int, recommended_gbps: int, cluster: ResolvedCluster) -> T
 
 def _why_faster(need: NetworkNeed, gbps: int, needed_gbps: int, cluster: ResolvedCluster) -> Text:
     stack = cluster.network.stack_for(need.name)
-    if stack is None:
-        text = Text("{needed} Gbit/s would be enough, but the cards have faster ports.")
-        return text.filled(needed=needed_gbps)
     for other, kind in cluster.network.ports:
-        shares_switches = other is not need and stack is cluster.network.stack_for(other.name)
-        if shares_switches and kind.gbps == gbps and other.gbps >= gbps:
+        shares_switches = stack is not None and stack is cluster.network.stack_for(other.name)
+        if other is not need and shares_switches and kind.gbps == gbps and other.gbps >= gbps:
             text = Text("Same switches as “{network}”; {gbps} Gbit/s would be enough.")
             return text.filled(network=NETWORK_LABELS[other.name], gbps=needed_gbps)
-    text = Text("{needed} Gbit/s would be enough, but the switches have faster ports.")
+    if stack is None:
+        text = Text("{needed} Gbit/s would be enough, but the cards have faster ports.")
+    else:
+        text = Text("{needed} Gbit/s would be enough, but the switches have faster ports.")
     return text.filled(needed=needed_gbps)
 
 
