@@ -79,6 +79,14 @@ def test_named_source_files_exist(page):
     assert [name for name in named if not any(file.endswith(f"/{name}") for file in files)] == []
 
 
+def test_source_files_named_by_packages_exist():
+    files = [path.as_posix() for top in ("wizard", "tests") for path in (ROOT / top).rglob("*.py")]
+    packages = "\n".join(path.read_text(encoding="utf-8") for path in (ROOT / "wizard").rglob("__init__.py"))
+    named = re.findall(r"``([\w/]+\.py)``", packages)
+    assert len(named) > 50
+    assert [name for name in named if not any(file.endswith(f"/{name}") for file in files)] == []
+
+
 def test_the_api_example_writes_an_offer(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert main(["examples", "--out", "examples"]) == 0

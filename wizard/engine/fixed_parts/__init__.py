@@ -1,1 +1,17 @@
-"""Hardware that stays: fixed by hand, kept after an action, or sent. The other parts are sized around it."""
+"""Hardware that stays: fixed by hand, kept after an action, or sent. The other parts are sized around it.
+
+One mechanism keeps hardware, whether a change by hand, a button or a sent revision asks for it:
+
+- ``model/inputs/design_parts.py`` names the parts. ``project.automatic`` lists those of ``project.configuration`` that
+  are not fixed.
+- ``model/inputs/part_requirements.py`` makes a digest of each part's requirements, without budget and catalogue.
+  ``project.kept_for`` stores it; a revision's is derived from its project. ``persistence/earlier_digests.py`` completes
+  the digests of 0.4.0.
+- ``sources.py`` gives each part its hardware: fixed, else kept or sent while the digest is the same.
+- ``design.py`` puts given servers into their ``ClusterRequest``, and sizes the rest with the usual loop.
+- ``flow/project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.
+- ``flow/scenarios/redesign.py`` prices a new search for the parts that are not fixed.
+
+Given and searched servers are completed by the same code: ``SwitchPlanner`` chooses the switches, and
+``with_third_vote`` decides on the QDevice host.
+"""

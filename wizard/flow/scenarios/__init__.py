@@ -1,1 +1,10 @@
-"""Remedies and expansions, found by sizing a changed project."""
+"""Remedies and expansions, found by sizing a changed project.
+
+``price_change`` in ``model/results/change_pricing.py`` is the only answer to "what would this cost?". It applies a
+``Change`` to a project, sizes the result, and returns the changed project, its design and its offer's total. Hints,
+cards, extras, standards, topologies and ways of reuse only list and word their changes; a click makes the priced
+project the current one.
+
+A ``Purchase`` (``purchases.py``) is a change that also keeps the offered hardware. ``ScenarioRunner`` calls the same
+function for analyses that compare many results with one baseline: ``--explore`` and the fixes for a tender.
+"""
