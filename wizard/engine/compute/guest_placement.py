@@ -9,7 +9,7 @@ from typing import NamedTuple
 from wizard.engine.cluster.resolved import ResolvedCluster, Resources
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.placement import GuestSet, NodeSize, PlacementCache, UnplacedGuest, place_on_unequal_nodes
-from wizard.engine.compute.restart.cluster import Node, Replication
+from wizard.engine.compute.restart.nodes_and_failures import Node, Replication
 from wizard.engine.compute.restart.planning import FailedRestart
 from wizard.engine.compute.restart.sizing import RestartChecks, plan_failures
 from wizard.engine.gpu.figures import planned_quotas

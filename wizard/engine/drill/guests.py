@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
-from wizard.engine.compute.restart.cluster import Node, Replication, RestartCluster
+from wizard.engine.compute.restart.nodes_and_failures import Node, Replication, RestartCluster
 from wizard.engine.compute.restart.planning import plan_placement
 from wizard.engine.compute.restart.replay import restart_vms
 from wizard.engine.compute.restart.sizing import plan_failures

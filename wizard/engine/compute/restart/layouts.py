@@ -9,7 +9,7 @@ from functools import cached_property, lru_cache
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.placement import GuestSet, NodeSize, Placement, place
-from wizard.engine.compute.restart.cluster import RestartCluster
+from wizard.engine.compute.restart.nodes_and_failures import RestartCluster
 from wizard.engine.compute.restart.replay import NodePriorities, VmPlacement
 from wizard.engine.compute.restart.reservations import Reservations
 from wizard.engine.compute.restart.vms import Vm

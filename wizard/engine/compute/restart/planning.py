@@ -7,8 +7,8 @@ from enum import IntEnum
 from itertools import tee
 from typing import NamedTuple
 
-from wizard.engine.compute.restart.cluster import LostNodes, RestartCluster
 from wizard.engine.compute.restart.layouts import Layout, uneven_layouts
+from wizard.engine.compute.restart.nodes_and_failures import LostNodes, RestartCluster
 from wizard.engine.compute.restart.replay import VmPlacement, restart_vms
 from wizard.engine.compute.restart.vms import Vm
 from wizard.model.values.text import Text, VmNames

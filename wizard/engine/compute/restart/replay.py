@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
-from wizard.engine.compute.restart.cluster import LostNodes, RestartCluster, Slot
+from wizard.engine.compute.restart.nodes_and_failures import LostNodes, RestartCluster, Slot
 from wizard.engine.compute.restart.scheduler import StaticScheduler
 from wizard.engine.compute.restart.vms import Vm
 from wizard.model.parts.node_group import StorageMedium

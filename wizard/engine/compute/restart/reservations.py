@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 
-from wizard.engine.compute.restart.cluster import LostNodes, RestartCluster, Slot
+from wizard.engine.compute.restart.nodes_and_failures import LostNodes, RestartCluster, Slot
 from wizard.engine.compute.restart.vms import Vm
 
 

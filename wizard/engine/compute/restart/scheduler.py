@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from math import dist, hypot, sqrt
 
-from wizard.engine.compute.restart.cluster import RestartCluster
+from wizard.engine.compute.restart.nodes_and_failures import RestartCluster
 from wizard.engine.compute.restart.vms import Vm
 
 _WEIGHT_RULES = (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cached_property
 
-from wizard.engine.compute.restart.cluster import LostNodes, Node, PlannedNodes, Replication, RestartCluster
+from wizard.engine.compute.restart.nodes_and_failures import LostNodes, Node, PlannedNodes, Replication, RestartCluster
 from wizard.engine.compute.restart.planning import FailedRestart, find_unavoidable_failure
 from wizard.engine.compute.restart.vms import Vm, list_vms
 from wizard.engine.gpu.quotas import GpuQuota
