@@ -11,7 +11,7 @@ from wizard.engine.bill_edits.pools import as_zfs_pool
 from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.cluster.shape import Shape, StorageKind
-from wizard.engine.compute.options import with_fitting_options
+from wizard.engine.compute.fitting_products import with_fitting_options
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.network.layout import POINT_TO_POINT

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from wizard.engine.cluster.shape import StorageKind
+from wizard.engine.compute.fitting_products import with_fitting_options
 from wizard.engine.compute.memory import exact_memory_set, larger_memory_sets, platform_memory_sets
-from wizard.engine.compute.options import with_fitting_options
 from wizard.engine.gpu.installed import with_dedicated_cards
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.licences.subscriptions import cheapest_subscription

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.bill_edits.quantity import with_subscription_level
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.compute.options import with_products
+from wizard.engine.compute.fitting_products import with_products
 from wizard.engine.evaluation.backup_requests import with_backup_requests_checked
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.omissions import block_omissions, with_idle_servers_named

@@ -14,7 +14,7 @@ from wizard.engine.bill.lines import BILL_GROUP_ORDER, build_bill, renumber_line
 from wizard.engine.bill.pricing import OfferPrices, with_bill, without_estimates
 from wizard.engine.bill_edits.reductions import apply_reductions, with_sold_hardware
 from wizard.engine.bill_item import BillItem
-from wizard.engine.compute.options import with_products
+from wizard.engine.compute.fitting_products import with_products
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.licences.items import is_purchase_calculation
 from wizard.engine.requirements.context import Context

@@ -9,7 +9,7 @@ from functools import cached_property
 
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.chassis import SlotKind, used_slots
-from wizard.engine.compute.options import with_fitting_options
+from wizard.engine.compute.fitting_products import with_fitting_options
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import context_after_months
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
