@@ -30,7 +30,7 @@ from wizard.engine.compute.anti_affinity import record_anti_affinity_nodes
 from wizard.engine.compute.chassis import group_power_draw
 from wizard.engine.compute.figures import build_compute_figures, describe_unplaced
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.compute.migration import check_migration_obstacles
+from wizard.engine.compute.migration_obstacles import check_migration_obstacles
 from wizard.engine.compute.restart.planning import Harm
 from wizard.engine.evaluation.checks import check_design, sort_by_severity
 from wizard.engine.evaluation.deviations import cluster_deviations, in_rule_order, project_deviations
