@@ -14,7 +14,7 @@ from tests.support.engine.handful import minimal_catalogue
 from tests.support.engine.projects import group, make_project
 from tests.support.engine.worked_designs import BILLS, CEPH, DAILY_BACKUP, FIGURES, NFS_PROJECT, SSD, worked_design
 from tests.support.solver.by_hand import after_kernel
-from wizard.engine.storage.bays import cheapest_boot_mirror
+from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror
 from wizard.model.parts.topology import Topology
 from wizard.model.values.units import GIB, MIB, TIB
 

@@ -8,7 +8,7 @@ from wizard.engine.backup.restore import flash_restore_hours
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits
-from wizard.engine.storage.bays import missed_drive_sizes
+from wizard.engine.storage.bays_and_boot_drives import missed_drive_sizes
 from wizard.model.inputs.standard import StandardRule
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.configuration import BackupConfiguration, Configuration

@@ -14,7 +14,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.compute.memory import larger_memory_sets
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.bays import with_controller
+from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.model.parts.configuration import BackupConfiguration, BackupServers
 from wizard.model.parts.node_group import NodeGroup, PoolLayout, total_count, with_added, with_total
 from wizard.model.values.units import ceil_div

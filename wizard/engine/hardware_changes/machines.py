@@ -12,7 +12,7 @@ from wizard.engine.gpu.installed import with_dedicated_cards
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.bays import cheapest_controller, count_sata_drives, with_controller
+from wizard.engine.storage.bays_and_boot_drives import cheapest_controller, count_sata_drives, with_controller
 from wizard.engine.violations.assembly import machine_faults
 from wizard.model.parts.catalogue import ConfiguredPlatform, Cpu, Platform
 from wizard.model.parts.node_group import (

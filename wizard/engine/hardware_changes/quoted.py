@@ -12,7 +12,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.network.switching import cheapest_cable
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.bays import with_controller
+from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.parts.catalogue import Cable, Part, Switch
 from wizard.model.parts.configuration import BackupServers, Configuration, map_components

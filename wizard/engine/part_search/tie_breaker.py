@@ -8,7 +8,7 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.network.cabling import qdevice_cable
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.bays import cheapest_boot_mirror
+from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror
 from wizard.engine.topologies import networks
 from wizard.model.parts.configuration import Configuration, QuorumHosts
 from wizard.model.parts.node_group import BootDevices, Cables, NodeGroup

@@ -15,7 +15,7 @@ from wizard.engine.requirements.erasure import coded_groups
 from wizard.engine.requirements.media import groups_with_open_medium
 from wizard.engine.requirements.shared_arrays import holds_data
 from wizard.engine.requirements.usage_sizing import allocated_disk_bytes
-from wizard.engine.storage.bays import count_sata_drives
+from wizard.engine.storage.bays_and_boot_drives import count_sata_drives
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.requirements import (

@@ -18,7 +18,7 @@ from wizard.engine.compute.memory import HostMemoryReserve, guest_memory, host_m
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.cpu_load import CoreSpeed
 from wizard.engine.requirements.horizon import StorageDemand
-from wizard.engine.storage.bays import (
+from wizard.engine.storage.bays_and_boot_drives import (
     BootMirror,
     cheapest_controller,
     choose_boot_device,

@@ -14,7 +14,7 @@ from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
-from wizard.engine.storage.bays import cheapest_boot_mirror, cheapest_controller
+from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.violations.capacity import compute_shortfall, required_capacity
 from wizard.model.parts.catalogue import Cpu

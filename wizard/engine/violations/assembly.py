@@ -18,7 +18,7 @@ from wizard.engine.compute.chassis import (
 )
 from wizard.engine.gpu.servers import gpu_faults
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.bays import count_sata_drives, drive_counts
+from wizard.engine.storage.bays_and_boot_drives import count_sata_drives, drive_counts
 from wizard.model.labels.names import describe_servers_of, short_part_name
 from wizard.model.parts.catalogue import ConfiguredPlatform, Drive, Part, Platform
 from wizard.model.parts.configuration import StorageArray
