@@ -38,7 +38,7 @@ from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_c
 from wizard.engine.part_search.cheapest import qdevice_cents
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.design_standard import NO_LIMITS
-from wizard.engine.storage.options import required_storage_bytes
+from wizard.engine.storage.node_pools import required_storage_bytes
 from wizard.model.values.units import GIB
 
 INFINITY = highspy.kHighsInf

@@ -11,7 +11,7 @@ from wizard.engine.gpu.servers import with_cards
 from wizard.engine.network.cabling import Cabling
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.storage.arrays import PopulatedArray
-from wizard.engine.storage.options import StorageOption
+from wizard.engine.storage.node_pools import StorageOption
 from wizard.model.parts.catalogue import Catalogue, Cpu
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.node_group import BootDevices, Controllers, NodeGroup

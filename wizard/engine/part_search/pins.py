@@ -10,7 +10,7 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.options import (
+from wizard.engine.storage.node_pools import (
     StorageOption,
     context_for_medium,
     find_storage_options,

@@ -21,7 +21,7 @@ from wizard.engine.part_search.platforms import LicenceCost, PlatformFilter, Pla
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits, array_support_share
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
-from wizard.engine.storage.options import pinned_drive_kind
+from wizard.engine.storage.node_pools import pinned_drive_kind
 from wizard.model.parts.catalogue import Catalogue, Drive, Platform
 from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.values.units import floor_exact

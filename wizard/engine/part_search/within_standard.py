@@ -18,7 +18,7 @@ from wizard.engine.requirements.design_standard import (
     enforced_limits,
     standard_limits,
 )
-from wizard.engine.storage.options import is_allowed_by_pins
+from wizard.engine.storage.node_pools import is_allowed_by_pins
 from wizard.engine.topologies.limits import missed_node_limits
 from wizard.model.inputs.standard import STANDARD_RULES, DesignStandard, StandardRule
 
