@@ -13,7 +13,7 @@ from wizard.engine.capacity import zfs
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.storage import node_pools as storage
-from wizard.engine.storage.pools import max_platform_bays
+from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.replication import replication_interval_minutes, transfer_minutes
 from wizard.model.parts.topology import Topology

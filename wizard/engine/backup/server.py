@@ -30,7 +30,7 @@ from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror, cheapest_controller, fits_onboard_ports
-from wizard.engine.storage.pools import zfs_data_drives
+from wizard.engine.storage.drive_selection import zfs_data_drives
 from wizard.model.parts.catalogue import Cpu, Drive, Platform
 from wizard.model.parts.node_group import BootDevices, Connection, Controllers
 from wizard.model.parts.topology import Topology

@@ -31,9 +31,9 @@ from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, P
 from wizard.engine.part_search.power_supplies import has_sufficient_power
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
+from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
 from wizard.engine.storage.node_pools import StorageOption, find_storage_options, replica_factor
-from wizard.engine.storage.pools import max_platform_bays
 from wizard.model.parts.catalogue import Cpu
 from wizard.model.values.units import ceil_exact, floor_exact
 

@@ -10,13 +10,13 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
+from wizard.engine.storage.drive_selection import DrivePool, max_platform_bays
 from wizard.engine.storage.node_pools import (
     StorageOption,
     context_for_medium,
     find_storage_options,
     required_storage_bytes,
 )
-from wizard.engine.storage.pools import DrivePool, max_platform_bays
 from wizard.engine.topologies import erasure
 from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import TopologySpec

@@ -24,7 +24,7 @@ from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.cabling import connection_for
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.arrays import ARRAY_SHAPE
-from wizard.engine.storage.pools import PoolRequest, raid_layouts, vdev_layouts
+from wizard.engine.storage.drive_selection import PoolRequest, raid_layouts, vdev_layouts
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.model.inputs.offer_terms import SentPosition

@@ -25,8 +25,8 @@ from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import StorageDemand
 from wizard.engine.storage.arrays import PopulatedArray
+from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.storage.node_pools import StorageOption, find_storage_options, pinned_drive_kind
-from wizard.engine.storage.pools import max_platform_bays
 from wizard.engine.violations.assembly import assembly_violations
 from wizard.model.parts.node_group import Gpus
 from wizard.model.values.units import GIB, floor_exact

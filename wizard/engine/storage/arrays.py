@@ -12,8 +12,8 @@ from wizard.engine.capacity import external
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits
+from wizard.engine.storage.drive_selection import DrivePool, PoolRequest, raid_pools
 from wizard.engine.storage.node_pools import context_for_medium, demand_by_medium
-from wizard.engine.storage.pools import DrivePool, PoolRequest, raid_pools
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.requirements import best_existing_storage, collect_reasons, unused_storage_reason
 from wizard.model.parts.catalogue import Array

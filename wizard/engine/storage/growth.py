@@ -5,7 +5,7 @@ from __future__ import annotations
 from wizard.engine.capacity import zfs
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size
-from wizard.engine.storage.pools import SPECIAL_DEVICE_FORMULA
+from wizard.engine.storage.drive_selection import SPECIAL_DEVICE_FORMULA
 from wizard.model.parts.node_group import PoolLayout, total_count, with_added
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div

@@ -8,8 +8,8 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.memory import host_memory_reserve
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays_and_boot_drives import choose_boot_device
+from wizard.engine.storage.drive_selection import min_guest_drives
 from wizard.engine.storage.node_pools import min_raw_bytes
-from wizard.engine.storage.pools import min_guest_drives
 from wizard.model.parts.catalogue import Drive
 
 

@@ -25,7 +25,7 @@ from wizard.engine.storage.bays_and_boot_drives import (
     fits_onboard_ports,
     needs_controller,
 )
-from wizard.engine.storage.pools import DrivePool, PoolRequest, smallest_pools
+from wizard.engine.storage.drive_selection import DrivePool, PoolRequest, smallest_pools
 from wizard.model.parts.catalogue import BootDevice, Controller, Cpu, Drive
 from wizard.model.parts.node_group import StorageMedium
 from wizard.model.values.units import ceil_div, ceil_exact

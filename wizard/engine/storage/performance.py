@@ -9,9 +9,9 @@ from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import raid_set_bytes
 from wizard.engine.requirements.context import Context
+from wizard.engine.storage.drive_selection import zfs_data_drives
 from wizard.engine.storage.iops import ceph_seconds_per_io, local_seconds_per_io, raid_effective_writers
 from wizard.engine.storage.pool_capacity import pool_contexts
-from wizard.engine.storage.pools import zfs_data_drives
 from wizard.model.values.units import MB, floor_exact
 
 

@@ -13,9 +13,9 @@ from wizard.engine.cluster.resolved import ClusterPool, PoolMember, ResolvedClus
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import vdev_sizes
 from wizard.engine.requirements.context import Context
+from wizard.engine.storage.drive_selection import zfs_data_drives
 from wizard.engine.storage.node_pools import replica_factor
 from wizard.engine.storage.pool_capacity import replicable_node_bytes
-from wizard.engine.storage.pools import zfs_data_drives
 from wizard.model.results.findings import Finding
 from wizard.model.results.layout import ZfsCapacity, ZfsLayout
 from wizard.model.results.pools import Storage

@@ -12,7 +12,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import chassis_limits, occupied_bays, used_slots
 from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.pools import single_drive_layout
+from wizard.engine.storage.drive_selection import single_drive_layout
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.node_group import (
     MAX_POOL_DRIVES,
