@@ -20,7 +20,7 @@ from wizard.engine.capacity.bounds import exact_capacity_bound
 from wizard.engine.capacity.ceph_terms import osd_recovery_rule_id
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.network.port_speeds import CEPH_NETWORK
-from wizard.engine.storage.rebuild import DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
+from wizard.engine.storage.ceph_rebuild import DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
 from wizard.model.parts.erasure import chunks_of
 from wizard.model.results.failures import DriveGroups
 from wizard.model.results.pools import Storage

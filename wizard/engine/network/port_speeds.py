@@ -19,7 +19,7 @@ from functools import lru_cache
 
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage.rebuild import link_recovery_rate, required_rebuild_rate
+from wizard.engine.storage.ceph_rebuild import link_recovery_rate, required_rebuild_rate
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import BITS_PER_BYTE, GB, ceil_div, ceil_exact

@@ -11,9 +11,9 @@ from wizard.engine.compute.memory import guest_memory
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
+from wizard.engine.storage.ceph_rebuild import rebuild_time_reason
 from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.storage.node_pools import find_storage_options, required_storage_bytes
-from wizard.engine.storage.rebuild import rebuild_time_reason
 from wizard.engine.topologies.restart import restart_minutes
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text, VmNames

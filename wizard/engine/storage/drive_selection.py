@@ -15,6 +15,7 @@ from wizard.engine.compute.chassis import BayKind, bay_kind_of
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS
+from wizard.engine.storage.ceph_rebuild import min_osds_for_rebuild
 from wizard.engine.storage.iops import (
     ceph_seconds_per_io,
     drive_sets_for_iops,
@@ -22,7 +23,6 @@ from wizard.engine.storage.iops import (
     local_seconds_per_io,
     raid_effective_writers,
 )
-from wizard.engine.storage.rebuild import min_osds_for_rebuild
 from wizard.model.parts.catalogue import Catalogue, Drive
 from wizard.model.parts.node_group import Drives, PoolLayout, StorageMedium
 from wizard.model.values.rulebook import Rulebook

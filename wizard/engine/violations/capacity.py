@@ -13,7 +13,7 @@ from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.gpu.installed import gpu_violations
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage import rebuild
+from wizard.engine.storage import ceph_rebuild as rebuild
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_capacities, pool_contexts
 from wizard.model.results.existing import Shortfall

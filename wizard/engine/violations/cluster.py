@@ -12,7 +12,7 @@ from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage import rebuild
+from wizard.engine.storage import ceph_rebuild as rebuild
 from wizard.engine.storage.figures import drive_groups
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
 from wizard.engine.topologies.racks import rack_loss_reason
