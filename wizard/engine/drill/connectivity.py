@@ -8,7 +8,7 @@ from itertools import combinations, product
 from typing import NamedTuple
 
 from wizard.engine.drill.cluster_model import CableLink, ClusterModel, DeviceKeys, pair_keys
-from wizard.engine.network.cabling import PEER_NETWORK, UPLINK_NETWORK
+from wizard.engine.network.card_selection import PEER_NETWORK, UPLINK_NETWORK
 
 _EMPTY: DeviceKeys = frozenset()
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from wizard.engine.network.cabling import PEER_NETWORK, UPLINK_NETWORK
+from wizard.engine.network.card_selection import PEER_NETWORK, UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Switch
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, SwitchSet

@@ -12,7 +12,7 @@ from wizard.engine.cluster.backup_plan import local_server_count
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
-from wizard.engine.network.cabling import Cabling
+from wizard.engine.network.card_selection import Cabling
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.requirements.context import Context

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Shape
-from wizard.engine.network.cabling import UPLINK_NETWORK
+from wizard.engine.network.card_selection import UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import NETWORK_LABELS, TRAFFIC_LABELS, join_labels, join_texts
 from wizard.model.results.backup import BackupDesign

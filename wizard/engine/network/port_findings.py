@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from wizard.engine.network.cabling import UPLINK_NETWORK
+from wizard.engine.network.card_selection import UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import NETWORK_LABELS, join_labels, join_texts
 from wizard.model.parts.catalogue import Cable, Part

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.memory import MemorySet
 from wizard.engine.gpu.servers import with_cards
-from wizard.engine.network.cabling import Cabling
+from wizard.engine.network.card_selection import Cabling
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.node_pools import StorageOption

@@ -16,7 +16,7 @@ from wizard.engine.compute.chassis import BayKind, chassis_limits, find_bay_shor
 from wizard.engine.compute.memory import MemorySet, exact_memory_set, is_supported_population, platform_memory_sets
 from wizard.engine.gpu.sizing import CardPlan
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription
-from wizard.engine.network.cabling import Cabling
+from wizard.engine.network.card_selection import Cabling
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.model.parts.catalogue import Catalogue, Cpu, Drive, Platform, Subscription
 from wizard.model.parts.node_group import Chassis, Cpus, Modules, NodeGroup, Subscriptions

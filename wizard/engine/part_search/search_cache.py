@@ -14,7 +14,7 @@ from wizard.engine.compute.chassis import BayKind
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.licences.calculator import Hosts, LicenceCalculator
-from wizard.engine.network.cabling import Cabling, CablingPlanner
+from wizard.engine.network.card_selection import Cabling, CablingPlanner
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.gpu_variants import variants_with_gpus
 from wizard.engine.part_search.platforms import LicenceCost, PlatformFilter, PlatformVariant

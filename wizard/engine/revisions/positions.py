@@ -21,7 +21,7 @@ from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.evaluation.resolve import resolve_cluster
-from wizard.engine.network.cabling import connection_for
+from wizard.engine.network.card_selection import connection_for
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.arrays import ARRAY_SHAPE
 from wizard.engine.storage.drive_selection import PoolRequest, raid_layouts, vdev_layouts

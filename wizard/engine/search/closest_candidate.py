@@ -14,7 +14,7 @@ from typing import NamedTuple, TypeVar
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import node_requirement
-from wizard.engine.network.cabling import Cabling
+from wizard.engine.network.card_selection import Cabling
 from wizard.engine.network.port_speeds import with_ceph_port_speed
 from wizard.engine.part_search.candidate import Candidate
 from wizard.engine.part_search.cheapest import find_unplaced_guest, has_enough_cores, storage_fits_platform
