@@ -18,7 +18,7 @@ from wizard.engine.compute.accessories import ServerNeeds, accessories_for
 from wizard.engine.compute.chassis import group_power_draw, occupied_bays
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.gpu.installed import fullest_nodes, installed_cards
-from wizard.engine.network.patching import cluster_links, cluster_site_names, find_cable
+from wizard.engine.network.cabling_table import cluster_links, cluster_site_names, find_cable
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.pool_capacity import pool_usable_bytes, replicable_node_bytes
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location

@@ -9,7 +9,7 @@ from typing import Literal
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import host_reservation
-from wizard.engine.network.patching import cluster_site_names
+from wizard.engine.network.cabling_table import cluster_site_names
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.figures import drive_groups, drive_sets
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location
