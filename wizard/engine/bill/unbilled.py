@@ -9,7 +9,7 @@ from fractions import Fraction
 from wizard.engine.bill_item import BillItem
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.resolved import ResolvedCluster
-from wizard.engine.network.switching import SwitchPlanner, stack_request
+from wizard.engine.network.switch_selection import SwitchPlanner, stack_request
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import array_support_share, enforced_limits, ranks_by_price_alone
 from wizard.model.values.text import Text

@@ -10,7 +10,7 @@ from wizard.engine.cluster.backup_plan import local_server_count
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.network import has_new_network, set_network
 from wizard.engine.network.planning import with_planned_networks
-from wizard.engine.network.switching import SwitchPlanner
+from wizard.engine.network.switch_selection import SwitchPlanner
 from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.violations.network import network_violations
 from wizard.model.parts.configuration import ClusterConfiguration

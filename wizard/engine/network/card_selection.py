@@ -9,7 +9,12 @@ from typing import NamedTuple, Self, get_args
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
-from wizard.engine.network.switching import NetworkPurchase, SwitchPlanner, cheapest_cable, uses_existing_switches
+from wizard.engine.network.switch_selection import (
+    NetworkPurchase,
+    SwitchPlanner,
+    cheapest_cable,
+    uses_existing_switches,
+)
 from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Adapter, Cable, Catalogue, Connector
 from wizard.model.parts.node_group import FASTER_PORT_TYPES, Cables, Cards, Connection

@@ -8,7 +8,7 @@ from itertools import chain
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
-from wizard.engine.network.switching import stack_layouts, stack_request
+from wizard.engine.network.switch_selection import stack_layouts, stack_request
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.model.parts.catalogue import Switch

@@ -11,7 +11,7 @@ from typing import Any
 from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.chassis import bay_kind_of
 from wizard.engine.network.card_selection import CablingPlanner, CardSetCache
-from wizard.engine.network.switching import SwitchPlanner
+from wizard.engine.network.switch_selection import SwitchPlanner
 from wizard.engine.part_search.dominance import drop_dominated_parts
 from wizard.engine.part_search.platforms import PlatformFilter, PlatformVariant, platform_variants
 from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, Drive, Part, Platform
