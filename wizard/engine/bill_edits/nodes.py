@@ -14,7 +14,7 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.fitting_products import with_fitting_options
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
-from wizard.engine.network.layout import POINT_TO_POINT
+from wizard.engine.network.installed_networks import POINT_TO_POINT
 from wizard.engine.part_search.tie_breaker import with_quorum_host
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.requests import requests_of

@@ -11,7 +11,7 @@ from wizard.engine.cluster.network import ClusterNetwork, PortClass
 from wizard.engine.cluster.resolved import NodeKind, ResolvedCluster
 from wizard.engine.cluster.shape import NetworkNeed, Shape, StorageKind
 from wizard.engine.compute.node_capacity import node_capacity
-from wizard.engine.network.layout import resolve_network, with_installed_links
+from wizard.engine.network.installed_networks import resolve_network, with_installed_links
 from wizard.engine.network.port_speeds import with_ceph_port_speed
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, networks

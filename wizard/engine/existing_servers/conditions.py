@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from wizard.engine.cluster.shape import Fabric, StorageKind
-from wizard.engine.network.layout import NODE_STORAGE_NETWORKS, min_storage_gbps
+from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.upgrade_search.plan import ExtensionPlan

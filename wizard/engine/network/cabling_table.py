@@ -14,7 +14,7 @@ from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.engine.network.card_selection import PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
-from wizard.engine.network.layout import POINT_TO_POINT, machine_links, planned_lan_gbps
+from wizard.engine.network.installed_networks import POINT_TO_POINT, machine_links, planned_lan_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.networks import tie_breaker_networks
 from wizard.engine.topologies.site_pairs import backup_location, qdevice_location, witness_location

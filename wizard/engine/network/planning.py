@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
-from wizard.engine.network.layout import POINT_TO_POINT
+from wizard.engine.network.installed_networks import POINT_TO_POINT
 from wizard.engine.network.port_speeds import CEPH_NETWORK, planned_ceph_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.networks import production_network

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape
-from wizard.engine.network.layout import NODE_STORAGE_NETWORKS
+from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS
 from wizard.engine.requirements.context import Context
 from wizard.model.parts.catalogue import Switch
 
