@@ -46,7 +46,7 @@ from wizard.engine.licences.items import PlannedLicences, plan_licences, record_
 from wizard.engine.network.cabling_table import CablingTable, auxiliary_cable_runs, cluster_cable_runs, number_runs
 from wizard.engine.network.card_selection import redundancy_scheme
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
-from wizard.engine.network.links import diagram_links
+from wizard.engine.network.diagram_links import diagram_links
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.speed_reasons import speed_reason
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
