@@ -5,7 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.support.engine.capacity_layouts import RULES, evaluate_formula
-from wizard.engine.capacity import external, lvm
+from wizard.engine.capacity import external
+from wizard.engine.capacity import lvm_raid as lvm
 
 GIB = 2**30
 TB = 10**12

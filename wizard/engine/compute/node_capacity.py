@@ -6,7 +6,8 @@ from collections import Counter
 from typing import NamedTuple
 
 from wizard.engine.calculation.formula import BoundFormula
-from wizard.engine.capacity import lvm, zfs
+from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import zfs
 from wizard.engine.cluster.resolved import Resources
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads

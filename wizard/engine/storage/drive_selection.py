@@ -8,7 +8,8 @@ from fractions import Fraction
 from functools import lru_cache, partial
 
 from wizard.engine.calculation.formula import Formula
-from wizard.engine.capacity import ceph, lvm, zfs
+from wizard.engine.capacity import ceph, zfs
+from wizard.engine.capacity import lvm_raid as lvm
 from wizard.engine.capacity.shared_drives import mixed_capacity
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.chassis import BayKind, bay_kind_of

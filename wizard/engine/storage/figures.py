@@ -10,7 +10,8 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.capacity import external, lvm, zfs
+from wizard.engine.capacity import external, zfs
+from wizard.engine.capacity import lvm_raid as lvm
 from wizard.engine.cluster.resolved import ClusterPool, PoolMember, ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.cores import osd_kind

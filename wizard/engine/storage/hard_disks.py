@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.capacity import lvm, zfs
+from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import zfs
 from wizard.engine.cluster.resolved import ClusterPool
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.requirements.context import Context

@@ -6,7 +6,7 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
-from wizard.engine.capacity import lvm
+from wizard.engine.capacity import lvm_raid as lvm
 from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context

@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any
 
-from wizard.engine.capacity import lvm
+from wizard.engine.capacity import lvm_raid as lvm
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import chassis_limits, occupied_bays, used_slots
 from wizard.engine.compute.node_capacity import local_pool_size
