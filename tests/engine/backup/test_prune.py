@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from tests.support.measured import load_measurements
-from wizard.engine.backup.prune import daily_backup_gaps, prune_backups, simulate_history
+from wizard.engine.backup.retention import daily_backup_gaps, prune_backups, simulate_history
 from wizard.model.inputs.project import Keep
 
 

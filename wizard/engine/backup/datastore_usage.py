@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
-from wizard.engine.backup.prune import daily_backup_gaps
+from wizard.engine.backup.retention import daily_backup_gaps
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
