@@ -12,8 +12,8 @@ from wizard.engine.availability.site_recovery import check_site_targets, missed_
 from wizard.engine.backup.copy_rule import check_backup_room
 from wizard.engine.backup.design import backup_link_gbps, build_backup_design
 from wizard.engine.backup.findings import check_backup
-from wizard.engine.backup.outside import OutsideBackupPlan, plan_outside_backup
 from wizard.engine.backup.planning import restore_source
+from wizard.engine.backup.without_server import OutsideBackupPlan, plan_outside_backup
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
 from wizard.engine.bill.items import auxiliary_items, cluster_items
 from wizard.engine.bill.lines import build_bill, renumber_lines, retained_server_lines
