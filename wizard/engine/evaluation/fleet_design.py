@@ -7,7 +7,7 @@ from dataclasses import fields, replace
 from fractions import Fraction
 from typing import NamedTuple, TypeVar, cast
 
-from wizard.engine.backup.design import backup_link_gbps, build_backup_design
+from wizard.engine.backup.figures import backup_link_gbps, build_backup_design
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_plan import BackupPlan

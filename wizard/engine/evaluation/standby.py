@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from wizard.engine.availability.site_recovery import SITE_RPO_KEY, SITE_RPO_TITLE, SITE_RTO_KEY, SITE_RTO_TITLE
-from wizard.engine.backup.design import backup_link_gbps, restore_duration
+from wizard.engine.backup.figures import backup_link_gbps, restore_duration
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.design import as_blockers
