@@ -14,7 +14,7 @@ from wizard.engine.backup.datastore import required_special_bytes
 from wizard.engine.backup.media import cartridges_per_set, choose_backup_media
 from wizard.engine.backup.offsite import build_offsite_copy, link_data_shares, offsite_link_mbps
 from wizard.engine.backup.planning import plan_backup
-from wizard.engine.backup.server import backup_server_cores, cheapest_backup_server
+from wizard.engine.backup.server_selection import backup_server_cores, cheapest_backup_server
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.design_standard import enforced_limits

@@ -8,7 +8,7 @@ from wizard.engine.backup.datastore import datastore_of, required_pool_bytes, re
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.planning import required_hosted_units, stored_backups
 from wizard.engine.backup.schedule import planned_interval
-from wizard.engine.backup.server import backup_server_memory
+from wizard.engine.backup.server_selection import backup_server_memory
 from wizard.engine.cluster.backup_plan import copied_bytes
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays

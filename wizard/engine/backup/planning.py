@@ -16,7 +16,7 @@ from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.restore import required_restore_rate, restore_rate_rule
 from wizard.engine.backup.schedule import planned_interval
-from wizard.engine.backup.server import (
+from wizard.engine.backup.server_selection import (
     cheapest_backup_server,
     closest_pinned_server,
     lan_card_gbps,

@@ -14,7 +14,7 @@ from wizard.engine.backup.datastore import required_pool_bytes
 from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups
-from wizard.engine.backup.server import backup_server_cores, backup_server_memory
+from wizard.engine.backup.server_selection import backup_server_cores, backup_server_memory
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_storage import BackupMedia

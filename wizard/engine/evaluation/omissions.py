@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from wizard.engine.backup.server import cheapest_backup_server, lan_card_gbps
+from wizard.engine.backup.server_selection import cheapest_backup_server, lan_card_gbps
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.part_search.search_cache import SearchCache

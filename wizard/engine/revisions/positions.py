@@ -14,7 +14,7 @@ from pydantic import ValidationError
 
 from wizard.engine.backup.datastore import datastore_layouts, datastore_of
 from wizard.engine.backup.planning import resolve_backup, separate_networks
-from wizard.engine.backup.server import backup_server_shape
+from wizard.engine.backup.server_selection import backup_server_shape
 from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.cluster.network import PortClass

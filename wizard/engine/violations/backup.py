@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.planning import required_hosted_units
-from wizard.engine.backup.server import backup_server_memory
+from wizard.engine.backup.server_selection import backup_server_memory
 from wizard.engine.cluster.backup_plan import BackupPlan, BackupServer
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
