@@ -10,7 +10,7 @@ from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.design_standard import enforced_limits
-from wizard.engine.topologies.limits import missed_node_limits
+from wizard.engine.topologies.node_counts import missed_node_limits
 
 
 @pytest.mark.slow

@@ -16,7 +16,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, enforced_limits, lowered_level, standard_limits
 from wizard.engine.storage.arrays import has_preview_snapshots, missed_array_limits
 from wizard.engine.storage.bays_and_boot_drives import missed_drive_sizes
-from wizard.engine.topologies.limits import missed_node_limits
+from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.violations.assembly import part_text
 from wizard.model.inputs.standard import (
     NOTHING_LOWERED,

@@ -19,7 +19,7 @@ from wizard.engine.requirements.design_standard import (
     standard_limits,
 )
 from wizard.engine.storage.node_pools import is_allowed_by_pins
-from wizard.engine.topologies.limits import missed_node_limits
+from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.model.inputs.standard import STANDARD_RULES, DesignStandard, StandardRule
 
 _OTHER_RULES: tuple[StandardRule, ...] = ("subscription", "restore", "zfs")

@@ -31,7 +31,7 @@ from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, Limits
 from wizard.engine.search.node_reasons import describe_node_count
 from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
-from wizard.engine.topologies.limits import missed_node_limits
+from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
 from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.spec import TopologySpec

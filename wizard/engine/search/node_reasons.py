@@ -10,7 +10,7 @@ from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import Demand
-from wizard.engine.topologies.limits import missed_node_limits
+from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.results.design_reasons import DesignReason, ReasonCause
