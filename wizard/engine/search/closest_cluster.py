@@ -23,8 +23,8 @@ from wizard.engine.search.closest_candidate import find_closest_candidate, for_l
 from wizard.engine.storage.arrays import PopulatedArray, attach_external_storage, cheapest_arrays
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.racks import distribute_over_racks
-from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.spec import TopologySpec, across_rooms, planned_rooms
+from wizard.engine.topologies.zfs_clusters import assumed_rpo_reason
 from wizard.model.parts.catalogue import Switch
 from wizard.model.parts.configuration import MAX_NODES, ClusterConfiguration, Switches, allows_node_count
 from wizard.model.parts.topology import Topology

@@ -33,8 +33,8 @@ from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
 from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks, rack_loss_reason
-from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.spec import TopologySpec
+from wizard.engine.topologies.zfs_clusters import assumed_rpo_reason
 from wizard.model.parts.catalogue import Array
 from wizard.model.results.design_reasons import DesignReason
 from wizard.model.results.findings import Reason

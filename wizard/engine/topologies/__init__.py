@@ -5,13 +5,13 @@ One module per family. ``TOPOLOGY_SPECS`` is the registry: to add a topology, wr
 """
 
 from wizard.engine.topologies.ceph import HCI, MESH
-from wizard.engine.topologies.replicated import CLUSTER as CLUSTER_REPLICATED
-from wizard.engine.topologies.replicated import TWO_NODES as TWO_NODES_REPLICATED
 from wizard.engine.topologies.shared import CLUSTER as CLUSTER_SHARED
 from wizard.engine.topologies.shared import TWO_NODES as TWO_NODES_SHARED
 from wizard.engine.topologies.single import SINGLE_DISK, SINGLE_EXTERNAL, SINGLE_RAID, SINGLE_ZFS
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.engine.topologies.stretch import STRETCH
+from wizard.engine.topologies.zfs_clusters import CLUSTER as CLUSTER_REPLICATED
+from wizard.engine.topologies.zfs_clusters import TWO_NODES as TWO_NODES_REPLICATED
 
 TOPOLOGY_SPECS: tuple[TopologySpec, ...] = (
     SINGLE_DISK,

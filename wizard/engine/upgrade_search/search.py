@@ -23,9 +23,9 @@ from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.racks import distribute_over_racks
-from wizard.engine.topologies.replicated import assumed_rpo_reason
 from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import TopologySpec
+from wizard.engine.topologies.zfs_clusters import assumed_rpo_reason
 from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
 from wizard.engine.upgrade_search.drives import drive_upgrades, is_unconfigured, keeps_storage_headroom
 from wizard.engine.upgrade_search.inventory import group_of_server, with_disk_mirrors, without_incomplete_disk_pool
