@@ -15,7 +15,7 @@ from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.storage import node_pools as storage
 from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.topologies import TOPOLOGY_SPECS
-from wizard.engine.topologies.replication import replication_interval_minutes, transfer_minutes
+from wizard.engine.topologies.zfs_replication import replication_interval_minutes, transfer_minutes
 from wizard.model.parts.topology import Topology
 
 SPECS_BY_TOPOLOGY = {spec.id: spec for spec in TOPOLOGY_SPECS}

@@ -10,13 +10,13 @@ from wizard.engine.availability.site_recovery import with_automatic_failover
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.replication import replication_interval_minutes, replication_transfer
 from wizard.engine.topologies.restart import (
     GUEST_STARTS_FORMULA,
     guest_start_inputs,
     ha_restart_minutes,
     restart_minutes,
 )
+from wizard.engine.topologies.zfs_replication import replication_interval_minutes, replication_transfer
 from wizard.model.results.design import Recovery, RecoveryPart
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text

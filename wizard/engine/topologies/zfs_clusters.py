@@ -6,12 +6,6 @@ from wizard.engine.cluster.shape import Fabric, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
 from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
-from wizard.engine.topologies.replication import (
-    min_data_loss_minutes,
-    replication_interval_minutes,
-    replication_rpo,
-    transfer_minutes,
-)
 from wizard.engine.topologies.requirements import (
     check_failover_time,
     check_node_failures,
@@ -21,6 +15,12 @@ from wizard.engine.topologies.requirements import (
 )
 from wizard.engine.topologies.rooms import site_exclusions
 from wizard.engine.topologies.spec import TopologySpec, planned_rooms
+from wizard.engine.topologies.zfs_replication import (
+    min_data_loss_minutes,
+    replication_interval_minutes,
+    replication_rpo,
+    transfer_minutes,
+)
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, Topology
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
