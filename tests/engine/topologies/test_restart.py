@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
-from wizard.engine.topologies.restart import ha_restart_minutes, min_ha_restart_minutes
+from wizard.engine.topologies.restart_time import ha_restart_minutes, min_ha_restart_minutes
 from wizard.model.parts.topology import Topology
 
 

@@ -10,7 +10,7 @@ from wizard.engine.availability.site_recovery import with_automatic_failover
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.restart import (
+from wizard.engine.topologies.restart_time import (
     GUEST_STARTS_FORMULA,
     guest_start_inputs,
     ha_restart_minutes,

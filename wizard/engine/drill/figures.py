@@ -11,7 +11,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import pool_fill, recovery_time
-from wizard.engine.topologies.restart import GUEST_STARTS_FORMULA, start_duration
+from wizard.engine.topologies.restart_time import GUEST_STARTS_FORMULA, start_duration
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div, percent_to_share
 

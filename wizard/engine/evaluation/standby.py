@@ -26,7 +26,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.storage.performance import restore_write_rate
-from wizard.engine.topologies.restart import start_duration
+from wizard.engine.topologies.restart_time import start_duration
 from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.standby import (

@@ -14,7 +14,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage.ceph_rebuild import rebuild_time_reason
 from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.storage.node_pools import find_storage_options, required_storage_bytes
-from wizard.engine.topologies.restart import restart_minutes
+from wizard.engine.topologies.restart_time import restart_minutes
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text, VmNames
 from wizard.model.values.units import ceil_exact, floor_exact

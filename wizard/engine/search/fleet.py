@@ -36,7 +36,7 @@ from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, siz
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.propose import propose_cluster
 from wizard.engine.search.topology_reasons import with_cluster_reasons
-from wizard.engine.topologies.restart import start_duration
+from wizard.engine.topologies.restart_time import start_duration
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.standby import REPLICATION_LABELS, ReplicationMethod
 from wizard.model.parts.topology import Topology

@@ -7,7 +7,7 @@ from fractions import Fraction
 from wizard.engine.capacity import external
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import reserve_on_disks
-from wizard.engine.topologies.restart import min_ha_restart_minutes, start_duration
+from wizard.engine.topologies.restart_time import min_ha_restart_minutes, start_duration
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Reason
