@@ -12,7 +12,8 @@ import pytest
 from tests.support.engine.designs import topology_result
 from tests.support.engine.projects import group
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.topologies import ceph, requirements, rooms, stretch
+from wizard.engine.topologies import ceph, rooms, stretch
+from wizard.engine.topologies import preconditions as requirements
 from wizard.engine.topologies import zfs_clusters as replicated
 
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]

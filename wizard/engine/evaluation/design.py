@@ -56,8 +56,8 @@ from wizard.engine.storage.figures import build_storage_figures, build_storage_s
 from wizard.engine.storage.findings import check_backup_trays
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.networks import REDUNDANCY_TEXTS
+from wizard.engine.topologies.preconditions import collect_reasons
 from wizard.engine.topologies.quorum import calculate_quorum
-from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.cluster import violations
 from wizard.engine.violations.network import quorum_cable_violations

@@ -15,8 +15,8 @@ from wizard.engine.network.installed_networks import resolve_network, with_insta
 from wizard.engine.network.port_speeds import with_ceph_port_speed
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, networks
+from wizard.engine.topologies.preconditions import best_existing_storage
 from wizard.engine.topologies.racks import distribute_over_racks
-from wizard.engine.topologies.requirements import best_existing_storage
 from wizard.engine.topologies.spec import across_rooms
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.parts.configuration import ClusterConfiguration

@@ -18,7 +18,7 @@ from wizard.engine.storage.node_pools import (
     required_storage_bytes,
 )
 from wizard.engine.topologies import erasure
-from wizard.engine.topologies.requirements import collect_reasons
+from wizard.engine.topologies.preconditions import collect_reasons
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.labels.pin_table import describe_pinned_properties
 from wizard.model.parts.catalogue import Cpu, Drive, Platform

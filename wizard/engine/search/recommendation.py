@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.search.ranking import unexplained_deviations
-from wizard.engine.topologies.requirements import UNUSED_STORAGE_KEY
+from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
 from wizard.model.inputs.standard import STANDARD_RULE_LABELS, STANDARD_RULES
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_labels, join_texts
 from wizard.model.parts.topology import Topology

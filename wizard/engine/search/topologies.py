@@ -12,7 +12,7 @@ from wizard.engine.requirements.sites import joinable_rooms, with_joined_rooms
 from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
-from wizard.engine.topologies.requirements import check_single_site
+from wizard.engine.topologies.preconditions import check_single_site
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology

@@ -15,7 +15,7 @@ from wizard.engine.requirements.design_standard import Limits
 from wizard.engine.storage.drive_selection import DrivePool, PoolRequest, raid_pools
 from wizard.engine.storage.node_pools import context_for_medium, demand_by_medium
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.requirements import best_existing_storage, collect_reasons, unused_storage_reason
+from wizard.engine.topologies.preconditions import best_existing_storage, collect_reasons, unused_storage_reason
 from wizard.model.parts.catalogue import Array
 from wizard.model.parts.configuration import Arrays, StorageArray
 from wizard.model.parts.node_group import StorageMedium

@@ -24,7 +24,7 @@ from wizard.engine.storage.hard_disks import check_hard_disk_pool
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import coded_share_on, pool_contexts
 from wizard.engine.storage.zfs_figures import TOO_FEW_DRIVES, record_raw_bytes, zfs_figures
-from wizard.engine.topologies.requirements import existing_capacity
+from wizard.engine.topologies.preconditions import existing_capacity
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Array, BootDevice, Drive
 from wizard.model.parts.configuration import StorageArray

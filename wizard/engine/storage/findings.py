@@ -18,7 +18,7 @@ from wizard.engine.requirements.usage_sizing import allocated_disk_bytes
 from wizard.engine.storage.bays_and_boot_drives import count_sata_drives
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_contexts
-from wizard.engine.topologies.requirements import (
+from wizard.engine.topologies.preconditions import (
     UNUSED_STORAGE_KEY,
     best_existing_storage,
     missed_fill_limit,

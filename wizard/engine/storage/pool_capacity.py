@@ -15,7 +15,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import NOTHING_CODED, CodedShare
 from wizard.engine.requirements.horizon import Demand
 from wizard.engine.storage.node_pools import context_for_medium, demand_by_medium, replica_factor
-from wizard.engine.topologies.requirements import existing_usable_bytes
+from wizard.engine.topologies.preconditions import existing_usable_bytes
 from wizard.model.parts.erasure import Chunks
 from wizard.model.parts.node_group import PoolLayout, StorageMedium
 from wizard.model.results.layout import CephCapacity, CephHost, CephLayout, ErasurePool, ReplicatedPool

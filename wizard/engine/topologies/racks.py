@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.requirements import best_existing_storage
+from wizard.engine.topologies.preconditions import best_existing_storage
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.requirements import best_existing_storage, check_single_site, collect_reasons
+from wizard.engine.topologies.preconditions import best_existing_storage, check_single_site, collect_reasons
 from wizard.engine.topologies.site_pairs import data_site_pairs, slowest_site_gbps
 from wizard.engine.topologies.spec import planned_rooms
 from wizard.model.parts.topology import Topology

@@ -5,7 +5,7 @@ from __future__ import annotations
 from wizard.engine.cluster.shape import Fabric, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.requirements import (
+from wizard.engine.topologies.preconditions import (
     check_failover_time,
     check_node_limit,
     check_single_site,

@@ -5,14 +5,14 @@ from __future__ import annotations
 from wizard.engine.cluster.shape import Fabric, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies import networks
-from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
-from wizard.engine.topologies.requirements import (
+from wizard.engine.topologies.preconditions import (
     check_failover_time,
     check_node_failures,
     check_node_limit,
     check_single_site,
     collect_reasons,
 )
+from wizard.engine.topologies.quorum import min_cluster_nodes, needs_qdevice
 from wizard.engine.topologies.rooms import site_exclusions
 from wizard.engine.topologies.spec import TopologySpec, planned_rooms
 from wizard.engine.topologies.zfs_replication import (

@@ -22,8 +22,8 @@ from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, NO_LIMITS
 from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
+from wizard.engine.topologies.preconditions import collect_reasons
 from wizard.engine.topologies.racks import distribute_over_racks
-from wizard.engine.topologies.requirements import collect_reasons
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.engine.topologies.zfs_clusters import assumed_rpo_reason
 from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system

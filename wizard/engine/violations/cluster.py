@@ -15,8 +15,8 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage import ceph_rebuild as rebuild
 from wizard.engine.storage.figures import drive_groups
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
+from wizard.engine.topologies.preconditions import check_drive_failures, collect_reasons
 from wizard.engine.topologies.racks import rack_loss_reason
-from wizard.engine.topologies.requirements import check_drive_failures, collect_reasons
 from wizard.engine.topologies.spec import planned_rooms
 from wizard.engine.violations.assembly import array_violations, assembly_violations
 from wizard.engine.violations.capacity import capacity_violations

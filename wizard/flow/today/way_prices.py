@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 
-from wizard.engine.topologies.requirements import UNUSED_STORAGE_KEY
+from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offers import make_offer
