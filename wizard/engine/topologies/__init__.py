@@ -7,7 +7,7 @@ One module per family. ``TOPOLOGY_SPECS`` is the registry: to add a topology, wr
 from wizard.engine.topologies.ceph import HCI, MESH
 from wizard.engine.topologies.shared_storage import CLUSTER as CLUSTER_SHARED
 from wizard.engine.topologies.shared_storage import TWO_NODES as TWO_NODES_SHARED
-from wizard.engine.topologies.single import SINGLE_DISK, SINGLE_EXTERNAL, SINGLE_RAID, SINGLE_ZFS
+from wizard.engine.topologies.single_node import SINGLE_DISK, SINGLE_EXTERNAL, SINGLE_RAID, SINGLE_ZFS
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.engine.topologies.stretch import STRETCH
 from wizard.engine.topologies.zfs_clusters import CLUSTER as CLUSTER_REPLICATED
