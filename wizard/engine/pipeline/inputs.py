@@ -10,12 +10,12 @@ from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.search.priced_parts import unpriced_part_ids
 from wizard.engine.search.proposal import Proposer
 from wizard.engine.search.ranking import (
     TotalPriceFunction,
     design_net_total,
 )
+from wizard.engine.search.vendor_parts import unpriced_part_ids
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED
 from wizard.model.parts.catalogue import Catalogue

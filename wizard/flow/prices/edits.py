@@ -9,7 +9,7 @@ from decimal import Decimal
 from itertools import count
 from typing import Any, Final
 
-from wizard.engine.search.priced_parts import superseded_part_ids
+from wizard.engine.search.vendor_parts import superseded_part_ids
 from wizard.flow.prices.articles import with_part_fields
 from wizard.flow.prices.currencies import has_bundled_price
 from wizard.flow.prices.lists import with_part_price
