@@ -14,13 +14,13 @@ from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.search.contenders import SizingResult, size_topologies
+from wizard.engine.search.exchange_rates import exclusion_for_rate
 from wizard.engine.search.missing_parts import MissingParts, describe_missing_prices, describe_requirement
 from wizard.engine.search.ranking import (
     TotalPriceFunction,
     apply_budget,
     rank_designs,
 )
-from wizard.engine.search.rates import exclusion_for_rate
 from wizard.engine.search.recommendation import explain_ranking, explain_unused_storage, recommend_topology
 from wizard.engine.search.witness_hint import append_witness_hint
 from wizard.model.labels.names import join_texts
