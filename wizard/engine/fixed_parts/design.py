@@ -16,9 +16,9 @@ from wizard.engine.hardware_changes.network import with_backup_of
 from wizard.engine.hardware_changes.switches import with_fixed_switches, with_planned_switches
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.requests import ClusterRequest
-from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.standby_replication import size_layout
 from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.parts.configuration import Configuration

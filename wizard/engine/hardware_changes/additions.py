@@ -25,8 +25,8 @@ from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.search.fleet import plan_standby_backup
 from wizard.engine.search.project_search import ProjectSearch, connected_backup
+from wizard.engine.search.standby_replication import plan_standby_backup
 from wizard.engine.violations.backup import backup_violations
 from wizard.engine.violations.cluster import violations
 from wizard.model.parts.configuration import Configuration, storage_family

@@ -12,7 +12,7 @@ one cluster, or of several identical branches. ``size_clusters`` in ``layout.py`
 requests:
 
 - ``topologies.py``: each topology as one cluster, a fleet with joined rooms, a fleet of separate sites.
-- ``fleet.py``: the replication method, which narrows the topologies at both ends.
+- ``standby_replication.py``: the replication method, which narrows the topologies at both ends.
 - ``unmet_pins.py``: pins that nothing fits, following the design without them.
 - ``fixed_parts/design.py``: the servers that are fixed, kept or sent.
 - ``existing_servers/verdict.py``: the owned servers of each site, and the way to extend them.

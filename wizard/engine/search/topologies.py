@@ -9,9 +9,9 @@ from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.sites import joinable_rooms, with_joined_rooms
-from wizard.engine.search.fleet import size_layout
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.standby_replication import size_layout
 from wizard.engine.topologies.preconditions import check_single_site
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.topology import Topology

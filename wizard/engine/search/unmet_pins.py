@@ -14,9 +14,9 @@ from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.design import as_blockers
 from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.closest_cluster import shortfall_rank
-from wizard.engine.search.fleet import ALL_METHODS, size_layout
 from wizard.engine.search.layout import Layout, SizedLayout
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.standby_replication import ALL_METHODS, size_layout
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts, has_site_failover
 from wizard.model.inputs.pins import HARDWARE_PINS, NODE_PINS, PORT_PINS, SIZE_PINS
 from wizard.model.parts.topology import Topology
