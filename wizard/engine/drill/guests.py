@@ -19,7 +19,7 @@ from wizard.engine.compute.restart.vms import Vm, list_vms
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.gpu.quotas import GpuQuota, quotas_of
 from wizard.engine.requirements.guests import summarise_guests
-from wizard.engine.requirements.media import classify_by_medium
+from wizard.engine.requirements.storage_media import classify_by_medium
 from wizard.model.inputs.workload import GpuNeed, GuestGroup
 from wizard.model.parts.node_group import STORAGE_MEDIA, StorageMedium
 

@@ -9,8 +9,8 @@ from fractions import Fraction
 from typing import Literal
 
 from wizard.engine.requirements.guests import GuestSummary, summarise_guests
-from wizard.engine.requirements.media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.engine.requirements.size_doubts import NO_SIZE_DOUBTS, SizeDoubts
+from wizard.engine.requirements.storage_media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.model.inputs.licence_moves import LicensedToday
 from wizard.model.inputs.licences import Licences
 from wizard.model.inputs.pins import BACKUP_PINS, Pins

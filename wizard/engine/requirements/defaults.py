@@ -11,9 +11,9 @@ from wizard.engine.requirements.cpu_load import groups_with_host_load
 from wizard.engine.requirements.design_standard import assumed_subscription
 from wizard.engine.requirements.existing_availability import availability_from_existing
 from wizard.engine.requirements.guests import GuestSummary, summarise_guests
-from wizard.engine.requirements.media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.engine.requirements.sites import overall_topology, resolve_sites, stated_rpo
 from wizard.engine.requirements.size_doubts import find_size_doubts
+from wizard.engine.requirements.storage_media import GuestsByMedium, average_write_share, classify_by_medium
 from wizard.engine.requirements.usage_sizing import describe_usage_sizing, has_usage, size_by_usage
 from wizard.model.inputs.licence_moves import licensed_today
 from wizard.model.inputs.mail_gateways import mail_gateway_groups

@@ -15,8 +15,8 @@ from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cpu_load import CoreSpeed, plan_cores
 from wizard.engine.requirements.erasure import ALL_CODED, NOTHING_CODED, CodedShare, coded_groups, coded_share
 from wizard.engine.requirements.guests import GuestSummary, IdenticalGuests, LicensedGuests
-from wizard.engine.requirements.media import average_write_share
 from wizard.engine.requirements.qemu_memory import memory_overhead, record_memory_overhead
+from wizard.engine.requirements.storage_media import average_write_share
 from wizard.model.inputs.workload import GpuNeed, GuestGroup
 from wizard.model.results.assessment import DemandSummary, LargestGuest
 from wizard.model.values.calculation import traced_input

@@ -12,8 +12,8 @@ from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import find_bay_shortage, occupied_bays
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import coded_groups
-from wizard.engine.requirements.media import groups_with_open_medium
 from wizard.engine.requirements.shared_arrays import holds_data
+from wizard.engine.requirements.storage_media import groups_with_open_medium
 from wizard.engine.requirements.usage_sizing import allocated_disk_bytes
 from wizard.engine.storage.bays_and_boot_drives import count_sata_drives
 from wizard.engine.storage.performance import planned_iops

@@ -23,7 +23,7 @@ from wizard.engine.hardware_changes.additions import (
 )
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.guests import summarise_guests
-from wizard.engine.requirements.media import groups_with_open_medium
+from wizard.engine.requirements.storage_media import groups_with_open_medium
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios.backup_choices import BACKUP_ROW, OFFLINE_ROW, OFFSITE_ROW
 from wizard.flow.scenarios.failure_levels import LEVEL_PURCHASES
