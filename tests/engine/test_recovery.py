@@ -7,7 +7,7 @@ from tests.support.engine.designs import design_for
 from tests.support.engine.projects import group, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
 from wizard.engine.assess import assess
-from wizard.engine.availability import recovery
+from wizard.engine.availability import node_recovery as recovery
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Verdict
 

@@ -9,7 +9,7 @@ from fractions import Fraction
 from itertools import chain, product
 from typing import NamedTuple
 
-from wizard.engine.availability.recovery import RestoreSource
+from wizard.engine.availability.node_recovery import RestoreSource
 from wizard.engine.backup.datastore import chunk_rate_rule, datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import choose_backup_media

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import NamedTuple
 
-from wizard.engine.availability.recovery import compute_recovery, rto_violation
+from wizard.engine.availability.node_recovery import compute_recovery, rto_violation
 from wizard.engine.availability.site_recovery import check_site_targets, missed_site_requirements, with_offsite_backup
 from wizard.engine.backup.copy_rule import check_backup_room
 from wizard.engine.backup.figures import backup_link_gbps, build_backup_design

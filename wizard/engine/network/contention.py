@@ -20,7 +20,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import BITS_PER_BYTE, GB, Exact
 
 if TYPE_CHECKING:
-    from wizard.engine.availability.recovery import RestoreSource
+    from wizard.engine.availability.node_recovery import RestoreSource
 
 STREAM_LOAD_FORMULA = "min(gbps * link_share, min(rate, drives * chunks) * bits / giga)"
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from wizard.engine.availability.recovery import meets_rto
+from wizard.engine.availability.node_recovery import meets_rto
 from wizard.engine.backup.planning import with_separate_networks
 from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
 from wizard.engine.cluster.shape import Shape, StorageKind

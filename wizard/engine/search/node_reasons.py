@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from wizard.engine.availability.recovery import meets_rto
+from wizard.engine.availability.node_recovery import meets_rto
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.part_search.cheapest import SearchResult

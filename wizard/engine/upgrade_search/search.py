@@ -8,7 +8,7 @@ from functools import cached_property
 from itertools import islice, product
 
 from wizard.checkpoint import checkpoint
-from wizard.engine.availability.recovery import meets_rto
+from wizard.engine.availability.node_recovery import meets_rto
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
 from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.cluster.shape import Shape, StorageKind
