@@ -41,7 +41,9 @@ from wizard.flow.offer.remedy_options import check_remedy_options
 from wizard.flow.offer.revision_labels import is_renewable, revision_letter, with_next_revision
 from wizard.flow.offer.sent_prices import with_sent_prices
 from wizard.flow.offer.services import with_current_services
-from wizard.flow.offer.sums import (
+from wizard.flow.offer.survey_remarks import check_survey_answers
+from wizard.flow.offer.tax_question import check_tax
+from wizard.flow.offer.totals import (
     NetSums,
     build_bill_groups,
     build_vat_lines,
@@ -51,8 +53,6 @@ from wizard.flow.offer.sums import (
     sums_by_rate,
     total_vat,
 )
-from wizard.flow.offer.survey_remarks import check_survey_answers
-from wizard.flow.offer.tax_question import check_tax
 from wizard.flow.project.stored_hardware import offered_hardware
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OfferTerms, Particulars
 from wizard.model.inputs.project import Project, Revision

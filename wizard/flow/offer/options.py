@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from wizard.flow.offer.sums import NetSums
+from wizard.flow.offer.totals import NetSums
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.money import ZERO, to_cents
