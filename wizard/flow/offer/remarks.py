@@ -8,13 +8,13 @@ from datetime import date
 from functools import cache
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.flow.offer.articles import (
+from wizard.flow.offer.lines import PricedLine
+from wizard.flow.offer.order_checks import (
     check_configured_servers,
     check_orderability,
     check_repeated_accessories,
     check_warranties,
 )
-from wizard.flow.offer.lines import PricedLine
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.bill import BillLine

@@ -10,7 +10,6 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
-from wizard.flow.offer.articles import missing_order_details
 from wizard.flow.offer.grid import (
     all_rows,
     confirm_shown_prices,
@@ -21,6 +20,7 @@ from wizard.flow.offer.grid import (
     servers_without_warranty,
 )
 from wizard.flow.offer.open_questions import with_licence_answer
+from wizard.flow.offer.order_checks import missing_order_details
 from wizard.flow.offer.positions import change_terms
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offer.tax_question import check_tax, tax_choices
