@@ -9,7 +9,7 @@ from tests.support.deals import Deal, deal_of, machines, own_price_sizer
 from tests.support.features import SIZER
 from tests.support.flow.sent_examples import RELEASES
 from wizard.flow.offer.grid import grid_rows
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.project.site_layout import with_site_layout
 from wizard.flow.results.options import select_unnamed
 from wizard.model.values.faults import InputFault

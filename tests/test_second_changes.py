@@ -10,7 +10,7 @@ from tests.support.deals import SIZER, Deal, deal_of
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, items_in
 from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.configurator.part_summary import describe_hardware_changes
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.project.answers import remove_sites
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.options import keep_option, select_option

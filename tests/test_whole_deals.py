@@ -13,7 +13,7 @@ from tests.support.property_runs import example_count
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, items_in
 from wizard.flow.configurator.hardware_edits import is_hardware_line
 from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.target_price import with_target_price
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import rename_site

@@ -14,7 +14,7 @@ from tests.support.days import DAY
 from tests.support.features import project_data
 from tests.support.prices.labelled_rows import LABELLED
 from tests.support.prices.makers import many_rows, sizer_for
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 

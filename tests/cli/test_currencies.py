@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.features import project_with
 from tests.support.prices.makers import mixed_rows, write_list
 from wizard import cli
-from wizard.flow.offer.positions import add_position, change_terms
+from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.exchange import MissingRateFault
 from wizard.persistence.catalogues import read_catalogue

@@ -18,7 +18,7 @@ from tests.support.prices.costs import COST_ONLY, sizer_with_costs
 from wizard import cli
 from wizard.flow.export.branding import BrandingService
 from wizard.flow.offer.currency import change_currency
-from wizard.flow.offer.positions import add_position
+from wizard.flow.offer.position_edits import add_position
 from wizard.flow.offer.revision_labels import is_unchanged_since_sent
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.opening import open_project

@@ -45,7 +45,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.workbook.document import workbook
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.results.bill import BillLine

@@ -9,7 +9,7 @@ import pytest
 from tests.support.documents import sample
 from tests.support.documents.totals import offer_with_all_kinds
 from wizard.documents.line_layouts import LAYOUT_FIELDS, bundled_layouts, lines_csv
-from wizard.flow.offer.positions import add_position
+from wizard.flow.offer.position_edits import add_position
 from wizard.flow.offers import make_offer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH

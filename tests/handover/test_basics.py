@@ -11,7 +11,7 @@ from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answers

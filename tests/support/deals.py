@@ -13,7 +13,7 @@ from wizard.flow.configurator.keeping import after_commercial_edit, fit_to_budge
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.supplier_quote import propose_roles, with_quote

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project

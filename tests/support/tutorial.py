@@ -7,7 +7,7 @@ from tests.support.importers.imported_projects import draft_project
 from wizard.cli import main
 from wizard.flow.inventory.importing import read_inventory
 from wizard.flow.offer.open_questions import with_licence_answer
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.project.examples import sample_files
 from wizard.flow.scenarios.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick

@@ -12,7 +12,7 @@ from tests.support.tender.answers import PROJECT
 from tests.support.tender.bids import sizer_with_firm_prices
 from tests.support.tender.fitting import offer_of
 from wizard.cli import main
-from wizard.flow.offer.positions import change_edit, change_terms
+from wizard.flow.offer.position_edits import change_edit, change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.inputs.answers import with_answer

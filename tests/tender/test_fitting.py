@@ -13,7 +13,7 @@ from tests.support.tender.bids import sizer_with_firm_prices
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
 from wizard.cli import main
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project

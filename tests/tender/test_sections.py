@@ -17,7 +17,7 @@ from tests.support.tender.answers import PROJECT, proofs, read_rows
 from tests.support.tender.verdicts import verdict, verdicts
 from wizard.cli import main
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers

@@ -226,7 +226,7 @@ def test_list_without_a_criterion_class_blocks_the_release(tmp_path):
 
 def build_firm_price_bid(path, columns=None, tender=()):
     """Return a bid bundle based on firm prices."""
-    from wizard.flow.offer.positions import change_terms
+    from wizard.flow.offer.position_edits import change_terms
 
     project = change_terms(PROJECT, vendor="Bieter GmbH", binding_until=date(2027, 2, 28))
     project = project.model_copy(update={"tender": tender})

@@ -21,7 +21,7 @@ from tests.support.ui.fakes import Answers, services
 from tests.support.ui.person import Person
 from wizard import app, process
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.model.values.exchange import DEFAULTS_CURRENCY
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project

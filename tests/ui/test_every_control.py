@@ -14,7 +14,7 @@ from tests.support.importers.small_estate import estate
 from tests.support.ui.at_offer import EXAMPLE
 from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, shown_steps
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.answers import remove_sites
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import Text

@@ -25,7 +25,7 @@ from wizard.documents.pdf.page_numbers import chapter_pages
 from wizard.documents.workbook.document import price_sheet
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.remarks import group_remarks_by_reason
 from wizard.flow.quoting import regional
 from wizard.flow.results.drill import offer_with_drill_results

@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import Sizer

@@ -163,7 +163,7 @@ class TenderService:
             If there is no design to offer.
         """
         from wizard.documents.proofs.collect import collect_proofs
-        from wizard.flow.offer.positions import change_terms
+        from wizard.flow.offer.position_edits import change_terms
         from wizard.flow.offers import make_offer
         from wizard.flow.results.drill import offer_with_drill_results
         from wizard.tender.answers import propose_answers

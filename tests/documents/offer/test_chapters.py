@@ -14,7 +14,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer

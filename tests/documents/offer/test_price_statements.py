@@ -10,7 +10,7 @@ from tests.support.days import DAY
 from tests.support.deals import deal_of
 from tests.support.documents.reading import pdf_text
 from wizard.documents.pdf import pdf
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offers import make_offer
 from wizard.model.sales.example_prices import ExampleItems, describe_example_prices
 from wizard.model.values.text import ENGLISH

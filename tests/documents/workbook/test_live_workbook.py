@@ -16,7 +16,7 @@ from tests.support.documents.once import workbook
 from tests.support.documents.workbooks import D, EditedWorkbook, resolve_defined_name, round_to_cents
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.engine.calculation.formula import compile_formula
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment

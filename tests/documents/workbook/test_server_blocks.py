@@ -24,7 +24,7 @@ from wizard.documents.line_layouts import lines_csv
 from wizard.documents.offer.bill import block_title, section_title
 from wizard.documents.workbook.partner_template import fill_template
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.bill_sections import bill_sections

@@ -7,7 +7,7 @@ from tests.support.flow.configurator import EXAMPLES, after, editor, example, op
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, row_reasons
-from wizard.flow.offer.positions import change_edit
+from wizard.flow.offer.position_edits import change_edit
 from wizard.flow.project.answers import remove_sites
 from wizard.flow.project.stored_hardware import without_stored_hardware
 from wizard.flow.scenarios.topology_prices import topology_prices

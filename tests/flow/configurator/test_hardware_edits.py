@@ -20,7 +20,7 @@ from wizard.flow.configurator.hardware_edits import (
     mark_line_owned,
     parts_marked_owned,
 )
-from wizard.flow.offer.positions import add_spare, change_position, change_terms, remove_position, reset_position
+from wizard.flow.offer.position_edits import add_spare, change_position, change_terms, remove_position, reset_position
 from wizard.flow.offers import make_offer
 from wizard.flow.results.options import select_standard
 from wizard.flow.sizing import bundled_sizer

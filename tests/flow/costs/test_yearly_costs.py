@@ -15,7 +15,7 @@ from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import runway_end_date
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer

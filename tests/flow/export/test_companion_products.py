@@ -10,7 +10,7 @@ from tests.support.handover.designs import PROJECT_DATA, cached_plan, handover_f
 from wizard.documents.blocks import Heading, Paragraph, Table
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import change_position, change_terms
+from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH

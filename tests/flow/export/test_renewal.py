@@ -13,7 +13,7 @@ from tests.support.flow.revisions import (
 )
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.status import offer_state, with_revision_outcome
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH

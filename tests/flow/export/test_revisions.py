@@ -16,7 +16,7 @@ from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import (
     freeze_revision,
 )
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.answers import with_answers

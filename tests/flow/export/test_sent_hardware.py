@@ -24,7 +24,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.engine.revisions.positions import configuration_from_positions
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import change_position, change_terms, reset_position
+from wizard.flow.offer.position_edits import change_position, change_terms, reset_position
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer

@@ -19,7 +19,7 @@ from tests.support.property_runs import example_count
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import with_additions_of
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results

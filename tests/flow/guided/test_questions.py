@@ -30,7 +30,7 @@ from wizard.flow.guided.questions import (
 )
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
 from wizard.flow.inventory.from_totals import WorkloadTotals, estimate_guest_count, with_totals
-from wizard.flow.offer.positions import add_service
+from wizard.flow.offer.position_edits import add_service
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import validated_copy, with_answer
 from wizard.flow.project.site_layout import with_site_layout

@@ -14,7 +14,7 @@ from tests.support.days import DAY
 from tests.support.prices.configured_servers import configured, offer_of
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.currency import change_currency, count_amounts, in_catalogue_currency, with_entered_currency
-from wizard.flow.offer.positions import add_position, change_terms
+from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs import offer_terms

@@ -33,7 +33,7 @@ from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer, complete_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, Order
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.edits import confirm_subscription_prices

@@ -12,7 +12,7 @@ from wizard.documents.offer.backup import backup_server_facts
 from wizard.documents.offer.document import offer_source
 from wizard.engine.bill_edits.quantity import set_quantity
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.results.drill import build_drill
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answer

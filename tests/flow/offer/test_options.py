@@ -8,7 +8,7 @@ from hypothesis import given, settings
 
 from tests.support.documents import bills, sample
 from tests.support.property_runs import example_count
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.sales.offer import Offer, OfferLine

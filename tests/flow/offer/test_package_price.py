@@ -16,7 +16,7 @@ from wizard.documents.package_price import apply_package_price
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import Sizer

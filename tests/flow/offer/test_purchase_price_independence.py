@@ -22,7 +22,7 @@ from tests.support.prices.costs import COST_ONLY, sizer_with_costs
 from wizard.documents.line_layouts import LAYOUT_FIELDS, lines_csv
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import file_content

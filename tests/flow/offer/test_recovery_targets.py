@@ -12,7 +12,7 @@ from tests.support.flow.cached_offers import offer_for
 from wizard.documents.offer.document import offer_document
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.results.outcome import describe_choice
 from wizard.handover.documents.folder import handover_text_files

@@ -8,7 +8,7 @@ from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
 from tests.support.flow.sent_examples import LATER, RELEASES
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project

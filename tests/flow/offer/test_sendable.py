@@ -13,7 +13,7 @@ from tests.support.flow.single_part import (
     binding_project_with,
     build_single_part_offer,
 )
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.quoting import write_quote
 from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.sales.offer import Offer

@@ -9,7 +9,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer, offered_total
 from wizard.model.values.text import ENGLISH

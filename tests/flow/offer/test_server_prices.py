@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.offer.grid import enter_in_row, grid_rows, include_warranty, server_builds, servers_without_warranty
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.typed_prices import has_prices_to_keep, with_typed_fields

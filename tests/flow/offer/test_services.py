@@ -7,7 +7,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.flow.services import MESH, SIZER, days_for, offer_for, project_with
 from wizard.flow.offer.customer_view import customer_project
-from wizard.flow.offer.positions import add_service, change_position, change_terms
+from wizard.flow.offer.position_edits import add_service, change_position, change_terms
 from wizard.flow.offer.services import default_day_rate, estimate_service_days, propose_services, with_day_rate
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.results.line_keys import base_key
 from wizard.model.sales.selling_price import with_renamed_location

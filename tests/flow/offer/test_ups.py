@@ -18,7 +18,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.pipeline.inputs import evaluation_context
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_drafts import PartDraft

@@ -14,7 +14,7 @@ from tests.support.prices.distributor_list import write_distributor_list
 from tests.support.property_runs import example_count
 from wizard.cli import main
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import change_position, change_terms
+from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.edits import confirm_subscription_prices
 from wizard.flow.prices.lists import with_prices

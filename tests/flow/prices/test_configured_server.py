@@ -16,7 +16,7 @@ from wizard.engine.pipeline.inputs import evaluation_context
 from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.prices.configured_server import draft_content, node_group
 from wizard.flow.prices.supplier_quote import stored_blocks
 from wizard.handover.documents.folder import handover_text_files

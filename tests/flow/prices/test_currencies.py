@@ -12,7 +12,7 @@ from tests.support.days import DAY
 from tests.support.features import project_with
 from tests.support.prices.makers import mixed_rows, write_list
 from wizard.documents.bill_files import bill_json
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.services import default_day_rate
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.currencies import with_rate

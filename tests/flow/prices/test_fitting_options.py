@@ -24,7 +24,7 @@ from tests.support.property_runs import example_count
 from wizard.engine.hardware_changes.change import set_value
 from wizard.engine.pipeline.inputs import change_context
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer.positions import add_accessory, change_position, change_terms
+from wizard.flow.offer.position_edits import add_accessory, change_position, change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers

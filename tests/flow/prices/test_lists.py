@@ -8,7 +8,7 @@ import xlsxwriter
 
 from tests.support.days import DAY
 from tests.support.prices.price_lists import read_price_list
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.currencies import with_rate
 from wizard.flow.prices.lists import apply_price_list, import_price_list

@@ -14,7 +14,7 @@ from tests.support.features import project_with, seeded_triples
 from tests.support.prices.makers import NEUTRAL, OPTIONS, SERVERS, import_rows, rows_of, sizer_for
 from wizard.cli import main
 from wizard.documents.offer.document import offer_document
-from wizard.flow.offer.positions import add_position, change_position, change_terms, enter_value
+from wizard.flow.offer.position_edits import add_position, change_position, change_terms, enter_value
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.edits import confirm_subscription_prices, edit_part, extend_prices
 from wizard.flow.quoting import file_content

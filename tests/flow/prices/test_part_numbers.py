@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.flow.secrets import extract_all_texts
 from tests.support.prices.purchases import with_orderable_parts
 from wizard.cli import main
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.order_checks import check_orderability
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.edits import copy_part, edit_part

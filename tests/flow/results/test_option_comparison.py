@@ -16,7 +16,7 @@ from wizard.cli.option_comparison import comparison_lines
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.lists import with_prices
 from wizard.flow.project.answers import remove_sites, rename_site

@@ -8,7 +8,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.flow.remedies import SIZER, example_with_answers, remedies_by_key, size_and_build_offer
 from tests.support.prices.purchases import with_orderable_parts, with_purchase_prices
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offer.remedy_options import check_remedy_options, with_remedy_option
 from wizard.flow.project.answers import with_answer

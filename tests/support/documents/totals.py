@@ -14,7 +14,7 @@ from tests.support.documents import sample
 from tests.support.documents.bills import project_with_terms
 from tests.support.documents.formulas import FormulaEvaluator
 from wizard.documents.workbook.document import workbook
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH

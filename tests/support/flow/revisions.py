@@ -7,7 +7,7 @@ import pytest
 from tests.support.days import DAY
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project

@@ -15,7 +15,7 @@ from tests.support.days import DAY
 from wizard.flow.export.preparing import build_full_offer, with_additions_of
 from wizard.flow.export.sending import write_sent_offer
 from wizard.flow.export_options import FILE_KINDS, Order
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.lists import with_prices
 from wizard.flow.sizing import Sizer

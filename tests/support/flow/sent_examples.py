@@ -8,7 +8,7 @@ from tests.support.days import DAY
 from tests.support.paths import DATA, DEALS
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_files

@@ -5,7 +5,7 @@ from datetime import date
 from decimal import Decimal
 
 from tests.support.documents import sample
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.article import Article

@@ -3,7 +3,7 @@
 import csv
 
 from tests.support.features import project_data
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 

@@ -7,7 +7,7 @@ from functools import cache
 from tests.support.days import DAY
 from tests.support.paths import DATA
 from wizard.documents.proofs.collect import collect_proofs
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project

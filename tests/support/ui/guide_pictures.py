@@ -33,7 +33,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.inventory.pasting import PastedTable
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template, sample_files
 from wizard.flow.sizing import bundled_sizer

@@ -16,7 +16,7 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.values.faults import InputFault

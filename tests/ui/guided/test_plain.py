@@ -22,7 +22,7 @@ from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, workload_totals
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH

@@ -14,7 +14,7 @@ from tests.support.ui.fakes import Answers
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 

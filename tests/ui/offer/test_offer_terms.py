@@ -27,7 +27,7 @@ from tests.support.ui.offer_totals import (
 from tests.support.ui.person import Person, wait_while
 from wizard.documents.signing import SigningCertificate
 from wizard.flow.export.bill_changes import with_changes_since_revision
-from wizard.flow.offer.positions import add_position, change_terms
+from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text

@@ -20,7 +20,7 @@ from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, repor
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offer.positions import add_position, change_terms
+from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.sizing import own_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.faults import InputFault

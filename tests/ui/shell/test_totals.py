@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QLabel, QPushButton
 from tests.support.ui.at_offer import open_review
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text

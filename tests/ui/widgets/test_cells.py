@@ -13,7 +13,7 @@ from tests.support.documents import sample
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.grid import all_rows, grid_rows
-from wizard.flow.offer.positions import change_position
+from wizard.flow.offer.position_edits import change_position
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup

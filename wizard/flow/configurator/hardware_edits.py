@@ -18,7 +18,7 @@ from wizard.flow.configurator.keeping import changed_parts, with_hardware
 from wizard.flow.configurator.optional_items import without_optional_item
 from wizard.flow.configurator.part_summary import parts_of_line
 from wizard.flow.configurator.pin_scope import PinScope
-from wizard.flow.offer.positions import change_edit, change_position, replace_offer_lists
+from wizard.flow.offer.position_edits import change_edit, change_position, replace_offer_lists
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import validated_copy

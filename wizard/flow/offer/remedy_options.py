@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final, Literal
 
-from wizard.flow.offer.positions import group_terms
+from wizard.flow.offer.position_edits import group_terms
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.offer_terms import OwnPosition, RemedyPriceBasis
 from wizard.model.inputs.project import Project

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
-from wizard.flow.offer.positions import replace_offer_lists, validate_terms
+from wizard.flow.offer.position_edits import replace_offer_lists, validate_terms
 from wizard.model.inputs.offer_terms import ServerPrice
 from wizard.model.inputs.project import Project
 from wizard.model.sales.priced_servers import PricedServer, ServerBuild, price_servers, server_selling_price

@@ -9,7 +9,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.flow.offer.currency import in_offer_currency
-from wizard.flow.offer.positions import STANDARD_SERVICES, replace_offer_lists
+from wizard.flow.offer.position_edits import STANDARD_SERVICES, replace_offer_lists
 from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.model.delivery.handover import RunningCluster
 from wizard.model.inputs.answers import validated_copy

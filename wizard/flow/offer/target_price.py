@@ -6,7 +6,7 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Final
 
-from wizard.flow.offer.positions import change_terms, replace_offer_lists
+from wizard.flow.offer.position_edits import change_terms, replace_offer_lists
 from wizard.model.inputs.offer_terms import ROUNDING_ID
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault

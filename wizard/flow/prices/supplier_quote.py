@@ -10,7 +10,7 @@ from typing import Any, Final, Literal
 
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.hardware_changes.quoted import with_network_part, with_quoted_backup
-from wizard.flow.offer.positions import add_position, change_edit, change_terms, replace_offer_lists
+from wizard.flow.offer.position_edits import add_position, change_edit, change_terms, replace_offer_lists
 from wizard.flow.prices.configured_server import (
     ID_PREFIX,
     ConfiguredServer,

@@ -10,7 +10,7 @@ from decimal import Decimal
 
 from wizard.engine.hardware_changes.additions import with_requested_backup
 from wizard.flow.configurator.part_summary import describe_hardware_changes
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer

@@ -18,7 +18,7 @@ from wizard.flow.configurator.hardware_edits import (
     mark_line_owned,
     parts_marked_owned,
 )
-from wizard.flow.offer.positions import add_spare
+from wizard.flow.offer.position_edits import add_spare
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text

@@ -7,7 +7,7 @@ from typing import Any
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.positions import change_local_price, enter_value, local_price, position_terms
+from wizard.flow.offer.position_edits import change_local_price, enter_value, local_price, position_terms
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import SALES_UNIT_LABELS
 from wizard.model.sales.offer import Offer, OfferLine

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from wizard.flow.configurator.optional_items import without_optional_item
 from wizard.flow.offer.grid import GridRow
-from wizard.flow.offer.positions import (
+from wizard.flow.offer.position_edits import (
     STANDARD_SERVICES,
     add_accessory,
     add_position_after,

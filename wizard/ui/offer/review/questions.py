@@ -21,7 +21,7 @@ from wizard.flow.offer.grid import (
 )
 from wizard.flow.offer.open_questions import with_licence_answer
 from wizard.flow.offer.order_checks import missing_order_details
-from wizard.flow.offer.positions import change_terms
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offer.tax_question import check_tax, tax_choices
 from wizard.flow.prices.edits import extend_prices

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.flow.offer.currency import change_currency, count_amounts, with_currency
 from wizard.flow.offer.defaults import vat_countries
-from wizard.flow.offer.positions import parse_currency
+from wizard.flow.offer.position_edits import parse_currency
 from wizard.model.inputs.offer_terms import OfferCurrency
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault

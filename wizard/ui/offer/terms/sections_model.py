@@ -7,7 +7,7 @@ from typing import Any, get_args
 from PySide6.QtCore import QObject
 
 from wizard.documents.formatting import Formatter
-from wizard.flow.offer.positions import change_group, group_terms
+from wizard.flow.offer.position_edits import change_group, group_terms
 from wizard.model.inputs.offer_terms import OfferGroup
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BILL_GROUP_LABELS

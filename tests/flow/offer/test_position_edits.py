@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.days import DAY
-from wizard.flow.offer import positions
+from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.sizing import bundled_sizer
