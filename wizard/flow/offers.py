@@ -27,7 +27,7 @@ from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
 from wizard.flow.offer.open_questions import check_open_questions
-from wizard.flow.offer.options import OptionCalculator
+from wizard.flow.offer.option_prices import OptionCalculator
 from wizard.flow.offer.remarks import (
     OfferValidity,
     check_costs,
