@@ -8,7 +8,7 @@ import pytest
 
 from wizard.flow.capacity_calculator import REDUNDANCIES, StorageHardware, calculate_capacity
 from wizard.flow.guided.steps import new_project
-from wizard.flow.layouts import layout_capacity
+from wizard.flow.layout_capacity import layout_capacity
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.layout import LAYOUT_ADAPTER, ErasurePool, ReplicatedPool

@@ -45,7 +45,7 @@ def _add_parser(commands: Any, _add_common: AddCommonArguments) -> None:
 
 
 def _run(options: argparse.Namespace) -> int:
-    from wizard.flow.layouts import layout_capacity
+    from wizard.flow.layout_capacity import layout_capacity
 
     locale = language(options.language)
     layout = _read_layout(options)
@@ -135,7 +135,7 @@ def capacity_lines(
     """Yield the steps from raw to usable capacity, what limits it, and the findings."""
     from wizard.cli.report import finding_line
     from wizard.cli.sizing_lines import table_lines
-    from wizard.flow.layouts import layout_table
+    from wizard.flow.layout_capacity import layout_table
 
     yield Text("{usable:size} usable of {raw:size} raw", usable=capacity.usable_bytes, raw=capacity.raw_bytes).render(
         locale

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final
 
-from wizard.flow.layouts import layout_capacity, nominal_bytes
+from wizard.flow.layout_capacity import layout_capacity, nominal_bytes
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import AnswerChanges, with_answers
 from wizard.model.inputs.project import Project
