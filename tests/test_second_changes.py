@@ -15,9 +15,9 @@ from wizard.flow.project.answers import remove_sites
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.options import keep_option, select_option
 from wizard.flow.scenarios.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
+from wizard.flow.scenarios.budget_ways import ways_to_budget
 from wizard.flow.scenarios.conflicts import describe_conflict, find_conflicts
 from wizard.flow.scenarios.failure_levels import price_failure_levels
-from wizard.flow.scenarios.way_out import ways_to_budget
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.values.text import ENGLISH

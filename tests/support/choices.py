@@ -5,13 +5,13 @@ from typing import NamedTuple
 
 from tests.support.days import DAY
 from wizard.flow.scenarios.backup_choices import BACKUP_ROWS, price_row
+from wizard.flow.scenarios.budget_ways import find_ways_out
 from wizard.flow.scenarios.design_prices import further_prices
 from wizard.flow.scenarios.failure_levels import price_failure_levels
 from wizard.flow.scenarios.redesign import find_redesign
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.site_choices import price_layouts
 from wizard.flow.scenarios.topology_prices import topology_prices
-from wizard.flow.scenarios.way_out import find_ways_out
 from wizard.flow.self_assessment.result import assess_choices
 from wizard.flow.sizing import with_recommended_hardware
 from wizard.flow.today.choices import with_basis

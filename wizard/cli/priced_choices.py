@@ -29,7 +29,7 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
     assessment = pricer.assessment
     choices = PricedChoices()
     if any(describe_misses(assessment)):
-        from wizard.flow.scenarios.way_out import describe_ways_out
+        from wizard.flow.scenarios.budget_ways import describe_ways_out
 
         choices = replace(choices, ways_out=describe_ways_out(pricer))
     if project.existing.servers or project.existing.datastores or project.existing.storage:

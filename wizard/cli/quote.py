@@ -248,7 +248,7 @@ def _misses(project: Project, assessment: Assessment, size: SizeFunction) -> Ite
     from wizard.flow.results.outcome import describe_misses
 
     if misses := list(describe_misses(assessment)):
-        from wizard.flow.scenarios.way_out import describe_ways_out
+        from wizard.flow.scenarios.budget_ways import describe_ways_out
         from wizard.model.results.change_pricing import ChangePricer
 
         yield from misses

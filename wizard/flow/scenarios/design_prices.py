@@ -12,10 +12,10 @@ from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.suggestions import OwnDesign
 from wizard.flow.configurator.tabs import design_tabs, is_own_design, with_automatic_design
 from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.scenarios.budget_ways import find_ways_out
 from wizard.flow.scenarios.conflicts import find_conflicts
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
-from wizard.flow.scenarios.way_out import find_ways_out
 from wizard.flow.sizing import Sizer
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.sales.offer import default_solution

@@ -10,9 +10,9 @@ from wizard.documents.offer.deliverables import list_machines
 from wizard.documents.offer.failure_table import main_failure_outcomes
 from wizard.flow.offers import make_offer
 from wizard.flow.results.outcome import offered_solution_name
+from wizard.flow.scenarios.budget_ways import ways_to_budget
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
-from wizard.flow.scenarios.way_out import ways_to_budget
 from wizard.flow.self_assessment.alternatives import (
     Alternative,
     as_alternative,

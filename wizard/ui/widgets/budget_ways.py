@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
 from wizard.flow.results.outcome import budget_shortfall, describe_budget_effect
-from wizard.flow.scenarios.way_out import describe_no_way, ways_to_budget
+from wizard.flow.scenarios.budget_ways import describe_no_way, ways_to_budget
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.money import ZERO

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import deal_of
-from wizard.flow.scenarios.way_out import describe_ways_out, find_ways_out, ways_to_budget
+from wizard.flow.scenarios.budget_ways import describe_ways_out, find_ways_out, ways_to_budget
 
 
 @pytest.mark.slow
