@@ -15,7 +15,7 @@ from wizard.flow.offer.remarks import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_misses, estimate_price, main_savings, offered_solution_name
-from wizard.flow.scenarios.notices import main_findings
+from wizard.flow.scenarios.main_findings import main_findings
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.standby import describe_bandwidth, describe_coverage, describe_replication

@@ -8,7 +8,7 @@ from wizard.flow.configurator.pin_scope import PinScope, with_pins
 from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site
 from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.results.options import keep_option
-from wizard.flow.scenarios.notices import main_findings
+from wizard.flow.scenarios.main_findings import main_findings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.pins import HARDWARE_PINS

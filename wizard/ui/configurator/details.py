@@ -17,7 +17,7 @@ from wizard.documents.drawings.topology import SCENE_WIDTH, topology_scene
 from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.formatting import Formatter
 from wizard.flow.results.explaining import explanation_step
-from wizard.flow.scenarios.notices import open_findings
+from wizard.flow.scenarios.main_findings import open_findings
 from wizard.flow.scenarios.topology_prices import price_topology, topology_prices
 from wizard.flow.sizing import Sizer
 from wizard.model.parts.topology import Topology

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.guided.steps import StepId
 from wizard.flow.results.outcome import offered_solution
-from wizard.flow.scenarios.notices import is_mended_on_availability
+from wizard.flow.scenarios.main_findings import is_mended_on_availability
 from wizard.model.labels.names import LEVEL_LABELS
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.findings import Finding

@@ -25,7 +25,7 @@ from wizard.flow.results.sites import describe_standby
 from wizard.flow.results.verdict import unpriced_items_note, verdict_summary
 from wizard.flow.scenarios.conflicts import describe_conflict
 from wizard.flow.scenarios.design_prices import FurtherPrices, further_prices
-from wizard.flow.scenarios.notices import MainFindings, main_findings, summarise_deviations
+from wizard.flow.scenarios.main_findings import MainFindings, main_findings, summarise_deviations
 from wizard.model.labels.names import NETWORK_LABELS, join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
