@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote_rows, write_csv, write_workbook
-from wizard.flow.prices.lists import import_price_list
+from wizard.flow.prices.price_list_import import import_price_list
 from wizard.importers.server_quote import format_contents, parse_contents, read_quote
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.persistence.catalogues import bundled_catalogue

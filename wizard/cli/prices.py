@@ -167,7 +167,7 @@ def _run_prices(options: argparse.Namespace) -> int:
     from wizard.flow.prices.articles import row_key
     from wizard.flow.prices.currencies import describe_rate, other_currencies
     from wizard.flow.prices.edits import confirm_subscription_prices, extend_prices, with_reseller_discount
-    from wizard.flow.prices.lists import import_price_list
+    from wizard.flow.prices.price_list_import import import_price_list
     from wizard.flow.prices.report import price_report_lines
     from wizard.persistence.catalogues import catalogue_of, write_catalogue
     from wizard.persistence.languages import language

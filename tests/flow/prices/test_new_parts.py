@@ -8,7 +8,7 @@ from tests.support.days import DAY
 from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project, write_own_parts
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.lists import import_price_list
+from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.scenarios.price_gaps import find_price_gap
 from wizard.flow.sizing import Sizer
 from wizard.model.parts.price_mapping import PriceMapping

@@ -18,7 +18,7 @@ from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.lists import with_prices
+from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.project.answers import remove_sites, rename_site
 from wizard.flow.project.pseudonyms import pseudonymise_project, restore_names
 from wizard.flow.quoting import Paper, file_content

@@ -17,7 +17,7 @@ from wizard.flow.export.sending import write_sent_offer
 from wizard.flow.export_options import FILE_KINDS, Order
 from wizard.flow.offer import position_edits as positions
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.lists import with_prices
+from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.sizing import Sizer
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.languages import language

@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 
 from tests.support.days import DAY
 from wizard.flow.prices.edits import confirm_subscription_prices
-from wizard.flow.prices.lists import import_price_list
+from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.sizing import Sizer
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.text import ENGLISH

@@ -54,7 +54,7 @@ def write_buyer_workbook(path):
 
 def sizer_with_firm_prices():
     """Return a sizer with firm prices; the bundled prices are indicative and cannot be binding."""
-    from wizard.flow.prices.lists import with_prices
+    from wizard.flow.prices.price_list_import import with_prices
     from wizard.flow.sizing import Sizer
     from wizard.persistence.catalogues import bundled_catalogue
     from wizard.persistence.rulebook import bundled_rulebook

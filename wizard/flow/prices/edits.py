@@ -12,8 +12,8 @@ from typing import Any, Final
 from wizard.engine.search.vendor_parts import superseded_part_ids
 from wizard.flow.prices.articles import with_part_fields
 from wizard.flow.prices.currencies import has_bundled_price
-from wizard.flow.prices.lists import with_part_price
 from wizard.flow.prices.part_drafts import PartDraft
+from wizard.flow.prices.price_list_import import with_part_price
 from wizard.flow.prices.products import part_id_from
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
 from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Catalogue, Part, Price

@@ -73,7 +73,7 @@ class CatalogueService:
         FileFault
             If no column identifies the parts, or none holds a price.
         """
-        from wizard.flow.prices.lists import read_relevant_prices
+        from wizard.flow.prices.price_list_import import read_relevant_prices
 
         return read_relevant_prices(table, mapping, catalogue)
 

@@ -12,7 +12,7 @@ from PySide6.QtCore import QTimer, Signal
 from PySide6.QtWidgets import QCheckBox, QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.prices.articles import row_key
-from wizard.flow.prices.lists import apply_price_list
+from wizard.flow.prices.price_list_import import apply_price_list
 from wizard.flow.prices.review import review_rows, with_confirmed_rows
 from wizard.model.imported.price_list import PriceList, PriceReport, PriceRow, PriceTable
 from wizard.model.parts.catalogue import Catalogue

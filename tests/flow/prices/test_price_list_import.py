@@ -11,7 +11,7 @@ from tests.support.prices.price_lists import read_price_list
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.currencies import with_rate
-from wizard.flow.prices.lists import apply_price_list, import_price_list
+from wizard.flow.prices.price_list_import import apply_price_list, import_price_list
 from wizard.flow.prices.report import price_report_lines, price_report_rows
 from wizard.flow.sizing import Sizer, own_sizer
 from wizard.model.parts.price_mapping import PriceMapping
