@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.prices.labelled_rows import LABELLED, labelled_rows
 from wizard.flow.prices import selection
-from wizard.flow.prices.matching import PartMatcher, contradictions
+from wizard.flow.prices.part_matching import PartMatcher, contradictions
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.prices.report import price_report_lines
 from wizard.importers.part_descriptions import describe_part, may_be_server_part

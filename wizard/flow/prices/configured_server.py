@@ -12,9 +12,9 @@ from typing import Any, Final
 from pydantic import ValidationError
 
 from wizard.flow.prices.described_parts import draft_part, with_cpu_families
-from wizard.flow.prices.matching import named_gpu
 from wizard.flow.prices.new_parts import DEFINING_ATTRIBUTES
 from wizard.flow.prices.part_drafts import PART_MODELS, PartDraft, Values, draft_of
+from wizard.flow.prices.part_matching import named_gpu
 from wizard.flow.prices.products import part_id_from
 from wizard.importers.part_attributes import read_accessory
 from wizard.importers.part_descriptions import describe_part

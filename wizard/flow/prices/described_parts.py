@@ -7,8 +7,8 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final, get_args
 
-from wizard.flow.prices.matching import named_gpu, specification_of
 from wizard.flow.prices.part_drafts import PartDraft, cpu_families, draft_of
+from wizard.flow.prices.part_matching import named_gpu, specification_of
 from wizard.flow.prices.products import ClassMatcher
 from wizard.importers.part_attributes import split_bay_groups
 from wizard.importers.part_descriptions import describe_part, model_words

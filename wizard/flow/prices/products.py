@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any, Final, get_args
 
 from wizard.flow.prices.articles import normalise_name, product_name, repeats_name
-from wizard.flow.prices.matching import KIND_LABELS, PartMatcher, contradictions, named_product, names_model_of
+from wizard.flow.prices.part_matching import KIND_LABELS, PartMatcher, contradictions, named_product, names_model_of
 from wizard.importers.part_descriptions import describe_part, server_maker_of
 from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.article import ACCESSORY_LABELS, AccessoryKind

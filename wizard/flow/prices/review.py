@@ -8,8 +8,8 @@ from decimal import Decimal
 
 from wizard.checkpoint import with_checkpoints
 from wizard.flow.prices.articles import row_key
-from wizard.flow.prices.matching import specification_of
 from wizard.flow.prices.new_parts import NEW_PART
+from wizard.flow.prices.part_matching import specification_of
 from wizard.flow.prices.price_list_import import with_accepted, with_assigned
 from wizard.flow.prices.products import ACCESSORY_CLASSES, class_contradictions, product_classes, stated_fields
 from wizard.flow.prices.report import PriceReportRow, PriceRowKind, price_report_rows, with_assumed
