@@ -166,7 +166,7 @@ def _add_matching_arguments(prices: argparse.ArgumentParser) -> None:
 def _run_prices(options: argparse.Namespace) -> int:
     from wizard.flow.prices.articles import row_key
     from wizard.flow.prices.currencies import describe_rate, other_currencies
-    from wizard.flow.prices.edits import confirm_subscription_prices, extend_prices, with_reseller_discount
+    from wizard.flow.prices.part_edits import confirm_subscription_prices, extend_prices, with_reseller_discount
     from wizard.flow.prices.price_list_import import import_price_list
     from wizard.flow.prices.report import price_report_lines
     from wizard.persistence.catalogues import catalogue_of, write_catalogue
@@ -277,7 +277,7 @@ def _apply_rate_options(catalogue: Catalogue, options: argparse.Namespace) -> Ca
 
 def _apply_set_options(catalogue: Catalogue, options: argparse.Namespace, locale: Language) -> Catalogue:
     """Return the catalogue with the ``--set`` values applied."""
-    from wizard.flow.prices.edits import edit_part
+    from wizard.flow.prices.part_edits import edit_part
     from wizard.model.values.faults import InputFault
     from wizard.model.values.text import Text
 

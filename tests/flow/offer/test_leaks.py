@@ -36,7 +36,7 @@ from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, Order
 from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.edits import confirm_subscription_prices
+from wizard.flow.prices.part_edits import confirm_subscription_prices
 from wizard.flow.prices.price_list_import import import_price_list, with_prices
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.quoting import order_contents, write_files

@@ -16,7 +16,7 @@ from wizard.cli import main
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.edits import confirm_subscription_prices
+from wizard.flow.prices.part_edits import confirm_subscription_prices
 from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.sizing import Sizer

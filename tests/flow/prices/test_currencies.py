@@ -16,7 +16,7 @@ from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.services import default_day_rate
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.currencies import with_rate
-from wizard.flow.prices.edits import confirm_subscription_prices, edit_part
+from wizard.flow.prices.part_edits import confirm_subscription_prices, edit_part
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import with_answer

@@ -16,7 +16,7 @@ from wizard.cli import main
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offer.position_edits import add_position, change_position, change_terms, enter_value
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.edits import confirm_subscription_prices, edit_part, extend_prices
+from wizard.flow.prices.part_edits import confirm_subscription_prices, edit_part, extend_prices
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer

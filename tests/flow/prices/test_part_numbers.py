@@ -14,7 +14,7 @@ from wizard.cli import main
 from wizard.flow.offer import position_edits as positions
 from wizard.flow.offer.order_checks import check_orderability
 from wizard.flow.offers import make_offer
-from wizard.flow.prices.edits import copy_part, edit_part
+from wizard.flow.prices.part_edits import copy_part, edit_part
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.sizing import Sizer
 from wizard.model.parts.article import is_valid_ean

@@ -7,8 +7,8 @@ import pytest
 from tests.support.days import DAY
 from tests.support.prices.makers import import_rows, rows_of
 from wizard.flow.prices.described_parts import draft_part
-from wizard.flow.prices.edits import change_part
 from wizard.flow.prices.part_drafts import draft_of
+from wizard.flow.prices.part_edits import change_part
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.prices.report import price_report_lines
 from wizard.model.parts.server_options import is_option_for, options_for

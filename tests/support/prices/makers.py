@@ -7,7 +7,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.support.days import DAY
-from wizard.flow.prices.edits import confirm_subscription_prices
+from wizard.flow.prices.part_edits import confirm_subscription_prices
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.sizing import Sizer
 from wizard.model.parts.price_mapping import PriceMapping

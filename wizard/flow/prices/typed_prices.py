@@ -9,7 +9,7 @@ from typing import Any
 
 from wizard.flow.offer.grid import GridRow, all_rows, grid_rows
 from wizard.flow.offer.position_edits import change_terms, position_terms
-from wizard.flow.prices.edits import as_custom_catalogue, edit_part
+from wizard.flow.prices.part_edits import as_custom_catalogue, edit_part
 from wizard.model.inputs.offer_terms import SizedEdit
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue, KeptServerPrice, Part

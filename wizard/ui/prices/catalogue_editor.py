@@ -8,7 +8,7 @@ from typing import Any
 
 from PySide6.QtCore import QObject, Signal
 
-from wizard.flow.prices.edits import copy_part, edit_part, remove_part
+from wizard.flow.prices.part_edits import copy_part, edit_part, remove_part
 from wizard.flow.project.history import UndoHistory
 from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.values.text import Text

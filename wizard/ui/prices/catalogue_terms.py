@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.edits import (
+from wizard.flow.prices.part_edits import (
     confirm_subscription_prices,
     extend_prices,
     reseller_discount,

@@ -24,7 +24,7 @@ from wizard.flow.offer.order_checks import missing_order_details
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offer.tax_question import check_tax, tax_choices
-from wizard.flow.prices.edits import extend_prices
+from wizard.flow.prices.part_edits import extend_prices
 from wizard.flow.today.plan import with_open_proposals_accepted
 from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.licence_moves import open_licence_questions

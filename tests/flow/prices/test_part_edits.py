@@ -7,7 +7,7 @@ import pytest
 from pydantic import ValidationError
 
 from tests.support.days import DAY
-from wizard.flow.prices.edits import copy_part, edit_part, part_group_name, remove_part
+from wizard.flow.prices.part_edits import copy_part, edit_part, part_group_name, remove_part
 from wizard.flow.prices.price_list_import import apply_price_list
 from wizard.flow.prices.service import CatalogueService
 from wizard.flow.sizing import bundled_sizer, own_sizer
