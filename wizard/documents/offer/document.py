@@ -43,7 +43,7 @@ from wizard.documents.offer.option_comparison import option_comparison_chapter
 from wizard.documents.offer.order import SELF_ASSESSMENT_NOTICE
 from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.price import price_chapters
-from wizard.documents.offer.request import requirements_chapter
+from wizard.documents.offer.requirements import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
 from wizard.documents.offer.same_sites import with_equal_sites_merged
 from wizard.documents.offer.scope import scope_chapter

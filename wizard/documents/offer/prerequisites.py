@@ -30,7 +30,7 @@ from wizard.documents.locations import (
     location_title,
 )
 from wizard.documents.offer.machines import MAX_DESIGN_ROWS
-from wizard.documents.offer.request import describe_existing_storage
+from wizard.documents.offer.requirements import describe_existing_storage
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_connection, locations_with_ups
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, abbreviate_names, customer_backup_label, join_texts

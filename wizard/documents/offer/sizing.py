@@ -11,7 +11,7 @@ from wizard.documents.offer.graphics_cards import gpu_section
 from wizard.documents.offer.network import MAX_SITE_TYPES
 from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
 from wizard.documents.offer.replication import replication_section
-from wizard.documents.offer.request import measured_use_blocks
+from wizard.documents.offer.requirements import measured_use_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.labels.names import NETWORK_LABELS, STORAGE_LABELS, abbreviate_names
