@@ -40,7 +40,7 @@ from wizard.documents.offer.failure_table import failure_table_blocks
 from wizard.documents.offer.first_page import first_page_blocks
 from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.option_comparison import option_comparison_chapter
-from wizard.documents.offer.order import SELF_ASSESSMENT_NOTICE
+from wizard.documents.offer.order_form import SELF_ASSESSMENT_NOTICE
 from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.price import price_chapters
 from wizard.documents.offer.requirements import requirements_chapter
