@@ -28,7 +28,7 @@ from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, te
 from wizard.documents.offer.business_case import business_case_chapter
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.changes import changes_chapter
-from wizard.documents.offer.cost import cost_chapter
+from wizard.documents.offer.cost_chart import cost_chapter
 from wizard.documents.offer.costing import costing_chapters
 from wizard.documents.offer.cover import build_cover
 from wizard.documents.offer.design import design_chapters
