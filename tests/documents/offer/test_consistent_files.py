@@ -16,9 +16,9 @@ from tests.support.examples import assess_example, example_offer
 from tests.support.paths import DEALS
 from wizard.documents.blocks import Table
 from wizard.documents.files import offer_file_name
-from wizard.documents.offer.choices import list_choices
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.editions import Edition
+from wizard.documents.offer.extras import list_choices
 from wizard.documents.offer.machines import machine_blocks
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offers import make_offer

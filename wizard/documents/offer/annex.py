@@ -21,7 +21,7 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.input_labels import CONVERSION_FACTORS
-from wizard.documents.offer.choices import OfferChoice, assign_letters, list_choices, remedy_label
+from wizard.documents.offer.extras import OfferChoice, assign_letters, list_choices, remedy_label
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource

@@ -8,7 +8,7 @@ from math import ceil
 
 from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import truncate_line
-from wizard.documents.offer.choices import assign_letters, list_choices
+from wizard.documents.offer.extras import assign_letters, list_choices
 from wizard.documents.offer.plain_language import approximate_duration
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_power_cut

@@ -8,7 +8,7 @@ from textwrap import wrap
 from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, SignatureBlock, Table
 from wizard.documents.drawings.timeline import timeline_alt_text, timeline_scene
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, truncate_line
-from wizard.documents.offer.choices import OfferChoice
+from wizard.documents.offer.extras import OfferChoice
 from wizard.documents.offer.parties import address_lines, contact_notice
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import format_offer_number

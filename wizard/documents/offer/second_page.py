@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, Heading, Paragraph
-from wizard.documents.offer.choices import choice_blocks, list_choices
 from wizard.documents.offer.datacenter_manager import datacenter_manager_section
+from wizard.documents.offer.extras import choice_blocks, list_choices
 from wizard.documents.offer.order_form import order_blocks, schedule_blocks
 from wizard.documents.offer.prerequisites import (
     PREREQUISITES_TITLE,

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, line_kind_label
-from wizard.documents.offer.choices import OfferChoice, list_choices
+from wizard.documents.offer.extras import OfferChoice, list_choices
 from wizard.documents.workbook.bill import (
     PROTECTION_OPTIONS,
     BillReferences,
