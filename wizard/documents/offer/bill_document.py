@@ -7,12 +7,12 @@ from collections.abc import Iterator
 from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.bill import items_table
+from wizard.documents.offer.capacity_summary import summary_blocks
 from wizard.documents.offer.editions import DOCUMENTS
 from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
 from wizard.documents.offer.price import item_blocks, overview_blocks
 from wizard.documents.offer.sizing import basis_facts, capacity_and_port_blocks
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.summary import summary_blocks
 from wizard.model.results.sizing_basis import BASIS_TITLE
 from wizard.model.values.text import Text
 

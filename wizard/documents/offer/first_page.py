@@ -12,6 +12,7 @@ from wizard.documents.blocks import (
     Paragraph,
 )
 from wizard.documents.offer.business_case import case_headline, case_summary_blocks
+from wizard.documents.offer.capacity_summary import summary_blocks
 from wizard.documents.offer.existing_servers import describe_replacement_price
 from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
 from wizard.documents.offer.opening import opening_blocks
@@ -19,7 +20,6 @@ from wizard.documents.offer.picture import picture_blocks
 from wizard.documents.offer.price import SUMS_ANCHOR, example_price_notes
 from wizard.documents.offer.self_assessment import estimated_price_section
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.summary import summary_blocks
 from wizard.documents.offer.tax import tax_notes
 from wizard.documents.offer.titles import eyebrow_text
 from wizard.model.results.licence_notes import separate_licence_note
