@@ -36,7 +36,6 @@ from wizard.documents.workbook.network import write_network_sheets
 from wizard.documents.workbook.option_comparison import write_option_comparison_sheet
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
 from wizard.documents.workbook.order_list import write_order_list_sheet
-from wizard.documents.workbook.request import write_request_sheet
 from wizard.documents.workbook.running_costs import write_running_costs_sheet
 from wizard.documents.workbook.sheets import (
     write_assumptions_sheet,
@@ -45,6 +44,7 @@ from wizard.documents.workbook.sheets import (
     write_summary_sheet,
 )
 from wizard.documents.workbook.sizing import write_sizing_sheet
+from wizard.documents.workbook.supplier_request import write_request_sheet
 from wizard.documents.workbook.writer import Workbook, WorkbookWriter
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language, Text
