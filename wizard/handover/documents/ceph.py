@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from wizard.handover.documents.drives import osd_commands
-from wizard.handover.documents.machines import ping_commands
+from wizard.handover.documents.installation import ping_commands
 from wizard.handover.documents.steps import (
     HANDOVER_DIR,
     GuideLink,

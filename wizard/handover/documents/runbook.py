@@ -39,7 +39,7 @@ from wizard.handover.documents.existing_servers import (
 from wizard.handover.documents.failover import failover_steps, failover_test_steps
 from wizard.handover.documents.graphics_cards import gpu_guest_steps, gpu_mapping_steps
 from wizard.handover.documents.ha_operation import ha_operation_steps
-from wizard.handover.documents.machines import (
+from wizard.handover.documents.installation import (
     copy_to_running_step,
     installation_steps,
     preparation_steps,
