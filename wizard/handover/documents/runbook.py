@@ -37,6 +37,7 @@ from wizard.handover.documents.existing_servers import (
     retirement_steps,
 )
 from wizard.handover.documents.failover import failover_steps, failover_test_steps
+from wizard.handover.documents.final_steps import acceptance_steps, failure_test_step, operation_steps
 from wizard.handover.documents.graphics_cards import gpu_guest_steps, gpu_mapping_steps
 from wizard.handover.documents.ha_operation import ha_operation_steps
 from wizard.handover.documents.installation import (
@@ -48,7 +49,6 @@ from wizard.handover.documents.installation import (
 from wizard.handover.documents.mail_gateways import mail_gateway_steps
 from wizard.handover.documents.manual_restart import manual_restart_step
 from wizard.handover.documents.migration import changed_vms_steps, migration_steps
-from wizard.handover.documents.operation import acceptance_steps, failure_test_step, operation_steps
 from wizard.handover.documents.readiness import readiness_steps
 from wizard.handover.documents.rooms import room_loss_steps, room_test_step
 from wizard.handover.documents.routine import routine_steps
