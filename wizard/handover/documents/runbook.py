@@ -47,11 +47,11 @@ from wizard.handover.documents.installation import (
     storage_network_steps,
 )
 from wizard.handover.documents.mail_gateways import mail_gateway_steps
+from wizard.handover.documents.maintenance import routine_steps
 from wizard.handover.documents.manual_restart import manual_restart_step
 from wizard.handover.documents.migration import changed_vms_steps, migration_steps
 from wizard.handover.documents.readiness import readiness_steps
 from wizard.handover.documents.rooms import room_loss_steps, room_test_step
-from wizard.handover.documents.routine import routine_steps
 from wizard.handover.documents.standby import standby_steps
 from wizard.handover.documents.steps import (
     Checklist,
