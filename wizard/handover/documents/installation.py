@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.formatting import Formatter
-from wizard.handover.documents import listings
+from wizard.handover.documents import tables as listings
 from wizard.handover.documents.answer_server import has_answer_server
 from wizard.handover.documents.existing_servers import reinstall_steps
 from wizard.handover.documents.rooms import room_link_instructions
