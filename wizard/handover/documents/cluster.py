@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.handover.documents.configs import COROSYNC_LINKS
+from wizard.handover.documents.config_files import COROSYNC_LINKS
 from wizard.handover.documents.steps import (
     RunbookStep,
     StepAction,

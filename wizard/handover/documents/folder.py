@@ -10,7 +10,7 @@ from wizard.documents.bill_files import escape_formula
 from wizard.documents.formatting import Formatter
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.ups import locations_with_ups
-from wizard.handover.documents import configs
+from wizard.handover.documents import config_files as configs
 from wizard.handover.documents import tables as listings
 from wizard.handover.documents.ceph import stretch_rule_lines
 from wizard.handover.documents.guest_list import guest_listing, guest_workbook

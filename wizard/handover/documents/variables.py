@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 from typing import Final
 
-from wizard.handover.documents.configs import COROSYNC_LINKS
+from wizard.handover.documents.config_files import COROSYNC_LINKS
 from wizard.model.delivery.handover import HandoverPlan, Installation, Machine
 
 _Variables = dict[str, object]
