@@ -11,7 +11,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export.status import with_revision_outcome
 from wizard.flow.project.answers import with_answer
 from wizard.handover.as_built import compare_as_built, write_acceptance_report
-from wizard.handover.sold import find_sold_offer
+from wizard.handover.sold_design import find_sold_offer
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB

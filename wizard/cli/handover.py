@@ -83,7 +83,7 @@ def _run_handover(options: argparse.Namespace) -> int:
 def _plan_with_overrides(project: Project, sizer: Sizer, options: argparse.Namespace, locale: Language) -> HandoverPlan:
     """Return the plan with the ``--set`` overrides applied, and save them if there are no conflicts."""
     from wizard.flow.installation.plan import with_handover_override
-    from wizard.handover.sold import find_sold_offer
+    from wizard.handover.sold_design import find_sold_offer
     from wizard.model.values.faults import InputFault, with_fault_source
     from wizard.persistence.projects import read_project, write_project
     from wizard.persistence.versions import file_version

@@ -28,7 +28,7 @@ from wizard.flow.offer.position_edits import change_position, change_terms, rese
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer
-from wizard.handover.sold import find_sold_offer
+from wizard.handover.sold_design import find_sold_offer
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents

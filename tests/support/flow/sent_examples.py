@@ -12,7 +12,7 @@ from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_files
-from wizard.handover.sold import find_sold_offer
+from wizard.handover.sold_design import find_sold_offer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import project_text, read_project

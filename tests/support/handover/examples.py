@@ -5,7 +5,7 @@ from functools import cache
 from pathlib import Path
 
 from wizard.flow.sizing import bundled_sizer
-from wizard.handover.sold import find_sold_offer
+from wizard.handover.sold_design import find_sold_offer
 from wizard.persistence.projects import read_project
 
 DAY = date(2026, 12, 1)

@@ -10,7 +10,7 @@ from tests.support.handover.designs import HOSTILE_NAME, size_and_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.sizing import bundled_sizer
 from wizard.handover.documents.folder import handover_text_files
-from wizard.handover.sold import find_sold_offer
+from wizard.handover.sold_design import find_sold_offer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import ENGLISH

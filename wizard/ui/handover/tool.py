@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
 
 from wizard.documents.files import handover_folder_name
 from wizard.handover.as_built import comparable_sites, write_acceptance_report
-from wizard.handover.sold import SoldOffer, find_sold_offer
+from wizard.handover.sold_design import SoldOffer, find_sold_offer
 from wizard.handover.writing import write_handover
 from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.delivery.vm_changes import WorkloadChanges
