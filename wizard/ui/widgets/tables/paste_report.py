@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QVBoxLayout, QWidget
 from wizard.ui.models.rows import RowsModel
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label
-from wizard.ui.widgets.tables.sheet import AppendedTable
+from wizard.ui.widgets.tables.copy_paste_sort import AppendedTable
 
 _MAX_HEADING_CHARS: Final = 40
 

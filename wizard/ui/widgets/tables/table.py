@@ -17,11 +17,11 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.tables.cells import CellEditDelegate
+from wizard.ui.widgets.tables.copy_paste_sort import AppendedTable, SpreadsheetController
 from wizard.ui.widgets.tables.copying import read_copy_source
 from wizard.ui.widgets.tables.paste_report import PasteReport
 from wizard.ui.widgets.tables.row_filter import RowFilter
 from wizard.ui.widgets.tables.rows_view import SpreadsheetView
-from wizard.ui.widgets.tables.sheet import AppendedTable, SpreadsheetController
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT
 
 _MAX_MESSAGES: Final = 4
