@@ -7,7 +7,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.ui.text.equipment import GpuCodec
-from wizard.ui.widgets.tables.spreadsheet import sorted_row_indices
+from wizard.ui.widgets.tables.row_operations import sorted_row_indices
 
 NEEDS = {
     "": None,

@@ -21,8 +21,8 @@ from wizard.ui.models.rows import RowsModel
 from wizard.ui.runtime.worker import MAX_SYNCHRONOUS_ROWS, Worker, WorkResult
 from wizard.ui.text import i18n
 from wizard.ui.widgets.tables.copying import CopySource, create_cells_mime_data
+from wizard.ui.widgets.tables.row_operations import PasteResult, fill_rows, fill_rows_down, sorted_row_indices
 from wizard.ui.widgets.tables.rows_view import SpreadsheetView
-from wizard.ui.widgets.tables.spreadsheet import PasteResult, fill_rows, fill_rows_down, sorted_row_indices
 
 T = TypeVar("T")
 Rows = tuple[BaseModel, ...]
