@@ -30,9 +30,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import write_project
+from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OFFER_TABS, OfferPage
 from wizard.ui.pages.page import Page
-from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.runtime.responsiveness import mark_gui_busy, prioritise_gui
 from wizard.ui.shell.window import MainWindow

@@ -8,7 +8,7 @@ from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.ui.configurator.tabs import OptionTabs
 from wizard.ui.configurator.views import ALTERNATIVES, OVERVIEW
-from wizard.ui.pages.recommendation import RecommendationPage
+from wizard.ui.pages.design import RecommendationPage
 
 _TIMEOUT_MS = 120_000
 _VIEWS_OF_CARDS = {"calculations": "sizing", "servers": ALTERNATIVES, "topologies": ALTERNATIVES}

@@ -9,7 +9,7 @@ from tests.support.ui.at_configurator import open_rows
 from tests.support.ui.fakes import Answers
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
-from wizard.ui.pages.recommendation import RecommendationPage
+from wizard.ui.pages.design import RecommendationPage
 
 
 @pytest.fixture

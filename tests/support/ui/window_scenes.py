@@ -26,8 +26,8 @@ from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.guided.refinements import RefinementSection
 from wizard.ui.help.bug_report import BugReportDialog
+from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OFFER_TABS, REVIEW, OfferPage
-from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n

@@ -15,12 +15,12 @@ from wizard.ui.files.exports import ExportController
 from wizard.ui.offer.review.tab import ReviewTab
 from wizard.ui.pages.availability import AvailabilityPage
 from wizard.ui.pages.budget import BudgetPage
+from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.hand_over import HandOverPage
 from wizard.ui.pages.offer import REVIEW, OfferPage
 from wizard.ui.pages.page import MAX_READABLE_WIDTH, PAGE_MARGIN, Page
 from wizard.ui.pages.plain import QuestionsPage
 from wizard.ui.pages.plain_result import PlainResultPage
-from wizard.ui.pages.recommendation import RecommendationPage
 from wizard.ui.pages.sites import SitesPage
 from wizard.ui.pages.today import TodayPage
 from wizard.ui.pages.workload import WorkloadPage
