@@ -27,7 +27,7 @@ from wizard.ui.pages.workload import WorkloadPage
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.shell.actions import WindowActions
 from wizard.ui.shell.change_summary import ChangeMonitor
-from wizard.ui.shell.panel import SizingPanel
+from wizard.ui.shell.live_panel import SizingPanel
 from wizard.ui.shell.price_line import EstimateLabel, OfferTotalLabel
 from wizard.ui.shell.rail import StepRail
 from wizard.ui.state.session import Session
