@@ -45,7 +45,7 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.workbook.document import workbook
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.results.bill import BillLine
@@ -160,13 +160,13 @@ def test_editing_a_quantity_or_discount_updates_every_total(lines, offer, data) 
     quantity = data.draw(st.integers(1, 999))
     evaluator = FormulaEvaluator(content)
     evaluator.set("Bill", f"E{row}", quantity)
-    changed = positions.change_position(project, line, quantity=Decimal(quantity))
+    changed = position_edits.change_position(project, line, quantity=Decimal(quantity))
     assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(
         make_offer(changed, assessment, on=sample.DAY)
     )
     if line.own:
         evaluator.set("Bill", f"H{row}", 12.5)
-        changed = positions.change_position(changed, line, discount_percent=Decimal("12.5"))
+        changed = position_edits.change_position(changed, line, discount_percent=Decimal("12.5"))
         assert tuple(evaluator.named(name) for name in TOTAL_CELL_NAMES) == offer_totals(
             make_offer(changed, assessment, on=sample.DAY)
         )
@@ -193,17 +193,17 @@ def test_libreoffice_computes_a_bill_of_all_kinds(tmp_path: Path) -> None:
 
 
 def test_subtotals_separate_recurring_and_one_off_amounts() -> None:
-    project = positions.add_position(sample.project(), "Once", unit_net=Decimal(5))
-    project = positions.add_position(project, "Yearly", unit_net=Decimal(7), per="year")
-    project = positions.add_position(project, "Sum once", kind="subtotal")
-    project = positions.add_position(project, "Sum yearly", kind="subtotal", per="year")
+    project = position_edits.add_position(sample.project(), "Once", unit_net=Decimal(5))
+    project = position_edits.add_position(project, "Yearly", unit_net=Decimal(7), per="year")
+    project = position_edits.add_position(project, "Sum once", kind="subtotal")
+    project = position_edits.add_position(project, "Sum yearly", kind="subtotal", per="year")
     offer = make_offer(project, sample.assessment(sample.design()), on=sample.DAY)
     assert [line.net for line in offer.lines if line.kind == "subtotal"] == [Decimal(5), Decimal(7)]
     check_workbook(offer)
 
 
 def test_csv_text_is_escaped_against_formula_injection() -> None:
-    project = positions.add_position(sample.project(), "=HYPERLINK(1)", note="@SUM(A1)", unit_net=Decimal(1))
+    project = position_edits.add_position(sample.project(), "=HYPERLINK(1)", note="@SUM(A1)", unit_net=Decimal(1))
     offer = make_offer(project, sample.assessment(sample.design()), on=sample.DAY)
     rows = list(csv.reader(io.StringIO(bill_csv(offer, language("de")).decode("utf-8-sig")), delimiter=";"))
     custom_row = next(row for row in rows if row[1] == offer.lines[-1].position)

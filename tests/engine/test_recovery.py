@@ -7,7 +7,7 @@ from tests.support.engine.designs import design_for
 from tests.support.engine.projects import group, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
 from wizard.engine.assess import assess
-from wizard.engine.availability import node_recovery as recovery
+from wizard.engine.availability import node_recovery
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Verdict
 
@@ -239,7 +239,7 @@ def test_every_recovery_text_has_a_test_case():
     covered = [MANUAL_FROM_REPLICA, *(sentence for *_, sentence in OUTCOMES)]
     assert (
         uncovered_templates(
-            sentence_templates(recovery),
+            sentence_templates(node_recovery),
             [*covered, "HA restarts the VMs; changes since the last replication are lost."],
         )
         == []

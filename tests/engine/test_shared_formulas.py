@@ -13,8 +13,7 @@ import pytest
 
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
-from wizard.engine.backup import datastore, media
-from wizard.engine.backup import server_selection as server
+from wizard.engine.backup import datastore, media, server_selection
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.compute import cores, memory
@@ -95,8 +94,8 @@ def find_contradictions(design: Design) -> list[str]:
         (memory.RESERVED_BASE_FORMULA, SHARED, "compute.reserved_memory"),
         (CEPH_SECONDS_FORMULA, CEPH, "storage.iops"),
         (LOCAL_SECONDS_FORMULA, ZFS, "storage.iops"),
-        (server.CORES_FORMULA, SHARED, "backup.cores_needed"),
-        (server.MEMORY_FORMULA, SHARED, "backup.memory_needed_bytes"),
+        (server_selection.CORES_FORMULA, SHARED, "backup.cores_needed"),
+        (server_selection.MEMORY_FORMULA, SHARED, "backup.memory_needed_bytes"),
         (datastore.SPECIAL_DEVICE_FORMULA, SHARED, "backup.special_needed_bytes"),
         (media.CARTRIDGES_FORMULA, SHARED, "backup.tape.per_set"),
     ],

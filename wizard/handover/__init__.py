@@ -1,7 +1,7 @@
 """What an installer gets for a sold design: runbook, configuration files, and the check of the built cluster.
 
-``sold_design.py`` finds the sold offer, ``documents`` words runbook and files, and ``writing.py`` stores them. ``as_built.py``
-compares the built cluster with the design.
+``sold_design.py`` finds the sold offer, ``documents`` words runbook and files, and ``writing.py`` stores them.
+``as_built.py`` compares the built cluster with the design.
 
 The plan of machines, addresses and waves is in ``flow/installation``, because the offer's schedule needs it too. The
 window is in ``ui/handover``.

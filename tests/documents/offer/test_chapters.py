@@ -14,7 +14,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.sizing import bundled_sizer
@@ -39,9 +39,9 @@ BRAND = Brand(texts={("en", kind): BrandFile(kind, f"Own {kind}".encode()) for k
 def revised_offer(view: OfferView, mode: str = "tender") -> Offer:
     """Return an offer, by default a bid, that was changed after a revision had been sent."""
     size = bundled_sizer().size
-    project = positions.change_terms(read_project(PATHS["small-company-ha"]), vendor="Haus")
+    project = position_edits.change_terms(read_project(PATHS["small-company-ha"]), vendor="Haus")
     sent = freeze_revision(project, make_offer(project, size(project, DAY), on=DAY, view="internal"), ENGLISH)
-    revised = positions.change_terms(sent, discount_percent=Decimal(2), mode=mode)
+    revised = position_edits.change_terms(sent, discount_percent=Decimal(2), mode=mode)
     return offer_with_drill_results(build_full_offer(revised, size(revised, DAY), size, on=DAY, view=view))
 
 

@@ -16,7 +16,7 @@ from tests.support.documents.once import workbook
 from tests.support.documents.workbooks import D, EditedWorkbook, resolve_defined_name, round_to_cents
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.engine.calculation.formula import compile_formula
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
@@ -33,12 +33,12 @@ CURRENT_COSTS = [
 def detailed_project() -> tuple[Project, Assessment]:
     """Return an assessed project with growth, backup, options, two VAT rates, discounts and current costs."""
     project, assessment = assess_example(next(path for path in EXAMPLES if path.stem == "small-company-ha"))
-    project = positions.change_terms(
+    project = position_edits.change_terms(
         project, vat_percent=D(20), discount_percent=D("2.5"), costs={"today": CURRENT_COSTS, "today_watts": 1500}
     )
-    project = positions.add_position(project, "Work", unit_net=D("950.00"), quantity=D(3), vat_percent=D(10))
-    project = positions.add_position(project, "Less work", kind="alternative", base="own-1", unit_net=D("700.00"))
-    return positions.add_position(project, "More", kind="optional", unit_net=D("55.55"), quantity=D(7)), assessment
+    project = position_edits.add_position(project, "Work", unit_net=D("950.00"), quantity=D(3), vat_percent=D(10))
+    project = position_edits.add_position(project, "Less work", kind="alternative", base="own-1", unit_net=D("700.00"))
+    return position_edits.add_position(project, "More", kind="optional", unit_net=D("55.55"), quantity=D(7)), assessment
 
 
 def build_offer(project: Project, view: OfferView = "customer") -> Offer:
@@ -82,7 +82,7 @@ def test_a_quantity_changes_bill_summary_options_and_costs(tmp_path: Path) -> No
 
     check_offer(
         EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path),
-        build_offer(positions.change_position(project, line, quantity=twice)),
+        build_offer(position_edits.change_position(project, line, quantity=twice)),
     )
 
 
@@ -96,7 +96,7 @@ def test_offer_discount_changes_all_dependent_totals(tmp_path: Path) -> None:
                 row[7].value = 7.5
 
     edited = EditedWorkbook(workbook(build_offer(project), ENGLISH), edit, tmp_path)
-    check_offer(edited, build_offer(positions.change_terms(project, discount_percent=D("7.5"))))
+    check_offer(edited, build_offer(position_edits.change_terms(project, discount_percent=D("7.5"))))
     assert any(str(value).startswith("Discount of 7.5 %") for value in edited.values["Summary"].values())
 
 
@@ -110,7 +110,7 @@ def test_a_discount_on_a_line_changes_its_price_and_all_sums(tmp_path: Path) -> 
 
     check_offer(
         EditedWorkbook(workbook(build_offer(project), ENGLISH), edit, tmp_path),
-        build_offer(positions.change_position(project, line, discount_percent=D("12.5"))),
+        build_offer(position_edits.change_position(project, line, discount_percent=D("12.5"))),
     )
 
 
@@ -127,7 +127,7 @@ def test_a_rate_of_vat_changes_every_position_that_has_it(rate: int, tmp_path: P
         book[sheet][cell] = rate
 
     edited = EditedWorkbook(workbook(offer, ENGLISH), edit, tmp_path)
-    expected = build_offer(positions.change_terms(project, vat_percent=D(rate)))
+    expected = build_offer(position_edits.change_terms(project, vat_percent=D(rate)))
     assert edited.named("Total_net") == expected.total_net
     assert edited.named("VAT") == expected.vat.vat
     assert edited.named("Total_gross") == expected.vat.gross
@@ -150,7 +150,7 @@ def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> 
             sheet, cell = resolve_defined_name(book, f"Costs_{name}")
             book[sheet][cell] = value
 
-    initial = positions.change_terms(project, costs={"life_years": 4, "today": CURRENT_COSTS, "today_watts": 1500})
+    initial = position_edits.change_terms(project, costs={"life_years": 4, "today": CURRENT_COSTS, "today_watts": 1500})
     new_costs = {
         "kwh_price": "0.41",
         "pue": "1.2",
@@ -160,7 +160,7 @@ def test_energy_price_rise_and_service_life_change_the_costs(tmp_path: Path) -> 
         "today_watts": 2000,
     }
     edited = EditedWorkbook(workbook(build_offer(initial), ENGLISH), edit, tmp_path)
-    expected = build_offer(positions.change_terms(project, costs=new_costs))
+    expected = build_offer(position_edits.change_terms(project, costs=new_costs))
     check_offer(edited, expected)
     energy = next(calculation for calculation in expected.costs.calculations if calculation.key == "costs.energy")  # type: ignore[union-attr]
     assert edited.named("Calc_costs_energy") == energy.result
@@ -254,13 +254,13 @@ def test_ports_of_the_network_are_counted_from_its_sheet(tmp_path: Path) -> None
 def test_the_vendors_margin_follows_the_bill(tmp_path: Path) -> None:
     project, _ = detailed_project()
     line = next(line for line in build_offer(project).lines if line.own and line.kind == "normal")
-    project = positions.change_position(project, line, purchase_net=D("600.00"))
+    project = position_edits.change_position(project, line, purchase_net=D("600.00"))
 
     def edit(book: openpyxl.Workbook) -> None:
         book["Bill"][f"E{find_row(book, 'Bill', line.position)}"] = 8
 
     edited = EditedWorkbook(workbook(build_offer(project, "internal"), ENGLISH), edit, tmp_path)
-    costing = build_offer(positions.change_position(project, line, quantity=D(8)), "internal").costing
+    costing = build_offer(position_edits.change_position(project, line, quantity=D(8)), "internal").costing
     assert costing is not None
     assert edited.label("Internal costing", "after all discounts", "G") == costing.cost_net
     assert edited.label("Internal costing", "after all discounts", "H") == costing.net

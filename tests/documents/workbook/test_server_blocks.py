@@ -24,7 +24,7 @@ from wizard.documents.line_layouts import lines_csv
 from wizard.documents.offer.bill import block_title, section_title
 from wizard.documents.workbook.partner_template import fill_template
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.bill_sections import bill_sections
@@ -56,21 +56,23 @@ def deal():
     """Return two sites with discounts, two VAT rates, spares, a subtotal, and options of one heading at both sites."""
     project = two_sites()[0]
     first, second = node_blocks(offer_of(project))
-    project = positions.change_position(project, memory_of(first), number="MEM-64", spares=D(3))
+    project = position_edits.change_position(project, memory_of(first), number="MEM-64", spares=D(3))
     for text, after, fields in (
         ("Cold spare", first.lines[0], {"number": "mem-64", "vat_percent": D(10)}),
         ("So far", first.lines[1], {"kind": "subtotal"}),
         ("Bezel", first.lines[2], {"kind": "optional", "number": "MEM-64", "quantity": D(2)}),
         ("Lock", second.lines[2], {"kind": "optional"}),
     ):
-        project = positions.add_position(project, text, group="nodes", after=after.key, unit_net=D("33.35"), **fields)
+        project = position_edits.add_position(
+            project, text, group="nodes", after=after.key, unit_net=D("33.35"), **fields
+        )
     switch = next(line for line in offer_of(project).lines if line.group == "network")
     option = {"kind": "optional", "unit_net": D("77.77")}
-    project = positions.add_position(project, "Fan", group="network", after=switch.key, **option)
-    project = positions.add_position(project, "Work", unit_net=D("950.00"), quantity=D("2.5"), unit="day")
+    project = position_edits.add_position(project, "Fan", group="network", after=switch.key, **option)
+    project = position_edits.add_position(project, "Work", unit_net=D("950.00"), quantity=D("2.5"), unit="day")
     for heading, percent in (("nodes", "3.33"), ("network", "7"), ("services", "5")):
-        project = positions.change_group(project, heading, discount_percent=D(percent))
-    return positions.change_terms(project, discount_percent=D("1.75"))
+        project = position_edits.change_group(project, heading, discount_percent=D(percent))
+    return position_edits.change_terms(project, discount_percent=D("1.75"))
 
 
 class Sheets(FormulaEvaluator):
@@ -97,7 +99,7 @@ class Sheets(FormulaEvaluator):
 def with_one_more_server(project, block):
     """Return the offer in which every part of a block is sold for one more server."""
     for line in (line for line in block.lines if line.per_server):
-        project = positions.change_position(project, line, quantity=line.quantity + line.per_server)
+        project = position_edits.change_position(project, line, quantity=line.quantity + line.per_server)
     return offer_of(project)
 
 
@@ -158,7 +160,7 @@ def test_typed_quantity_changes_totals_and_price_per_server_and_warns(column, ty
     block = node_blocks(offer)[1]
     memory = memory_of(block)
     sheets.set("Bill", f"{column}{sheets.row(memory)}", typed)
-    assert sheets.totals() == offer_totals(offer_of(positions.change_position(deal(), memory, quantity=D(24))))
+    assert sheets.totals() == offer_totals(offer_of(position_edits.change_position(deal(), memory, quantity=D(24))))
     price = block.net_per_server + (12 - memory.per_server) * memory.unit_net
     assert sheets.value("Bill", f"I{sheets.row(block.lines[0]) - 1}") == price
     assert sheets.warnings() == {True}
@@ -196,7 +198,7 @@ def test_order_list_sums_parts_spares_and_own_positions_but_no_options():
 
 @pytest.mark.slow
 def test_package_price_has_an_order_list_without_prices_or_inputs():
-    offer = offer_of(positions.change_terms(deal(), package_price=True))
+    offer = offer_of(position_edits.change_terms(deal(), package_price=True))
     check_workbook(offer)
     assert Sheets(offer).ordered() == Sheets(offer_of(deal())).ordered()
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))
@@ -220,13 +222,13 @@ def test_only_inputs_are_unlocked():
     ids=" + ".join,
 )
 def test_formulas_hold_with_other_features_and_after_sending(features):
-    project = positions.change_group(project_with(*features), "nodes", discount_percent=D(4))
+    project = position_edits.change_group(project_with(*features), "nodes", discount_percent=D(4))
     assessment = SIZER.size(project, DAY)
     offer = make_offer(project, assessment, on=DAY, view="internal")
     check_workbook(offer)
     _, first, second, *_ = (line for line in offer.lines if line.quoted)
-    project = positions.remove_position(freeze_revision(project, offer, ENGLISH), first)
-    project = positions.change_position(project, second, kind="lump-sum")
+    project = position_edits.remove_position(freeze_revision(project, offer, ENGLISH), first)
+    project = position_edits.change_position(project, second, kind="lump-sum")
     revised = make_offer(project, assessment, on=DAY)
     assert any(line.dropped for line in revised.lines)
     check_workbook(revised)

@@ -5,8 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.support.engine.capacity_layouts import RULES, evaluate_formula
-from wizard.engine.capacity import external
-from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import external, lvm_raid
 
 GIB = 2**30
 TB = 10**12
@@ -25,17 +24,20 @@ TB = 10**12
     ],
 )
 def test_raid_levels(level: str, drives: int, data: int, tolerated: int) -> None:
-    assert (lvm.raid_data_drives(level, drives), lvm.tolerated_raid_failures(level, drives)) == (data, tolerated)
+    assert (lvm_raid.raid_data_drives(level, drives), lvm_raid.tolerated_raid_failures(level, drives)) == (
+        data,
+        tolerated,
+    )
 
 
 @pytest.mark.parametrize(("level", "fewest"), [("raid1", 2), ("raid5", 3), ("raid6", 4), ("raid50", 6), ("raid60", 8)])
 def test_minimum_drives_per_raid_level(level: str, fewest: int) -> None:
-    assert lvm.min_raid_drives(level, RULES) == fewest
+    assert lvm_raid.min_raid_drives(level, RULES) == fewest
 
 
 @given(st.integers(49 * GIB, 200 * TB))
 def test_thin_pool_adds_up(disk: int) -> None:
-    pool = lvm.dedicated_thin_pool(disk, RULES)
+    pool = lvm_raid.dedicated_thin_pool(disk, RULES)
     assert GIB <= pool.metadata_bytes <= 16 * GIB
     assert 0 < pool.usable_bytes < pool.pool_bytes < disk
     assert all(evaluate_formula(step) == step.result for step in pool.calculations)

@@ -15,7 +15,7 @@ from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import runway_end_date
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offers import make_offer
 from wizard.flow.sizing import bundled_sizer
@@ -44,8 +44,8 @@ PROJECT = read_project(Path("tests/data/deals/small-company-ha.json"))
 @pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_first_year_has_the_one_off_costs_and_one_year_of_recurring_costs(path):
-    project = positions.change_terms(read_project(path), discount_percent=D("3.3"), costs={"kwh_price": "0"})
-    project = positions.add_position(project, "Work", unit_net=D("999.99"), quantity=D("1.5"))
+    project = position_edits.change_terms(read_project(path), discount_percent=D("3.3"), costs={"kwh_price": "0"})
+    project = position_edits.add_position(project, "Work", unit_net=D("999.99"), quantity=D("1.5"))
     offer = build_offer_for(project)
     costs = offer.costs
     purchased_rows = tuple(row for row in costs.rows if row.key != "expansion")
@@ -55,7 +55,7 @@ def test_first_year_has_the_one_off_costs_and_one_year_of_recurring_costs(path):
 
 def test_energy_cost_is_power_times_hours_times_pue_times_price():
     offer = build_offer_for(
-        positions.change_terms(PROJECT, costs={"kwh_price": "0.2500", "pue": "1.40", "rise_percent": 10})
+        position_edits.change_terms(PROJECT, costs={"kwh_price": "0.2500", "pue": "1.40", "rise_percent": 10})
     )
     watts = offer.design.power.typical_watts
     assert cost_row(offer, "energy").amounts[0] == (D(watts) * 8760 / 1000 * D("1.4") * D("0.25")).quantize(D("0.01"))
@@ -63,7 +63,7 @@ def test_energy_cost_is_power_times_hours_times_pue_times_price():
 
 
 def test_the_hardware_is_bought_again_when_its_life_ends():
-    offer = build_offer_for(positions.change_terms(PROJECT, costs={"years": 7, "life_years": 3}))
+    offer = build_offer_for(position_edits.change_terms(PROJECT, costs={"years": 7, "life_years": 3}))
     hardware_cost = cost_row(offer, "hardware").amounts[0]
     assert cost_row(offer, "replacement").amounts == (0, 0, 0, hardware_cost, 0, 0, hardware_cost)
 
@@ -76,7 +76,7 @@ def expansion_due_after(months, *parts):
 
 
 def costs_with(expansion, **settings):
-    project = positions.change_terms(PROJECT, costs=settings)
+    project = position_edits.change_terms(PROJECT, costs=settings)
     offer = replace(make_offer(project, SIZER.size(PROJECT, DAY), on=DAY), expansion=expansion)
     return calculate_yearly_costs(offer, project.offer.costs, running_defaults())
 

@@ -16,7 +16,7 @@ from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import (
     freeze_revision,
 )
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.position_numbers import assign_position_numbers
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.answers import with_answers
@@ -34,7 +34,9 @@ def build_internal_offer(project):
 
 @pytest.fixture(scope="module")
 def sent():
-    project = positions.add_position(PROJECT, "Installation", unit="day", quantity=Decimal(3), unit_net=Decimal(900))
+    project = position_edits.add_position(
+        PROJECT, "Installation", unit="day", quantity=Decimal(3), unit_net=Decimal(900)
+    )
     return freeze_revision(project, build_internal_offer(project), ENGLISH)
 
 
@@ -44,7 +46,7 @@ def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
     assert build_internal_offer(sent).revision == "A"
     write_project(sent, tmp_path / "p.json")
     assert read_project(tmp_path / "p.json") == sent
-    changed = positions.change_terms(sent, discount_percent=Decimal(2))
+    changed = position_edits.change_terms(sent, discount_percent=Decimal(2))
     assert build_internal_offer(changed).revision == "B"
     assert changed.revisions == sent.revisions
     assert build_internal_offer(changed).number == sent.revisions[0].number
@@ -53,7 +55,7 @@ def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
 
 
 def test_an_offer_that_is_not_sendable_is_not_frozen():
-    binding_project = positions.change_terms(PROJECT, mode="binding")
+    binding_project = position_edits.change_terms(PROJECT, mode="binding")
     with pytest.raises(InputFault, match="indicative"):
         freeze_revision(binding_project, build_internal_offer(binding_project), ENGLISH)
 
@@ -61,8 +63,8 @@ def test_an_offer_that_is_not_sendable_is_not_frozen():
 def test_position_numbers_are_stable_and_dropped_lines_stay_visible(sent):
     before = {line.key: line.position for line in build_internal_offer(sent).lines}
     first = build_internal_offer(sent).lines[0]
-    changed = positions.remove_position(sent, build_internal_offer(sent).lines[1])
-    changed = positions.add_position(changed, "Inserted", group="nodes", unit_net=Decimal(1), after=first.key)
+    changed = position_edits.remove_position(sent, build_internal_offer(sent).lines[1])
+    changed = position_edits.add_position(changed, "Inserted", group="nodes", unit_net=Decimal(1), after=first.key)
     after = {line.key: line for line in build_internal_offer(changed).lines}
     removed = build_internal_offer(sent).lines[1]
     assert after[removed.key].dropped
@@ -78,7 +80,7 @@ def test_offer_lists_changes_only_if_it_differs_from_the_last_revision(sent):
         return offer.changes_since, len(offer.changes)
 
     assert change_summary(PROJECT) == change_summary(sent) == ("", 0)
-    assert change_summary(positions.change_terms(sent, discount_percent=Decimal(4))) == ("A", 1)
+    assert change_summary(position_edits.change_terms(sent, discount_percent=Decimal(4))) == ("A", 1)
 
 
 @pytest.mark.slow

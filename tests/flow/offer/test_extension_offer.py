@@ -17,7 +17,7 @@ from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import Sizer, bundled_sizer
@@ -66,7 +66,7 @@ def test_kept_servers_are_not_sold_but_cost_energy_and_support():
     assert offer.costs.watts == 1200 + offer.extension.power.typical_watts
     assert [row.total for row in offer.costs.rows if row.key == "today"] == [4500]
     with pytest.raises(InputFault, match="not sold"):
-        positions.change_position(project, kept_line, unit_net=Decimal(5))
+        position_edits.change_position(project, kept_line, unit_net=Decimal(5))
 
 
 @pytest.mark.slow
@@ -77,7 +77,7 @@ def test_price_on_request_blocks_a_binding_offer_until_entered():
     assert [remark.level for remark in offer.remarks if remark.key == line.key] == ["blocker", "note"], "price, number"
     for kind in set(FILE_KINDS) - {"svg", "png"}:
         assert "on request" in " ".join(extract_all_texts(kind, file_content(offer, kind, ENGLISH)))
-    priced_offer = build_offer_for(positions.change_position(project, line, unit_net=Decimal(100), number="EX-1"))
+    priced_offer = build_offer_for(position_edits.change_position(project, line, unit_net=Decimal(100), number="EX-1"))
     assert priced_offer.total_net == offer.total_net + 100 * line.quantity
     assert priced_offer.lacking is None
     assert line.key not in [remark.key for remark in priced_offer.remarks]
@@ -123,7 +123,7 @@ def test_extension_options_with_only_purchase_prices_are_not_compared():
     project = extension_project(way="parts")
     for line in build_offer_for(project, sizer).lines:
         if line.quoted:
-            project = positions.change_position(project, line, unit_net=Decimal(500))
+            project = position_edits.change_position(project, line, unit_net=Decimal(500))
     offer = build_offer_for(project, sizer)
     assert not offer.at_cost
     assert "nodes" not in [way.way for way in offer.assessment.existing.ways]

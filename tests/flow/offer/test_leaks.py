@@ -33,7 +33,7 @@ from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer, complete_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS, REQUEST_KINDS, Order
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.customer_view import requirements_only
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_edits import confirm_subscription_prices
@@ -94,7 +94,7 @@ def sent(tmp_path_factory):
     folder = tmp_path_factory.mktemp("sent")
     sizer = sizer_with_secrets()
     project, first = send(project_with_secrets(), sizer, folder)
-    project, second = send(positions.change_terms(project, discount_percent=D(2)), sizer, folder, code="de")
+    project, second = send(position_edits.change_terms(project, discount_percent=D(2)), sizer, folder, code="de")
     return project, first | second
 
 
@@ -130,7 +130,7 @@ def test_sent_files_contain_no_result(sent):
 @pytest.mark.parametrize("terms", [{}, {"package_price": True}, {"attach_vm_list": True}], ids=str)
 def test_files_rendered_after_sending_contain_no_result(sent, terms):
     sizer = sizer_with_secrets()
-    project = positions.change_terms(sent[0], **terms)
+    project = position_edits.change_terms(sent[0], **terms)
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
     assert offer.draft == bool(terms)
     for edition in ("short", "self-assessment"):
@@ -162,7 +162,9 @@ def test_copies_of_a_sent_project_contain_no_result(sent):
 
 def test_project_with_a_sent_revision_leaks_no_secrets(tmp_path):
     sizer = sizer_with_secrets()
-    project = positions.change_terms(send(project_with_secrets(), sizer, tmp_path, ("csv",))[0], discount_percent=D(1))
+    project = position_edits.change_terms(
+        send(project_with_secrets(), sizer, tmp_path, ("csv",))[0], discount_percent=D(1)
+    )
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
     assert offer.changes_since == "A"
     assert sum(change.net for change in offer.changes) == offer.total_net - project.revisions[0].total_net
@@ -187,9 +189,9 @@ def with_doubled_memory_cost(sizer):
 def test_the_changes_show_new_prices_but_no_markup(view, tmp_path):
     sizer = sizer_with_secrets()
     project = project_with_secrets()
-    project = positions.change_terms(project, markup_percent=D("20"))
+    project = position_edits.change_terms(project, markup_percent=D("20"))
     sent = make_offer(project, sizer.size(project, DAY), on=DAY, view="internal")
-    project = positions.change_terms(freeze_revision(project, sent, ENGLISH), markup_percent=D("31.37"))
+    project = position_edits.change_terms(freeze_revision(project, sent, ENGLISH), markup_percent=D("31.37"))
     later_sizer = with_doubled_memory_cost(sizer)
     assessment = later_sizer.size(project, DAY)
     offer = complete_offer(make_offer(project, assessment, on=DAY, view=view), project, later_sizer.size)
@@ -227,7 +229,7 @@ def imported_sizer(folder, markup):
 
 def binding_project():
     project = read_project(Path("tests/data/deals/vmware-replacement.json"))
-    return positions.change_terms(project, mode="binding", vendor="Haus & Co")
+    return position_edits.change_terms(project, mode="binding", vendor="Haus & Co")
 
 
 def test_binding_offer_from_accepted_proposals_leaks_no_purchase_price(tmp_path, monkeypatch):
@@ -257,12 +259,14 @@ def test_accepted_proposals_without_a_markup_give_no_customer_file(tmp_path):
 def test_cost_of_a_configured_server_stays_with_the_vendor(tmp_path, state):
     sizer = sizer_with_secrets()
     server = recognise(quote(unit_net=PURCHASE, markup_percent=MARKUP, source="GeheimList.xlsx"), sizer.catalogue)
-    project = positions.change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co")
+    project = position_edits.change_terms(
+        read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co"
+    )
     project = with_quoted_nodes(project, server, sizer, DAY)
     if state == "sent":
         project, _ = send(project, sizer, tmp_path / "sent", ("csv",))
     elif state == "without markup":
-        project = positions.change_edit(project, project.offer.edits[0].key, markup_percent=None)
+        project = position_edits.change_edit(project, project.offer.edits[0].key, markup_percent=None)
     offer = build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, view="customer")
     for path in write_files(offer, tmp_path, ENGLISH, FILE_KINDS):
         texts = extract_all_texts(path.name, path.read_bytes())

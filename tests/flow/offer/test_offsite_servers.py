@@ -12,7 +12,7 @@ from wizard.documents.offer.backup import backup_server_facts
 from wizard.documents.offer.document import offer_source
 from wizard.engine.bill_edits.quantity import set_quantity
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.results.drill import build_drill
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answer
@@ -88,7 +88,7 @@ def test_fewer_off_site_drives_block_the_offer_for_that_location():
     project = large_project()
     offer = offer_for(project)
     (line,) = (line for line in offer.lines if line.key.startswith("backup/hdd") and line.location == "off-site")
-    design = offer_for(positions.change_position(project, line, quantity=6)).design
+    design = offer_for(position_edits.change_position(project, line, quantity=6)).design
     assert design.configuration.backup.servers == offer.design.configuration.backup.servers
     (blocker,) = design.blockers
     assert str(blocker.text).startswith("Off-site copy: The backup server is short of")

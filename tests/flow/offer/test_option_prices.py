@@ -8,7 +8,7 @@ from hypothesis import given, settings
 
 from tests.support.documents import bills, sample
 from tests.support.property_runs import example_count
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.sales.offer import Offer, OfferLine
@@ -69,16 +69,16 @@ def test_difference_includes_group_and_overall_discounts() -> None:
 
     Two days instead of five save 3,720.00, or 3,627.00 after the overall discount.
     """
-    project = positions.change_terms(sample.project(), discount_percent=D("2.5"))
-    project = positions.change_group(project, "training", discount_percent=D(10))
-    project = positions.add_position(project, "Installation", unit="day", quantity=D(5), unit_net=D("1240.00"))
-    project = positions.add_position(
+    project = position_edits.change_terms(sample.project(), discount_percent=D("2.5"))
+    project = position_edits.change_group(project, "training", discount_percent=D(10))
+    project = position_edits.add_position(project, "Installation", unit="day", quantity=D(5), unit_net=D("1240.00"))
+    project = position_edits.add_position(
         project, "Remote", kind="alternative", base="own-1", quantity=D(2), unit_net=D("1240.00")
     )
-    project = positions.add_position(
+    project = position_edits.add_position(
         project, "Training", group="training", kind="optional", quantity=D("0.5"), unit_net=D("1240.00")
     )
-    project = positions.add_position(
+    project = position_edits.add_position(
         project, "Watch", group="support", kind="optional", per="year", unit_net=D("100.00")
     )
     offer = make_offer(project, ASSESSMENT, on=sample.DAY)
@@ -89,8 +89,8 @@ def test_difference_includes_group_and_overall_discounts() -> None:
 
 
 def test_chart_shares_add_up_to_the_total() -> None:
-    project = positions.change_terms(sample.project(), discount_percent=D("2.5"))
-    project = positions.add_position(project, "Work", unit_net=D("333.33"))
-    project = positions.add_position(project, "Watch", group="support", per="year", unit_net=D("77.77"))
+    project = position_edits.change_terms(sample.project(), discount_percent=D("2.5"))
+    project = position_edits.add_position(project, "Work", unit_net=D("333.33"))
+    project = position_edits.add_position(project, "Watch", group="support", per="year", unit_net=D("77.77"))
     offer = make_offer(project, ASSESSMENT, on=sample.DAY)
     assert sum(offer.shared("once").values()) + offer.years * sum(offer.shared("year").values()) == offer.total_net

@@ -16,7 +16,7 @@ from wizard.documents.package_price import apply_package_price
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import Sizer
@@ -33,10 +33,14 @@ SIZER = Sizer(with_purchase_prices(bundled_catalogue(), 7), bundled_rulebook())
 
 def build_sent_offer(name, *, package):
     project = read_project(Path(f"tests/data/deals/{name}.json"))
-    project = positions.add_position(project, "Work", unit_net=Decimal("1234.57"))
-    project = positions.add_position(project, "Care", unit_net=Decimal("765.43"), per="year")
-    project = positions.add_position(project, "Nights", unit_net=Decimal("2345.61"), kind="alternative", base="own-1")
-    project = positions.change_terms(project, vendor="Haus", markup_percent=Decimal("17.31"), package_price=package)
+    project = position_edits.add_position(project, "Work", unit_net=Decimal("1234.57"))
+    project = position_edits.add_position(project, "Care", unit_net=Decimal("765.43"), per="year")
+    project = position_edits.add_position(
+        project, "Nights", unit_net=Decimal("2345.61"), kind="alternative", base="own-1"
+    )
+    project = position_edits.change_terms(
+        project, vendor="Haus", markup_percent=Decimal("17.31"), package_price=package
+    )
     offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
     return make_offer(freeze_revision(project, offer, ENGLISH), offer.assessment, on=DAY)
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.days import DAY
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.sizing import bundled_sizer
@@ -56,7 +56,7 @@ def test_offer_groups_begin_with_the_bill_groups():
 
 def test_an_edit_changes_the_offer_and_is_undone_as_a_step():
     history = UndoHistory(PROJECT)
-    changed = positions.change_position(
+    changed = position_edits.change_position(
         PROJECT, MEMORY_LINE, quantity=D(5), text="Vorgabe <des> Kunden & Co", discount_percent=D(10)
     )
     history.record_change(changed, Text("Position"))
@@ -72,8 +72,8 @@ def test_an_edit_changes_the_offer_and_is_undone_as_a_step():
 
 
 def test_clearing_all_changes_of_a_line_removes_its_edit():
-    changed = positions.change_position(PROJECT, MEMORY_LINE, quantity=D(5), kind="optional")
-    changed = positions.change_position(
+    changed = position_edits.change_position(PROJECT, MEMORY_LINE, quantity=D(5), kind="optional")
+    changed = position_edits.change_position(
         changed, line_by_key(build_offer_for(changed), MEMORY_LINE.key), quantity=None, kind=None
     )
     assert changed.offer.edits == ()
@@ -81,16 +81,16 @@ def test_clearing_all_changes_of_a_line_removes_its_edit():
 
 
 def test_clearing_all_changes_of_a_group_removes_its_edit():
-    changed = positions.change_group(PROJECT, "nodes", discount_percent=D(5), title="Machines")
-    changed = positions.change_group(changed, "nodes", discount_percent=None)
+    changed = position_edits.change_group(PROJECT, "nodes", discount_percent=D(5), title="Machines")
+    changed = position_edits.change_group(changed, "nodes", discount_percent=None)
     assert [(group.group, group.title, group.discount_percent) for group in changed.offer.groups] == [
         ("nodes", "Machines", None)
     ]
-    assert positions.change_group(changed, "nodes", title=None).offer == PROJECT.offer
+    assert position_edits.change_group(changed, "nodes", title=None).offer == PROJECT.offer
 
 
 def test_resizing_keeps_the_edit_and_reports_the_mismatch(tmp_path):
-    changed = positions.change_position(PROJECT, MEMORY_LINE, quantity=D(99))
+    changed = position_edits.change_position(PROJECT, MEMORY_LINE, quantity=D(99))
     write_project(changed, tmp_path / "p.json")
     changed = read_project(tmp_path / "p.json")
     bigger = changed.model_copy(
@@ -114,14 +114,14 @@ def test_resizing_keeps_the_edit_and_reports_the_mismatch(tmp_path):
 
 
 def test_position_kind_determines_whether_it_counts_towards_the_total():
-    project = positions.add_position(PROJECT, "Installation", unit="day", quantity=D("2.5"), unit_net=D("980.00"))
-    project = positions.add_position(
+    project = position_edits.add_position(PROJECT, "Installation", unit="day", quantity=D("2.5"), unit_net=D("980.00"))
+    project = position_edits.add_position(
         project, "Training", group="training", kind="optional", unit="day", quantity=D(1), unit_net=D("1200.00")
     )
-    project = positions.add_position(
+    project = position_edits.add_position(
         project, "Night shift", kind="on-demand", unit="hour", quantity=D(1), unit_net=D("180.00")
     )
-    project = positions.add_position(
+    project = position_edits.add_position(
         project,
         "Remote installation",
         kind="alternative",
@@ -130,9 +130,9 @@ def test_position_kind_determines_whether_it_counts_towards_the_total():
         quantity=D(2),
         unit_net=D("980.00"),
     )
-    project = positions.add_position(project, "Please note", kind="text")
-    project = positions.add_position(project, "Travel", kind="lump-sum", quantity=D(3), unit_net=D("100.00"))
-    project = positions.add_position(project, "Sum of the services", kind="subtotal")
+    project = position_edits.add_position(project, "Please note", kind="text")
+    project = position_edits.add_position(project, "Travel", kind="lump-sum", quantity=D(3), unit_net=D("100.00"))
+    project = position_edits.add_position(project, "Sum of the services", kind="subtotal")
     offer = build_offer_for(project)
     assert offer.once_net == PLAIN_OFFER.once_net + D("2450.00") + D("300.00")
     assert offer.optional_once_net == D("1200.00")
@@ -153,23 +153,23 @@ def test_position_kind_determines_whether_it_counts_towards_the_total():
 
 
 def test_offer_terms_do_not_affect_the_sizing():
-    changed = positions.change_terms(PROJECT, discount_percent=D(5), vendor="Other")
+    changed = position_edits.change_terms(PROJECT, discount_percent=D(5), vendor="Other")
     assert SIZER.size(changed, DAY).fingerprint == ASSESSMENT.fingerprint
 
 
 def test_position_is_inserted_after_the_given_line():
-    project = positions.add_position(PROJECT, "Second", unit_net=D(1))
-    project = positions.add_position(project, "First", unit_net=D(1), group="nodes", after=MEMORY_LINE.key)
+    project = position_edits.add_position(PROJECT, "Second", unit_net=D(1))
+    project = position_edits.add_position(project, "First", unit_net=D(1), group="nodes", after=MEMORY_LINE.key)
     keys = [line.key for line in build_offer_for(project).lines]
     assert keys.index("own-2") == keys.index(MEMORY_LINE.key) + 1
 
 
 def test_line_group_and_overall_discounts_with_two_vat_rates():
-    project = positions.add_position(
+    project = position_edits.add_position(
         PROJECT, "Book", group="other", unit_net=D("33.33"), quantity=D(3), vat_percent=D(10), discount_percent=D(5)
     )
-    project = positions.change_group(project, "nodes", discount_percent=D("7.5"))
-    project = positions.change_terms(project, discount_percent=D(3))
+    project = position_edits.change_group(project, "nodes", discount_percent=D("7.5"))
+    project = position_edits.change_terms(project, discount_percent=D(3))
     offer = build_offer_for(project)
     nodes = next(group for group in offer.groups if group.key == "nodes")
     before = sum(line.net for line in nodes.lines)
@@ -184,16 +184,16 @@ def test_line_group_and_overall_discounts_with_two_vat_rates():
 
 def test_cost_plus_pricing_and_minimum_margin():
     cost = D("1000.00")
-    project = positions.change_position(PROJECT, MEMORY_LINE, purchase_net=cost, markup_percent=D(25))
+    project = position_edits.change_position(PROJECT, MEMORY_LINE, purchase_net=cost, markup_percent=D(25))
     assert line_by_key(build_offer_for(project), MEMORY_LINE.key).unit_net == D("1250.00")
-    project = positions.change_position(project, MEMORY_LINE, markup_percent=None, margin_percent=D(20))
+    project = position_edits.change_position(project, MEMORY_LINE, markup_percent=None, margin_percent=D(20))
     assert line_by_key(build_offer_for(project), MEMORY_LINE.key).unit_net == D("1250.00")
-    project = positions.change_terms(project, mode="binding", margin_floor_percent=D(30))
+    project = position_edits.change_terms(project, mode="binding", margin_floor_percent=D(30))
     offer = build_offer_for(project)
     assert offer.costing.margin_percent == D("20.00")
     assert offer.costing.unknown == len(PLAIN_OFFER.lines) - 1
     assert any(remark.level == "blocker" and "below the minimum" in str(remark.text) for remark in offer.remarks)
-    justified = positions.change_terms(project, margin_reason="Zielkunde, genehmigt von der Geschäftsführung")
+    justified = position_edits.change_terms(project, margin_reason="Zielkunde, genehmigt von der Geschäftsführung")
     assert all(
         "below the minimum" not in str(remark.text)
         for remark in build_offer_for(justified).remarks
@@ -202,10 +202,10 @@ def test_cost_plus_pricing_and_minimum_margin():
 
 
 def test_customer_offer_contains_no_vendor_secrets():
-    project = positions.change_position(
+    project = position_edits.change_position(
         PROJECT, MEMORY_LINE, purchase_net=D("7351.19"), markup_percent=D("17.31"), price_source="SecretDistributor"
     )
-    project = positions.change_terms(project, margin_floor_percent=D("13.37"), margin_reason="secret reason")
+    project = position_edits.change_terms(project, margin_floor_percent=D("13.37"), margin_reason="secret reason")
     customer_offer = build_offer_for(project, "customer")
     internal_offer = build_offer_for(project, "internal")
     assert customer_offer.total_net == internal_offer.total_net
@@ -220,8 +220,8 @@ def test_customer_offer_contains_no_vendor_secrets():
 
 
 def test_discounts_can_be_hidden_from_the_customer():
-    project = positions.change_position(PROJECT, MEMORY_LINE, discount_percent=D("12.34"))
-    project = positions.change_terms(project, show_discounts=False)
+    project = position_edits.change_position(PROJECT, MEMORY_LINE, discount_percent=D("12.34"))
+    project = position_edits.change_terms(project, show_discounts=False)
     customer_offer = build_offer_for(project, "customer")
     assert line_by_key(customer_offer, MEMORY_LINE.key).discount_percent is None
     assert "12.34" not in repr(customer_offer)
@@ -230,7 +230,7 @@ def test_discounts_can_be_hidden_from_the_customer():
 
 def test_a_self_assessment_cannot_be_binding():
     with pytest.raises(InputFault, match="only be a budgetary quote"):
-        positions.change_terms(PROJECT, self_assessment=True, mode="binding")
+        position_edits.change_terms(PROJECT, self_assessment=True, mode="binding")
 
 
 @pytest.mark.parametrize(
@@ -245,24 +245,24 @@ def test_a_self_assessment_cannot_be_binding():
 )
 def test_invalid_values_are_rejected_with_a_specific_message(changes, words):
     with pytest.raises(InputFault, match=words):
-        positions.change_position(PROJECT, MEMORY_LINE, **changes)
+        position_edits.change_position(PROJECT, MEMORY_LINE, **changes)
 
 
 @pytest.mark.parametrize("name", ["<b>&</b>", '=1+1"', "🚀" * 50, "x" * 10_000])
 def test_arbitrary_position_text_survives_saving(name, tmp_path):
-    project = positions.add_position(PROJECT, name, unit_net=D(5), note=name)
+    project = position_edits.add_position(PROJECT, name, unit_net=D(5), note=name)
     write_project(project, tmp_path / "p.json")
     assert read_project(tmp_path / "p.json") == project
     assert str(line_by_key(build_offer_for(project), "own-1").text) == name
 
 
 def test_services_come_in_the_customers_language():
-    project = positions.add_service(PROJECT, "migration", language("de"), quantity=D(3), unit_net=D("1100.00"))
+    project = position_edits.add_service(PROJECT, "migration", language("de"), quantity=D(3), unit_net=D("1100.00"))
     assert str(line_by_key(build_offer_for(project), "own-1").text) == "Migration der VMs"
 
 
 def test_offer_is_converted_at_the_given_exchange_rate():
-    project = positions.change_terms(
+    project = position_edits.change_terms(
         PROJECT, currency={"code": "CHF", "rate": "0.9312", "date": "2026-11-20"}, mode="indication"
     )
     offer = build_offer_for(project)
@@ -275,14 +275,14 @@ def test_offer_is_converted_at_the_given_exchange_rate():
 
 
 def test_reverse_charge_has_no_vat():
-    offer = build_offer_for(positions.change_terms(PROJECT, reverse_charge=True))
+    offer = build_offer_for(position_edits.change_terms(PROJECT, reverse_charge=True))
     assert offer.vat.vat == 0
     assert offer.vat.gross == offer.total_net
 
 
 def test_a_binding_offer_with_stale_or_indicative_prices_is_not_sendable():
-    project = positions.change_terms(PROJECT, vendor="Haus & Co")
-    assert not build_offer_for(positions.change_terms(project, mode="binding")).sendable
+    project = position_edits.change_terms(PROJECT, vendor="Haus & Co")
+    assert not build_offer_for(position_edits.change_terms(project, mode="binding")).sendable
     assert build_offer_for(project).sendable
     late = make_offer(project, SIZER.size(project, date(2030, 1, 1)), on=date(2030, 1, 1))
     assert late.stale
@@ -291,9 +291,9 @@ def test_a_binding_offer_with_stale_or_indicative_prices_is_not_sendable():
 
 
 def test_validity_ends_with_the_earliest_price_unless_a_reason_is_given():
-    project = positions.change_position(PROJECT, MEMORY_LINE, valid_until=date(2026, 11, 25))
+    project = position_edits.change_position(PROJECT, MEMORY_LINE, valid_until=date(2026, 11, 25))
     assert build_offer_for(project).valid_until == date(2026, 11, 25)
-    project = positions.change_terms(project, validity_reason="Rahmenvertrag 4711", valid_days=60)
+    project = position_edits.change_terms(project, validity_reason="Rahmenvertrag 4711", valid_days=60)
     offer = build_offer_for(project)
     assert offer.valid_until == date(2027, 1, 21)
     assert any("Rahmenvertrag 4711" in str(remark.text) for remark in offer.remarks)
@@ -305,7 +305,7 @@ def test_a_thousand_custom_positions_are_summed_and_numbered():
         {"id": f"own-{n}", "text": f"Position {n}", "unit_net": "1.11", "quantity": 3, "group": "services"}
         for n in range(1000)
     ]
-    offer = build_offer_for(positions.replace_offer_lists(PROJECT, positions=tuple(custom)))
+    offer = build_offer_for(position_edits.replace_offer_lists(PROJECT, positions=tuple(custom)))
     assert offer.once_net == PLAIN_OFFER.once_net + D("3330.00")
     assert offer.lines[-1].position == "05.10000"
 
@@ -313,7 +313,7 @@ def test_a_thousand_custom_positions_are_summed_and_numbered():
 def test_inserted_position_inherits_group_and_billing_period():
     yearly_line = next(line for line in PLAIN_OFFER.lines if line.per == "year")
     for kind, base, quantity in (("optional", None, None), ("alternative", yearly_line.key, yearly_line.quantity)):
-        added = positions.add_position_after(PROJECT, yearly_line, kind, language("de")).offer.positions[0]
+        added = position_edits.add_position_after(PROJECT, yearly_line, kind, language("de")).offer.positions[0]
         assert (added.group, added.per, added.after, added.base, added.quantity) == (
             yearly_line.group,
             "year",
@@ -321,7 +321,7 @@ def test_inserted_position_inherits_group_and_billing_period():
             base,
             quantity,
         )
-    standalone = positions.add_position_after(PROJECT, None, "alternative", language("de")).offer.positions[0]
+    standalone = position_edits.add_position_after(PROJECT, None, "alternative", language("de")).offer.positions[0]
     assert (standalone.text, standalone.group, standalone.per, standalone.after, standalone.base) == (
         "Neue Alternative",
         "services",

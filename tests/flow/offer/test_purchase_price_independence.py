@@ -22,7 +22,7 @@ from tests.support.prices.costs import COST_ONLY, sizer_with_costs
 from wizard.documents.line_layouts import LAYOUT_FIELDS, lines_csv
 from wizard.documents.offer.document import offer_document
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.project.opening import open_project
 from wizard.flow.quoting import file_content
@@ -43,33 +43,33 @@ PROJECT = make_project(
 
 
 def price_whole_offer(project, sizer, **pricing):
-    return positions.change_terms(project, **pricing)
+    return position_edits.change_terms(project, **pricing)
 
 
 def price_each_group(project, sizer, **pricing):
     for name in GROUPS:
-        project = positions.change_group(project, name, **pricing)
+        project = position_edits.change_group(project, name, **pricing)
     return project
 
 
 def price_nodes_group(project, sizer, **pricing):
-    return positions.change_group(project, "nodes", **pricing)
+    return position_edits.change_group(project, "nodes", **pricing)
 
 
 def price_each_position(project, sizer, **pricing):
     for line in make_offer(project, sizer.size(project, DAY), on=DAY).lines:
-        project = positions.change_position(project, line, **pricing)
+        project = position_edits.change_position(project, line, **pricing)
     return project
 
 
 def price_one_position(project, sizer, **pricing):
     line = make_offer(project, sizer.size(project, DAY), on=DAY).lines[1]
-    return positions.change_position(project, line, discount_percent=D(3), **pricing)
+    return position_edits.change_position(project, line, discount_percent=D(3), **pricing)
 
 
 def build_priced_offer(apply_pricing, tenths, sold, *, explore=False, mode="indication", **pricing):
     sizer = sizer_with_costs(tenths, sold)
-    project = apply_pricing(positions.change_terms(PROJECT, mode=mode), sizer, **pricing)
+    project = apply_pricing(position_edits.change_terms(PROJECT, mode=mode), sizer, **pricing)
     assessment = sizer.size(project, DAY)
     if explore:
         assessment = sizer.explore(project, assessment)
@@ -190,7 +190,7 @@ def test_bid_is_identical_for_both_price_lists_and_omits_the_budget(tmp_path):
 
 def over_budget_document(project, sizer, **terms):
     """Return the customer document of an over-budget offer, including the exploration, as a string."""
-    project = positions.change_terms(project, markup_percent=D(25), **terms)
+    project = position_edits.change_terms(project, markup_percent=D(25), **terms)
     assessment = replace(sizer.size(project, DAY), exploration=explored_offers()[0].assessment.exploration)
     assert assessment.best.missing_net > 0
     offer = make_offer(project, assessment, on=DAY)
@@ -214,7 +214,7 @@ def test_sent_files_are_identical_for_both_price_lists(tmp_path, monkeypatch):
     monkeypatch.setattr("wizard.engine.pipeline.record.fingerprint", lambda *_: "0" * 64)
 
     def sent_files(tenths, **pricing):
-        project = positions.change_terms(PROJECT, number="AN-1", **pricing)
+        project = position_edits.change_terms(PROJECT, number="AN-1", **pricing)
         saved, contents = send(project, sizer_with_costs(tenths, COST_ONLY), tmp_path / str(tenths))
         return saved.revisions[0].result, contents
 

@@ -12,7 +12,7 @@ from tests.support.flow.cached_offers import offer_for
 from wizard.documents.offer.document import offer_document
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
 from wizard.flow.results.outcome import describe_choice
 from wizard.handover.documents.folder import handover_text_files
@@ -101,7 +101,7 @@ def test_no_output_claims_every_requirement_beside_a_missed_one(is_reduced):
     if is_reduced:
         chassis = offer_for(project).design.configuration.backup.servers.chassis.part.id
         line = next(line for line in offer_for(project).lines if line.key == f"backup/{chassis}@off-site")
-        project = positions.change_position(project, line, quantity=0)
+        project = position_edits.change_position(project, line, quantity=0)
     offer = offer_for(project)
     assert offer.design.missed_requirements
     assert "meets every" not in f"{describe_choice(offer.assessment)} {offer_document(offer, ENGLISH).blocks}"

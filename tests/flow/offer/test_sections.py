@@ -8,7 +8,7 @@ from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
 from tests.support.flow.sent_examples import LATER, RELEASES
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
@@ -54,14 +54,14 @@ def boot_lines(project):
 
 
 def test_one_location_has_a_section_for_each_heading_without_gaps():
-    project = positions.add_position(project_with("pin"), "Course", group="training")
+    project = position_edits.add_position(project_with("pin"), "Course", group="training")
     headings = [group.key for group in offer_for(project).groups]
     assert (headings[0], headings[-1]) == ("nodes", "training")
     assert outline(project) == [(f"{number:02}", heading) for number, heading in enumerate(headings, start=1)]
 
 
 def test_several_locations_have_a_section_each_before_the_other_headings():
-    project = positions.add_position(project_with("branch"), "Installation")
+    project = position_edits.add_position(project_with("branch"), "Installation")
     assert outline(project) == [("01", "Works"), ("02", "Shop"), ("03", "services")]
     offer = offer_for(project)
     assert {line.position for line in offer.design.bill} == {line.position for line in offer.lines if not line.own}
@@ -79,11 +79,11 @@ def test_parts_for_existing_servers_name_them():
 
 
 def test_an_accessory_joins_its_server_but_a_spare_does_not_raise_its_price():
-    project = positions.change_terms(project_with("pin"), mode="tender")
+    project = position_edits.change_terms(project_with("pin"), mode="tender")
     before = bill_sections(offer_for(project))[0].blocks[0]
-    project = positions.add_accessory(project, before.lines[0], "rails", ENGLISH)
-    project = positions.change_position(project, offer_for(project).lines[1], unit_net=Decimal(70))
-    project = positions.change_edit(project, BOOT, spares=Decimal(before.server.count))
+    project = position_edits.add_accessory(project, before.lines[0], "rails", ENGLISH)
+    project = position_edits.change_position(project, offer_for(project).lines[1], unit_net=Decimal(70))
+    project = position_edits.change_edit(project, BOOT, spares=Decimal(before.server.count))
     after = bill_sections(offer_for(project))[0].blocks[0]
     assert len(after.lines) == len(before.lines) + 2
     assert after.net_per_server == before.net_per_server + 70 - 100, "the rails replace their estimate"
@@ -91,7 +91,7 @@ def test_an_accessory_joins_its_server_but_a_spare_does_not_raise_its_price():
 
 def test_a_heading_discount_is_in_its_section_unless_the_heading_spans_locations():
     for feature, spanning in (("pin", []), ("branch", ["nodes"])):
-        offer = offer_for(positions.change_group(project_with(feature), "nodes", discount_percent=Decimal(10)))
+        offer = offer_for(position_edits.change_group(project_with(feature), "nodes", discount_percent=Decimal(10)))
         sections = bill_sections(offer)
         outside = [group for group in spanning_headings(sections, offer) if group.discounts]
         assert [group.key for group in outside] == spanning
@@ -109,10 +109,10 @@ def test_a_part_of_two_server_types_is_in_both_blocks_and_stored_edits_apply(fea
     assert (lines[first].per_server, lines[second].per_server, lines[second].quantity) == (2, 2, 2)
     assert lines[first].server != lines[second].server
     total = lines[first].quantity + 2
-    edited = positions.change_edit(project, whole, unit_net=Decimal(99), quantity=total + 3)
+    edited = position_edits.change_edit(project, whole, unit_net=Decimal(99), quantity=total + 3)
     after = {key: (line.quantity, line.unit_net) for key, line in boot_lines(edited).items() if key != "@Shop"}
     assert after == {first: (total - 2, 99), f"{first}#spares": (3, 99), second: (2, 99)}
-    fewer = boot_lines(positions.change_edit(project, whole, quantity=total // 2))
+    fewer = boot_lines(position_edits.change_edit(project, whole, quantity=total // 2))
     assert (fewer[first].per_server, fewer[second].per_server) == (1, 1)
 
 
@@ -121,22 +121,24 @@ def test_a_price_is_edited_for_all_server_types_and_a_quantity_for_one(features,
     project = with_two_node_types(*features)
     first = f"@{place}#1"
     second = f"@{place}#2"
-    project = positions.change_position(project, boot_lines(project)[second], unit_net=Decimal(99), quantity=Decimal(1))
+    project = position_edits.change_position(
+        project, boot_lines(project)[second], unit_net=Decimal(99), quantity=Decimal(1)
+    )
     lines = boot_lines(project)
     assert {line.unit_net for line in lines.values()} == {99}
     assert (lines[first].per_server, lines[second].per_server) == (2, 1)
-    assert positions.edit_to_reset(project, lines[second]) == BOOT + second
+    assert position_edits.edit_to_reset(project, lines[second]) == BOOT + second
 
 
 def test_the_edit_of_a_server_type_follows_a_renamed_location():
-    terms = positions.change_edit(project_with("branch"), f"{BOOT}@Works#2#spares", note="kept").offer
+    terms = position_edits.change_edit(project_with("branch"), f"{BOOT}@Works#2#spares", note="kept").offer
     assert [edit.key for edit in with_renamed_location(terms, "Works", "Mill").edits] == [f"{BOOT}@Mill#2#spares"]
 
 
 def test_a_heading_that_is_added_after_sending_gets_the_next_section():
-    project = sent(positions.add_position(project_with("pin"), "Course", group="training", unit_net=Decimal(1)))
+    project = sent(position_edits.add_position(project_with("pin"), "Course", group="training", unit_net=Decimal(1)))
     before = numbers(offer_for(project))
-    later = positions.add_position(project, "Installation")
+    later = position_edits.add_position(project, "Installation")
     assert before.items() < numbers(offer_for(later)).items()
     assert [title for _, title in outline(later)][-2:] == ["training", "services"]
 

@@ -13,7 +13,7 @@ from tests.support.flow.single_part import (
     binding_project_with,
     build_single_part_offer,
 )
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.quoting import write_quote
 from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.sales.offer import Offer
@@ -55,7 +55,7 @@ def test_example_terms_block_however_they_were_copied(kept: str) -> None:
     assert "replace them with your own" in blocker_text(
         build_single_part_offer(binding_project_with(), words=("Guten Tag", kept))
     )
-    noted = positions.add_position(binding_project_with(), "Terms", kind="text", note=kept)
+    noted = position_edits.add_position(binding_project_with(), "Terms", kind="text", note=kept)
     assert "replace them with your own" in blocker_text(build_single_part_offer(noted))
 
 
@@ -80,7 +80,9 @@ def test_a_part_at_or_below_its_purchase_price_needs_a_reason(terms: dict[str, o
     assert "The costing blocks sending" in blocker_text(build_single_part_offer(underpriced, view="customer")), (
         "in words that a customer may see"
     )
-    assert blocker_text(build_single_part_offer(positions.change_terms(underpriced, margin_reason="Zielkunde"))) == ""
+    assert (
+        blocker_text(build_single_part_offer(position_edits.change_terms(underpriced, margin_reason="Zielkunde"))) == ""
+    )
 
 
 def test_a_discount_that_leaves_a_margin_needs_no_reason() -> None:
@@ -96,7 +98,9 @@ def test_no_customer_document_is_written_at_purchase_prices(mode: str, tmp_path)
     with pytest.raises(InputFault, match="only the purchase price is known"):
         write_quote(offer, tmp_path, ENGLISH)
     assert not list(tmp_path.iterdir())
-    with_margin = build_single_part_offer(positions.change_terms(at_cost, margin_percent=D(20)), AT_COST_ASSESSMENT)
+    with_margin = build_single_part_offer(
+        position_edits.change_terms(at_cost, margin_percent=D(20)), AT_COST_ASSESSMENT
+    )
     assert (blocker_text(with_margin), with_margin.once_net) == ("", D("1250.00"))
 
 

@@ -9,7 +9,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer, offered_total
 from wizard.model.values.text import ENGLISH
@@ -65,8 +65,8 @@ def test_what_the_article_includes_is_not_estimated():
 
 
 def test_what_the_offer_sells_or_promises_is_not_estimated():
-    project = positions.add_accessory(PROJECT, SERVER, "rails", ENGLISH)
-    project = positions.change_position(project, SERVER, support="5 years on site")
+    project = position_edits.add_accessory(PROJECT, SERVER, "rails", ENGLISH)
+    project = position_edits.change_position(project, SERVER, support="5 years on site")
     assert node_estimates(project) == [(NODES, PRICES["supplies"] + PRICES["management"])]
 
 
@@ -75,7 +75,7 @@ def test_existing_servers_get_none():
 
 
 def test_an_estimate_blocks_a_binding_offer():
-    binding = offer_for(positions.change_terms(PROJECT, mode="binding"))
+    binding = offer_for(position_edits.change_terms(PROJECT, mode="binding"))
     estimates = {line.key for line in binding.lines if line.is_estimate}
     assert binding.total_net == offer_for(PROJECT).total_net
     assert estimates
@@ -84,22 +84,22 @@ def test_an_estimate_blocks_a_binding_offer():
 
 def test_a_bid_has_the_design_and_the_total_of_the_window_and_asks_about_the_estimates():
     budgetary = offer_for(PROJECT)
-    firm = offer_for(positions.change_terms(PROJECT, mode="tender"))
+    firm = offer_for(position_edits.change_terms(PROJECT, mode="tender"))
     assert (firm.design.configuration, firm.total_net) == (budgetary.design.configuration, budgetary.total_net)
     assert any("confirm that it is included" in str(remark.text) for remark in firm.remarks)
 
 
 def test_the_estimate_follows_the_servers_the_rules_and_the_currency():
-    assert node_estimates(positions.change_position(PROJECT, SERVER, quantity=NODES - 1)) == [(NODES - 1, ALL)]
+    assert node_estimates(position_edits.change_position(PROJECT, SERVER, quantity=NODES - 1)) == [(NODES - 1, ALL)]
     changed = PROJECT.model_copy(update={"rules": {"estimate.warranty_price": 0}})
     assert node_estimates(changed) == [(NODES, ALL - PRICES["warranty"])]
-    converted = positions.change_terms(PROJECT, currency={"code": "CHF", "rate": "2", "date": DAY})
+    converted = position_edits.change_terms(PROJECT, currency={"code": "CHF", "rate": "2", "date": DAY})
     assert node_estimates(converted) == [(NODES, 2 * ALL)]
 
 
 def test_the_price_of_an_estimate_can_be_edited_and_survives_sending():
     estimate = next(line for line in offer_for(PROJECT).lines if line.is_estimate)
-    project = positions.change_position(PROJECT, estimate, unit_net=Decimal(900))
+    project = position_edits.change_position(PROJECT, estimate, unit_net=Decimal(900))
     offer = offer_for(project, view="internal")
     assert offer.total_net == offer.design.price.total_net == offer_for(PROJECT).total_net - NODES * (ALL - 900)
     sent = freeze_revision(project, offer, ENGLISH)
@@ -118,5 +118,5 @@ def test_example_prices_do_not_shorten_the_validity_but_a_partners_do():
     assert not any("expired" in str(remark.text) for remark in example.remarks)
     own = replace(SIZER, catalogue=SIZER.catalogue.replaced({}, indicative=False))
     assert offer_for(PROJECT, own, on).valid_until == date(2026, 12, 31)
-    dated = positions.change_position(PROJECT, SERVER, valid_until=date(2027, 1, 5))
+    dated = position_edits.change_position(PROJECT, SERVER, valid_until=date(2027, 1, 5))
     assert offer_for(dated, on=on).valid_until == date(2027, 1, 5)

@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.results.line_keys import base_key
 from wizard.model.sales.selling_price import with_renamed_location
@@ -37,20 +37,20 @@ WORKS = SIZED["@Works"].quantity
 
 
 def test_a_price_applies_everywhere_unless_a_location_has_its_own():
-    project = positions.change_position(PROJECT, SIZED["@Shop"], unit_net=Decimal(200))
+    project = position_edits.change_position(PROJECT, SIZED["@Shop"], unit_net=Decimal(200))
     assert prices(project) == {"@Works": 200, "@Shop": 200}
-    project = positions.change_local_price(project, SIZED["@Shop"], Decimal(150))
+    project = position_edits.change_local_price(project, SIZED["@Shop"], Decimal(150))
     assert prices(project) == {"@Works": 200, "@Shop": 150}
-    assert prices(positions.change_local_price(project, SIZED["@Shop"], None)) == {"@Works": 200, "@Shop": 200}
+    assert prices(position_edits.change_local_price(project, SIZED["@Shop"], None)) == {"@Works": 200, "@Shop": 200}
 
 
 def test_a_spare_is_added_at_one_location():
-    project = positions.add_spare(PROJECT, SIZED["@Shop"])
+    project = position_edits.add_spare(PROJECT, SIZED["@Shop"])
     assert quantities(project) == {"@Works": WORKS, "@Shop": 2, "@Shop#spares": 1}
 
 
 def test_a_quantity_changes_the_hardware_of_one_location():
-    project = positions.change_position(PROJECT, SIZED["@Shop"], quantity=Decimal(1))
+    project = position_edits.change_position(PROJECT, SIZED["@Shop"], quantity=Decimal(1))
     assert quantities(project) == {"@Works": WORKS, "@Shop": 1}
     clusters = offer_for(project).design.configuration.clusters
     assert [cluster.groups[0].boot.count for cluster in clusters] == [2, 1]
@@ -58,11 +58,11 @@ def test_a_quantity_changes_the_hardware_of_one_location():
 
 @pytest.mark.parametrize("edit", [{"quantity": WORKS + 5}, {"spares": Decimal(3)}])
 def test_an_edit_from_before_lines_had_locations_keeps_its_total(edit):
-    project = positions.change_edit(PROJECT, BOOT, **edit)
+    project = position_edits.change_edit(PROJECT, BOOT, **edit)
     assert sum(quantities(project).values()) == WORKS + 5
     assert quantities(project)["@Shop"] == 2
 
 
 def test_edits_follow_a_renamed_site():
-    project = positions.change_local_price(PROJECT, SIZED["@Shop"], Decimal(150))
+    project = position_edits.change_local_price(PROJECT, SIZED["@Shop"], Decimal(150))
     assert [edit.key for edit in with_renamed_location(project.offer, "Shop", "Mall #1").edits] == [f"{BOOT}@Mall %231"]

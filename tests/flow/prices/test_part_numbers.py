@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.flow.secrets import extract_all_texts
 from tests.support.prices.purchases import with_orderable_parts
 from wizard.cli import main
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.order_checks import check_orderability
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_edits import copy_part, edit_part
@@ -29,7 +29,9 @@ LIST_HEADER = "Beispiel Distribution, KW 47\n\nArt.-Nr.;Hersteller;Herstellernr.
 
 
 def binding_example(name="branch-shop"):
-    return positions.change_terms(read_project(Path(f"tests/data/deals/{name}.json")), mode="binding", vendor="Haus")
+    return position_edits.change_terms(
+        read_project(Path(f"tests/data/deals/{name}.json")), mode="binding", vendor="Haus"
+    )
 
 
 def build_offer_for(project, catalogue=CATALOGUE):
@@ -145,9 +147,9 @@ def test_a_server_can_be_made_orderable_by_editing_the_offer():
     project = binding_example()
     server = build_offer_for(project).lines[0]
     assert [len(server_blockers(project, mode)) for mode in ("indication", "tender", "binding")] == [0, 1, 2]
-    project = positions.change_position(project, server, text="Exempla One", number="EX-1", support="next day")
+    project = position_edits.change_position(project, server, text="Exempla One", number="EX-1", support="next day")
     for accessory in server.article.lacks:
         assert len(server_blockers(project)) == 1
-        project = positions.add_accessory(project, server, accessory, ENGLISH)
+        project = position_edits.add_accessory(project, server, accessory, ENGLISH)
     assert server_blockers(project) == []
-    assert "power supplies" in server_blockers(positions.change_position(project, server, quantity=Decimal(2)))[0]
+    assert "power supplies" in server_blockers(position_edits.change_position(project, server, quantity=Decimal(2)))[0]

@@ -16,7 +16,7 @@ from wizard.cli.option_comparison import comparison_lines
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.project.answers import remove_sites, rename_site
@@ -77,13 +77,13 @@ def test_a_single_design_is_compared_with_an_automatic_one():
 @pytest.mark.parametrize("terms", [{}, {"discount_percent": Decimal("7.5"), "markup_percent": Decimal(21)}])
 def test_each_price_is_the_total_of_the_offer_after_selecting_the_column(terms):
     sizer = sizer_with_secrets() if terms else SIZER
-    project = positions.add_position(with_three_options(), "Installation", unit_net=Decimal(1200))
+    project = position_edits.add_position(with_three_options(), "Installation", unit_net=Decimal(1200))
     project = with_answer(
-        positions.change_terms(project, **terms), "comparison", (ComparedDesign(option="Ceph"), ECONOMY)
+        position_edits.change_terms(project, **terms), "comparison", (ComparedDesign(option="Ceph"), ECONOMY)
     )
     ceph = select_option(project, project.options[0])
     line = make_offer(ceph, sizer.size(ceph, DAY), on=DAY).lines[0]
-    project = positions.change_position(project, line, unit_net=Decimal("999.99"))
+    project = position_edits.change_position(project, line, unit_net=Decimal("999.99"))
     comparison = compare(project, sizer)
     totals = []
     for column in comparison.columns:
@@ -153,7 +153,7 @@ def test_options_and_the_choice_are_saved_and_reopened(tmp_path):
 
 
 def test_options_are_not_requirements():
-    draft = positions.change_terms(example(), vendor="Example IT Ltd")
+    draft = position_edits.change_terms(example(), vendor="Example IT Ltd")
     offer = full_offer(draft)
     sent = freeze_revision(draft, offer, ENGLISH)
     changed = with_answers(sent, {"options": with_three_options().options, "comparison": (ECONOMY,)})
@@ -183,7 +183,7 @@ def test_the_table_fits_one_page_and_only_offers_with_options_have_it():
     (page,) = [page for page in pdf_pages(full_offer(with_three_options()), "de") if "Lösungen im Vergleich" in page]
     assert "Preisdifferenz" in page
     assert full_offer(example()).comparison is None
-    bid = full_offer(positions.change_terms(with_three_options(), mode="tender"))
+    bid = full_offer(position_edits.change_terms(with_three_options(), mode="tender"))
     assert "Designs compared" not in openpyxl.load_workbook(io.BytesIO(file_content(bid, "xlsx", ENGLISH))).sheetnames
     assert "More RAM" not in "".join(pdf_pages(bid))
 

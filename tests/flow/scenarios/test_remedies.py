@@ -8,7 +8,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.flow.remedies import SIZER, example_with_answers, remedies_by_key, size_and_build_offer
 from tests.support.prices.purchases import with_orderable_parts, with_purchase_prices
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offer.remedy_options import check_remedy_options, with_remedy_option
 from wizard.flow.project.answers import with_answer
@@ -90,7 +90,7 @@ def test_remedy_keeps_a_manually_chosen_topology() -> None:
 @pytest.mark.slow
 def test_remedy_shows_the_manually_set_price() -> None:
     project = with_remedy_option(remedies_by_key(example_with_answers())["offline"], ENGLISH)
-    project = positions.change_position(project, size_and_build_offer(project).lines[-1], unit_net=Decimal(999))
+    project = position_edits.change_position(project, size_and_build_offer(project).lines[-1], unit_net=Decimal(999))
     assert remedies_by_key(project)["offline"].remedy.once_net == 999
 
 
@@ -108,7 +108,7 @@ def test_option_blocks_if_outdated_or_binding_without_a_firm_price() -> None:
 def test_no_remedy_is_priced_without_a_required_part() -> None:
     project = example_with_answers()
     subscription = next(line for line in size_and_build_offer(project).lines if line.part.startswith("pve-"))
-    assert "failover" not in remedies_by_key(positions.change_position(project, subscription, quantity=Decimal(1)))
+    assert "failover" not in remedies_by_key(position_edits.change_position(project, subscription, quantity=Decimal(1)))
 
 
 def test_no_offsite_remedy_if_the_connection_is_too_slow() -> None:

@@ -14,7 +14,7 @@ from tests.support.documents import sample
 from tests.support.documents.bills import project_with_terms
 from tests.support.documents.formulas import FormulaEvaluator
 from wizard.documents.workbook.document import workbook
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH
@@ -53,7 +53,7 @@ def offer_with_all_kinds() -> Offer:
     """Return an offer with every position kind, two VAT rates and every type of discount."""
     project = project_with_terms(sample.project().offer)
     for number, kind in enumerate(("normal", "optional", "alternative", "on-demand", "lump-sum", "text", "subtotal")):
-        project = positions.add_position(
+        project = position_edits.add_position(
             project,
             f"Position {number}",
             kind=kind,
@@ -65,6 +65,6 @@ def offer_with_all_kinds() -> Offer:
             discount_percent=Decimal("12.5") if number != 1 else None,
             per="year" if number == 4 else "once",
         )
-    project = positions.change_group(project, "nodes", discount_percent=Decimal("3.33"))
-    project = positions.change_terms(project, discount_percent=Decimal("1.75"))
+    project = position_edits.change_group(project, "nodes", discount_percent=Decimal("3.33"))
+    project = position_edits.change_terms(project, discount_percent=Decimal("1.75"))
     return make_offer(project, sample.assessment(sample.design()), on=sample.DAY)

@@ -7,13 +7,13 @@ import pytest
 from tests.support.days import DAY
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 SIZER = bundled_sizer()
-PROJECT = positions.change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co")
+PROJECT = position_edits.change_terms(read_project(Path("tests/data/deals/small-company-ha.json")), vendor="Haus & Co")
 
 
 def offer_on(project, on, **options):

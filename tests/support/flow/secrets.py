@@ -15,7 +15,7 @@ from tests.support.days import DAY
 from wizard.flow.export.preparing import build_full_offer, with_additions_of
 from wizard.flow.export.sending import write_sent_offer
 from wizard.flow.export_options import FILE_KINDS, Order
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.sizing import Sizer
@@ -66,14 +66,14 @@ def sizer_with_secrets():
 def project_with_secrets():
     project = read_project(Path("tests/data/deals/small-company-ha.json"))
     first = make_offer(project, sizer_with_secrets().size(project, DAY), on=DAY).lines[0]
-    project = positions.change_position(
+    project = position_edits.change_position(
         project, first, purchase_net=PURCHASE, markup_percent=MARKUP, price_source="SecretDistributor"
     )
-    project = positions.add_position(
+    project = position_edits.add_position(
         project, "Installation", quantity=D(2), purchase_net=PURCHASE, markup_percent=MARKUP, price_source="GeheimList"
     )
-    project = positions.change_group(project, "network", markup_percent=MARKUP)
-    return positions.change_terms(
+    project = position_edits.change_group(project, "network", markup_percent=MARKUP)
+    return position_edits.change_terms(
         project,
         vendor="Haus & Co",
         margin_floor_percent=MARGIN_FLOOR,

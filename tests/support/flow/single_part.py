@@ -5,7 +5,7 @@ from datetime import date
 from decimal import Decimal
 
 from tests.support.documents import sample
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.article import Article
@@ -36,7 +36,7 @@ AT_COST_ASSESSMENT = single_part_assessment(unit_net=D(100), net=D(1000), purcha
 
 
 def binding_project_with(**terms: object) -> Project:
-    return positions.change_terms(sample.project(), **{"vendor": "Beispiel GmbH", "mode": "binding", **terms})
+    return position_edits.change_terms(sample.project(), **{"vendor": "Beispiel GmbH", "mode": "binding", **terms})
 
 
 def build_single_part_offer(

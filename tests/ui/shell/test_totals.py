@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QLabel, QPushButton
 from tests.support.ui.at_offer import open_review
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.flow.offer import position_edits as positions
+from wizard.flow.offer import position_edits
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
@@ -36,16 +36,17 @@ def test_services_and_discounts_are_in_every_total(person: Person) -> None:
     person.wait()
     parts_total = session.assessment.best.design.price.total_net  # type: ignore[union-attr]
     assert displayed_totals(person) == {round(parts_total)}
-    project = positions.add_position(session.project, "Work", quantity=D(10), unit_net=D("1000.00"))
+    project = position_edits.add_position(session.project, "Work", quantity=D(10), unit_net=D("1000.00"))
     project = project.model_copy(update={"budget": project.budget.model_copy(update={"net": parts_total + 5000})})
-    session.apply_change(project, positions.NEW_POSITION_TEXTS["normal"])
+    session.apply_change(project, position_edits.NEW_POSITION_TEXTS["normal"])
     person.wait()
     assert displayed_totals(person) == {round(parts_total) + 10_000}
     best = session.assessment.best  # type: ignore[union-attr]
     assert (best.verdict, best.missing_net) == (Verdict.OVER_BUDGET, D("5000.00"))  # type: ignore[union-attr]
     assert "5,000\xa0EUR over the budget" in person.window.view.panel.price_remark.text()
     session.apply_change(
-        positions.change_terms(session.project, discount_percent=D(50)), positions.NEW_POSITION_TEXTS["normal"]
+        position_edits.change_terms(session.project, discount_percent=D(50)),
+        position_edits.NEW_POSITION_TEXTS["normal"],
     )
     person.wait()
     assert len(displayed_totals(person)) == 1

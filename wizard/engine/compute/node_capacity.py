@@ -6,8 +6,7 @@ from collections import Counter
 from typing import NamedTuple
 
 from wizard.engine.calculation.formula import BoundFormula
-from wizard.engine.capacity import lvm_raid as lvm
-from wizard.engine.capacity import zfs
+from wizard.engine.capacity import lvm_raid, zfs
 from wizard.engine.cluster.resolved import Resources
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
@@ -89,8 +88,8 @@ def raid_set_bytes(pool: PoolLayout) -> tuple[int, int]:
         return 0, pool.sizes[-1]
     smallest_size = pool.sizes[drives - 1]
     if pool.layout == "raid60":
-        return lvm.raid_data_drives(pool.layout, drives, pool.groups), smallest_size
-    return pool.groups * lvm.raid_data_drives(pool.layout, pool.width), smallest_size
+        return lvm_raid.raid_data_drives(pool.layout, drives, pool.groups), smallest_size
+    return pool.groups * lvm_raid.raid_data_drives(pool.layout, pool.width), smallest_size
 
 
 def local_pool_size(storage: StorageKind, pool: PoolLayout, rules: Rulebook) -> LocalPoolSize:
@@ -99,9 +98,9 @@ def local_pool_size(storage: StorageKind, pool: PoolLayout, rules: Rulebook) -> 
         data_drives, size = raid_set_bytes(pool)
         if not data_drives:
             return LocalPoolSize(0, 0)
-        return LocalPoolSize(0, lvm.dedicated_thin_pool(data_drives * size, rules).usable_bytes)
+        return LocalPoolSize(0, lvm_raid.dedicated_thin_pool(data_drives * size, rules).usable_bytes)
     if pool.layout == "lvm-thin":
-        return LocalPoolSize(0, lvm.system_drive_thin_pool(pool.sizes[0], rules).usable_bytes)
+        return LocalPoolSize(0, lvm_raid.system_drive_thin_pool(pool.sizes[0], rules).usable_bytes)
     if storage not in (StorageKind.ZFS, StorageKind.SINGLE):
         return LocalPoolSize(0, 0)
     block = rules.whole("zfs.volblocksize_kib")

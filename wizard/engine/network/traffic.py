@@ -13,7 +13,7 @@ from wizard.engine.compute.cores import osd_kind
 from wizard.engine.network.port_speeds import CEPH_NETWORK
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.horizon import total_guest_memory
-from wizard.engine.storage import ceph_rebuild as rebuild
+from wizard.engine.storage import ceph_rebuild
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.model.labels.names import short_part_name
@@ -122,7 +122,7 @@ def _ceph_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) ->
     figures: dict[str, Any] = {"write_limit_bytes_per_second": _record_write_limit(cluster, gbps, context, ledger)}
     if not cluster.pools:
         return figures | {"text": Text("The drives are not specified, so the rebuild time is unknown.")}
-    if not rebuild.can_self_heal(shape):
+    if not ceph_rebuild.can_self_heal(shape):
         text = Text(
             "A failed node’s replicas are not rebuilt elsewhere, because every other node at its site already has "
             "one. They are rebuilt once the node is repaired."
@@ -185,11 +185,11 @@ def ceph_port_gbps(cluster: ResolvedCluster) -> int:
 def _rebuild_figures(cluster: ResolvedCluster, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
     shape = cluster.shape
     title = Text("Data to read for the rebuild of a failed node") if shape.erasure else Text("Data on a failed node")
-    size = ledger.record_amount("traffic.rebuild_bytes", title, rebuild.lost_bytes(shape, context), "bytes")
+    size = ledger.record_amount("traffic.rebuild_bytes", title, ceph_rebuild.lost_bytes(shape, context), "bytes")
     link_limit = ledger.record_amount(
         "traffic.rebuild_link_rate",
         Text("Rebuild rate over the ports of all receiving nodes, alongside client traffic"),
-        rebuild.link_recovery_rate(shape, gbps),
+        ceph_rebuild.link_recovery_rate(shape, gbps),
         "bytes/s",
     )
     drive_limit = _record_drive_rate(cluster, size, context, ledger)
@@ -205,7 +205,7 @@ def _rebuild_figures(cluster: ResolvedCluster, gbps: int, context: Context, ledg
         },
         waits="ceph.recovery_out_s",
     )
-    load, share = _record_rebuild_load(link_limit, drive_limit, rebuild.receiving_nodes(shape), gbps, ledger)
+    load, share = _record_rebuild_load(link_limit, drive_limit, ceph_rebuild.receiving_nodes(shape), gbps, ledger)
     limit = Text("the ports") if link_limit <= drive_limit else Text("the drives")
     return {
         "rebuild_bytes": size,
@@ -222,13 +222,13 @@ def _record_drive_rate(cluster: ResolvedCluster, size: int, context: Context, le
     shape = cluster.shape
     pools = cluster.pools
     rates = [
-        rebuild.drive_recovery_rate(shape, pool.drives_per_machine, osd_kind(pool.slowest_drive)) for pool in pools
+        ceph_rebuild.drive_recovery_rate(shape, pool.drives_per_machine, osd_kind(pool.slowest_drive)) for pool in pools
     ]
     if len(pools) == 1 or not size:
         return ledger.record_amount("traffic.rebuild_drive_rate", title, rates[0], "bytes/s")
     seconds = []
     for pool_context, rate in zip(pool_contexts(cluster, context).values(), rates, strict=True):
-        lost_bytes = rebuild.lost_bytes(shape, pool_context).value(context.rules)
+        lost_bytes = ceph_rebuild.lost_bytes(shape, pool_context).value(context.rules)
         seconds.append(Fraction(lost_bytes) / Fraction(rate.value(context.rules)))
     inputs = {"data": (size, "bytes"), "seconds": (seconds, "s")}
     return ledger.record_figure("traffic.rebuild_drive_rate", title, "floor(data / max(seconds))", "bytes/s", inputs)
@@ -265,7 +265,7 @@ def _resync_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) 
     shape = cluster.shape
     gbps = next(kind.gbps for need, kind in cluster.network.ports if need.name == _REPLICATION_NETWORK)
     size = ledger.record_amount(
-        "traffic.rebuild_bytes", Text("Data on a failed node"), rebuild.lost_bytes(shape, context), "bytes"
+        "traffic.rebuild_bytes", Text("Data on a failed node"), ceph_rebuild.lost_bytes(shape, context), "bytes"
     )
     minutes = ledger.record_figure(
         "traffic.rebuild_minutes",

@@ -8,8 +8,7 @@ from fractions import Fraction
 from functools import lru_cache, partial
 
 from wizard.engine.calculation.formula import Formula
-from wizard.engine.capacity import ceph, zfs
-from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import ceph, lvm_raid, zfs
 from wizard.engine.capacity.shared_drives import mixed_capacity
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.chassis import BayKind, bay_kind_of
@@ -162,7 +161,7 @@ def _single_disk_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool
     layout = single_drive_layout(context)
     if layout == "lvm-thin":
         pool_bytes = 0
-        usable = lvm.system_drive_thin_pool(drive.bytes, rules).usable_bytes
+        usable = lvm_raid.system_drive_thin_pool(drive.bytes, rules).usable_bytes
     else:
         size = drive.bytes - rules.whole("zfs.boot.reserve")
         block = rules.whole("zfs.volblocksize_kib")
@@ -178,7 +177,9 @@ def _single_disk_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool
 
 
 def _thin_raid_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:
-    return raid_pools(request, drive, lambda size: lvm.dedicated_thin_pool(size, request.context.rules).usable_bytes)
+    return raid_pools(
+        request, drive, lambda size: lvm_raid.dedicated_thin_pool(size, request.context.rules).usable_bytes
+    )
 
 
 def raid_pools(request: PoolRequest, drive: Drive, usable_of: Callable[[int], int]) -> Iterator[DrivePool]:
@@ -219,7 +220,7 @@ def _fewest_raid_drives(
 
 
 def _raid_capacity(level: str, groups: int, drive: Drive, usable_of: Callable[[int], int], drives: int) -> int:
-    return usable_of(lvm.raid_data_drives(level, drives, groups) * drive.bytes)
+    return usable_of(lvm_raid.raid_data_drives(level, drives, groups) * drive.bytes)
 
 
 def _meets_iops(drive: Drive, readers: int, writers: Fraction | int, context: Context) -> bool:
@@ -242,22 +243,22 @@ def raid_layouts(request: PoolRequest, drive: Drive) -> Iterator[tuple[str, int,
     rules = request.context.rules
     failures = request.failures_to_tolerate(drive)
     max_drives = min(request.max_drives, rules.whole("raid.drives_maximum"))
-    mirror_width = max(lvm.min_raid_drives("raid1", rules), failures + 1)
+    mirror_width = max(lvm_raid.min_raid_drives("raid1", rules), failures + 1)
     if drive.kind != "hdd" or failures == 1:  # not every controller mirrors three drives; parity costs one disk more
         yield "raid1", 1, range(mirror_width, mirror_width + 1)  # the minimum width only
-    min_raid6 = lvm.min_raid_drives("raid6", rules)
+    min_raid6 = lvm_raid.min_raid_drives("raid6", rules)
     if request.exact_drives and mirror_width < request.exact_drives < min_raid6:
         yield "raid1", 1, range(request.exact_drives, request.exact_drives + 1)
     max_width = rules.whole("backup.raidz_width_maximum") if drive.kind == "hdd" else max_drives
-    if lvm.tolerated_raid_failures("raid6", min_raid6) >= failures:
+    if lvm_raid.tolerated_raid_failures("raid6", min_raid6) >= failures:
         yield "raid6", 1, range(min_raid6, min(max_drives, max_width) + 1)
         if drive.kind == "hdd":
             max_groups = request.max_drives // min_raid6
             for groups in range(2, max_groups + 1):
                 most_drives = min(request.max_drives, groups * max_width)
                 yield "raid60", groups, range(groups * min_raid6, most_drives + 1, groups)
-    if lvm.tolerated_raid_failures("raid10", max_drives) >= failures:
-        yield "raid10", 1, range(lvm.min_raid_drives("raid10", rules), max_drives + 1, 2)
+    if lvm_raid.tolerated_raid_failures("raid10", max_drives) >= failures:
+        yield "raid10", 1, range(lvm_raid.min_raid_drives("raid10", rules), max_drives + 1, 2)
 
 
 def _zfs_pools(request: PoolRequest, drive: Drive) -> Iterator[DrivePool]:

@@ -10,8 +10,7 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.capacity import external, zfs
-from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import external, lvm_raid, zfs
 from wizard.engine.cluster.resolved import ClusterPool, PoolMember, ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.cores import osd_kind
@@ -222,7 +221,7 @@ def _raid_figures(pool: PoolLayout, array: Array | None, ledger: Ledger, needed:
         usable = nominal
         limited_by = TOO_FEW_DRIVES
     elif array is None:
-        thin_pool = lvm.dedicated_thin_pool(data_drives * size, rules)
+        thin_pool = lvm_raid.dedicated_thin_pool(data_drives * size, rules)
         usable = record_capacity_calculations(thin_pool.calculations, ledger)["storage.usable_bytes"]
         limited_by = _THIN_POOL_LIMIT.filled(fill=rules("lvm.fill_limit"))
     else:
@@ -249,7 +248,7 @@ def _single_thin_figures(pool: PoolLayout, ledger: Ledger, needed: int) -> Stora
     raw = record_raw_bytes(Text("Raw capacity"), [PoolMember(1, pool)], ledger)
     inputs = {"drive": (size, "bytes")}
     nominal = ledger.record_figure("storage.nominal_bytes", Text("Size of the drive"), "drive", "bytes", inputs)
-    figures = record_capacity_calculations(lvm.system_drive_thin_pool(size, rules).calculations, ledger)
+    figures = record_capacity_calculations(lvm_raid.system_drive_thin_pool(size, rules).calculations, ledger)
     return Storage(
         kind="single-lvm",
         copies=1,
@@ -268,8 +267,8 @@ def drive_groups(pool: PoolLayout) -> DriveGroups:
     width = 2 if pool.layout == "raid10" else pool.width
     if pool.layout in ("osd", "lvm-thin"):
         tolerated = 0
-    elif pool.layout in lvm.RAID_LEVELS:
-        tolerated = lvm.tolerated_raid_failures(pool.layout, width)
+    elif pool.layout in lvm_raid.RAID_LEVELS:
+        tolerated = lvm_raid.tolerated_raid_failures(pool.layout, width)
     else:
         tolerated = zfs.tolerated_zfs_failures(pool.layout, width)
     largest = max((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.capacity import lvm_raid as lvm
-from wizard.engine.capacity import zfs
+from wizard.engine.capacity import lvm_raid, zfs
 from wizard.engine.cluster.resolved import ClusterPool
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.requirements.context import Context
@@ -75,7 +74,7 @@ def _largest_hard_disk(pool: ClusterPool) -> Drive | None:
 
 def _tolerated_failures(pool: PoolLayout, kind: StorageKind) -> int:
     if kind is StorageKind.RAID:
-        return lvm.tolerated_raid_failures(pool.layout, pool.width)
+        return lvm_raid.tolerated_raid_failures(pool.layout, pool.width)
     return zfs.tolerated_zfs_failures(pool.layout, pool.width)
 
 

@@ -6,7 +6,7 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
-from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import lvm_raid
 from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.requirements.context import Context
@@ -98,4 +98,4 @@ def raid_effective_writers(level: str, drives: int, rules: Rulebook) -> Fraction
     """Return a RAID set's small random write performance, in units of one drive."""
     if level in ("raid6", "raid60"):
         return drives / rules("raid.write_penalty_raid6")
-    return Fraction(lvm.raid_data_drives(level, drives))
+    return Fraction(lvm_raid.raid_data_drives(level, drives))

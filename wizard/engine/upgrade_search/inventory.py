@@ -7,7 +7,7 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any
 
-from wizard.engine.capacity import lvm_raid as lvm
+from wizard.engine.capacity import lvm_raid
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import chassis_limits, occupied_bays, used_slots
 from wizard.engine.compute.node_capacity import local_pool_size
@@ -108,9 +108,9 @@ def _layout_options(
     elif storage is StorageKind.RAID:
         for level in ("raid6", "raid10"):
             for width in range(
-                min(drives, rules.whole("raid.drives_maximum")), lvm.min_raid_drives(level, rules) - 1, -1
+                min(drives, rules.whole("raid.drives_maximum")), lvm_raid.min_raid_drives(level, rules) - 1, -1
             ):
-                if lvm.tolerated_raid_failures(level, width) >= failures and (level == "raid6" or width % 2 == 0):
+                if lvm_raid.tolerated_raid_failures(level, width) >= failures and (level == "raid6" or width % 2 == 0):
                     yield level, width
         yield "raid1", failures + 1
     else:

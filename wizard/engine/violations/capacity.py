@@ -13,7 +13,7 @@ from wizard.engine.compute.node_capacity import local_pool_size
 from wizard.engine.gpu.installed import gpu_violations
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage import ceph_rebuild as rebuild
+from wizard.engine.storage import ceph_rebuild
 from wizard.engine.storage.performance import planned_iops
 from wizard.engine.storage.pool_capacity import pool_capacities, pool_contexts
 from wizard.model.results.existing import Shortfall
@@ -151,7 +151,7 @@ def _speed_violations(cluster: ResolvedCluster, pool: ClusterPool, context: Cont
             yield context.reason("ceph.iops_read_thread" if is_ceph else "local.iops_share", text)
     if not is_ceph:
         return
-    osds = rebuild.min_osds_for_rebuild(cluster.shape, pool.slowest_drive, context)
+    osds = ceph_rebuild.min_osds_for_rebuild(cluster.shape, pool.slowest_drive, context)
     if osds and pool.drives_per_machine < osds:
         text = Text(
             "A rebuild within {hours:number} h needs {n:OSD|OSDs} per node.",

@@ -12,7 +12,7 @@ from wizard.engine.compute.anti_affinity import anti_affinity_reason, filter_by_
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.requirements.context import Context
-from wizard.engine.storage import ceph_rebuild as rebuild
+from wizard.engine.storage import ceph_rebuild
 from wizard.engine.storage.figures import drive_groups
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
 from wizard.engine.topologies.preconditions import check_drive_failures, collect_reasons
@@ -91,8 +91,8 @@ def _layout_violations(cluster: ResolvedCluster, context: Context) -> Iterator[R
         yield rack_loss_reason(shape, context)
     if not filter_by_anti_affinity([shape], context):
         yield anti_affinity_reason([shape], context)
-    if shape.storage is StorageKind.CEPH and rebuild.required_rebuild_rate(shape, context) is None:
-        yield from collect_reasons(rebuild.rebuild_time_reason(shape, 1, context))
+    if shape.storage is StorageKind.CEPH and ceph_rebuild.required_rebuild_rate(shape, context) is None:
+        yield from collect_reasons(ceph_rebuild.rebuild_time_reason(shape, 1, context))
     if shape.storage not in (StorageKind.CEPH, StorageKind.SINGLE):
         tolerated: list[int] = []
         for pool in cluster.pools:

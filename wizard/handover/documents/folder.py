@@ -10,8 +10,7 @@ from wizard.documents.bill_files import escape_formula
 from wizard.documents.formatting import Formatter
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.ups import locations_with_ups
-from wizard.handover.documents import config_files as configs
-from wizard.handover.documents import tables as listings
+from wizard.handover.documents import config_files, tables
 from wizard.handover.documents.ceph import stretch_rule_lines
 from wizard.handover.documents.guest_list import guest_listing, guest_workbook
 from wizard.handover.documents.guest_script import guest_script_lines
@@ -47,21 +46,21 @@ def _iter_text_files(plan: HandoverPlan, formatter: Formatter) -> Iterator[tuple
         yield "hosts", (f"{machine.address} {plan.fqdn(machine)} {machine.name}" for machine in machines)
         yield "inventory.ini", ansible_inventory_lines(plan)
         yield "inventory.tfvars.json", tfvars_lines(plan)
-    yield "cables.csv", _csv_lines(listings.cable_listing(plan, formatter), formatter)
-    yield "subscriptions.csv", _csv_lines(listings.subscription_listing(plan), formatter)
+    yield "cables.csv", _csv_lines(tables.cable_listing(plan, formatter), formatter)
+    yield "subscriptions.csv", _csv_lines(tables.subscription_listing(plan), formatter)
     new_machines = [machine for machine in machines if machine.role != "qdevice" and not machine.owned]
     yield from ((name, template_lines(name)) for name in _script_names(plan, installs=bool(new_machines)))
     for machine in new_machines:
-        yield f"machines/{machine.name}/answer.toml", configs.answer_file_lines(machine, plan)
+        yield f"machines/{machine.name}/answer.toml", config_files.answer_file_lines(machine, plan)
         if machine.ports:
-            yield f"machines/{machine.name}/interfaces", configs.interfaces_lines(machine, plan.routes)
+            yield f"machines/{machine.name}/interfaces", config_files.interfaces_lines(machine, plan.routes)
     for cluster in plan.installations:
         cluster_dir = f"clusters/{cluster.name}"
         if cluster.has_guest_list:
             yield f"{cluster_dir}/guests.csv", _csv_lines(guest_listing(cluster, plan, formatter), formatter)
             yield f"{cluster_dir}/guests.sh", guest_script_lines(cluster, formatter)
         if cluster.running is None and len(cluster.members) > 1:
-            yield f"{cluster_dir}/corosync.conf", configs.corosync_conf_lines(cluster)
+            yield f"{cluster_dir}/corosync.conf", config_files.corosync_conf_lines(cluster)
         if cluster.tie_breaker is not None and not cluster.keeps_storage and cluster.pools:
             yield f"{cluster_dir}/crush-rules.txt", stretch_rule_lines(cluster)
     if (standby := plan.offer.design.standby) is not None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.documents.formatting import Formatter
-from wizard.handover.documents import tables as listings
+from wizard.handover.documents import tables
 from wizard.handover.documents.answer_server import has_answer_server
 from wizard.handover.documents.existing_servers import reinstall_steps
 from wizard.handover.documents.rooms import room_link_instructions
@@ -48,22 +48,22 @@ def preparation_steps(plan: HandoverPlan, formatter: Formatter) -> Iterator[Runb
     """Yield the steps that precede the installation."""
     if plan.to_install():
         yield _agree_addresses_step(plan)
-    machines = listings.machine_listing(plan, formatter)
-    addresses = [listings.address_listing(plan)] if any(machine.legs for machine in plan.machines) else []
+    machines = tables.machine_listing(plan, formatter)
+    addresses = [tables.address_listing(plan)] if any(machine.legs for machine in plan.machines) else []
     if any(machine.owned for machine in plan.machines):
         instructions = Text(
             "Match each existing server to its row; the runbook refers to it by that name. Servers that are not "
             "reinstalled keep their real names and addresses. Rack any new equipment."
         )
-        tables = [machines] if _new_servers(plan) else [machines, *addresses]
-        tables += [] if plan.to_install() else _design_warnings(plan)
+        blocks = [machines] if _new_servers(plan) else [machines, *addresses]
+        blocks += [] if plan.to_install() else _design_warnings(plan)
         expected = Text("Every server is identified, and the delivery is complete.")
-        yield RunbookStep(Text("Identify the existing servers"), [instructions, *tables], expected)
+        yield RunbookStep(Text("Identify the existing servers"), [instructions, *blocks], expected)
     yield from ups_installation_steps(plan)
     if _new_servers(plan):
         yield _rack_step(plan, machines, addresses)
     bought = (not cables.owned for cluster in plan.offer.design.configuration.clusters for cables in cluster.cables)
-    if (cables := listings.cable_listing(plan, formatter)).rows and (plan.to_install() or any(bought)):
+    if (cables := tables.cable_listing(plan, formatter)).rows and (plan.to_install() or any(bought)):
         yield RunbookStep(
             Text("Connect the cables and configure the switches"),
             [*_cabling_warnings(plan), *_switch_instructions(plan), cables],
@@ -122,7 +122,7 @@ def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
             "the folder regenerated, as it appears in several files. The hosts file contains the DNS records."
         ),
         RunbookTable(((Text("Setting"), 2), (Text("Value"), 2), (Text("Source"), 1)), rows),
-        listings.network_listing(plan),
+        tables.network_listing(plan),
         Text(
             "Networks with a gateway are routed to each other; the others are not routed. Firewalls between them must "
             "allow TCP 22, 8006 (Proxmox VE), 8007 (Backup Server), 8443 (Datacenter Manager) and {port} (QDevice), "
@@ -356,7 +356,7 @@ def _subscriptions_step(plan: HandoverPlan) -> RunbookStep:
     )
     actions: list[StepAction] = [
         Text("Record which key goes where, either here or in subscriptions.csv."),
-        listings.subscription_listing(plan),
+        tables.subscription_listing(plan),
     ]
     if unlicensed := [host for host in physical_servers(plan) if host.owned and not host.gets_subscription]:
         names = join_machine_names(unlicensed, ", ")
