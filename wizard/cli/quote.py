@@ -151,8 +151,8 @@ def _run_quote(options: argparse.Namespace) -> int:
     from wizard.flow.export.preparing import build_full_offer, with_additions_of
     from wizard.flow.export.sending import with_sent_files, write_sent_offer
     from wizard.flow.offer.missing_glyphs import check_glyphs
-    from wizard.flow.offer.remarks import price_age_warnings
     from wizard.flow.offer.revision_labels import with_next_revision
+    from wizard.flow.offer.validity import price_age_warnings
     from wizard.flow.quoting import brand_of, write_order
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS

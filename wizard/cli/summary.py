@@ -11,7 +11,7 @@ from decimal import Decimal
 from fractions import Fraction
 from textwrap import wrap
 
-from wizard.flow.offer.remarks import price_age_warnings
+from wizard.flow.offer.validity import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_misses, estimate_price, main_savings, offered_solution_name

@@ -29,12 +29,10 @@ from wizard.flow.offer.offer_number import automatic_offer_number
 from wizard.flow.offer.open_questions import check_open_questions
 from wizard.flow.offer.option_prices import OptionCalculator
 from wizard.flow.offer.remarks import (
-    OfferValidity,
     check_costs,
     check_customer_prices,
     check_edits_against_sizing,
     check_vendor_and_terms,
-    offer_validity,
     redact_cost_blockers,
 )
 from wizard.flow.offer.remedy_options import check_remedy_options
@@ -53,6 +51,7 @@ from wizard.flow.offer.totals import (
     sums_by_rate,
     total_vat,
 )
+from wizard.flow.offer.validity import OfferValidity, offer_validity
 from wizard.flow.project.stored_hardware import offered_hardware
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OfferTerms, Particulars
 from wizard.model.inputs.project import Project, Revision

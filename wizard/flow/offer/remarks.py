@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from datetime import date
 from functools import cache
 
 from wizard.assets import AssetKind, asset_folder
@@ -15,6 +13,7 @@ from wizard.flow.offer.order_checks import (
     check_repeated_accessories,
     check_warranties,
 )
+from wizard.flow.offer.validity import OfferValidity, describe_expired_prices
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.bill import BillLine
@@ -35,62 +34,6 @@ _UNCONFIRMED_SERVER_TEXTS: Mapping[PriceOrigin, Text] = {
     "changed": _CHANGED_SERVER,
 }
 VENDOR_MISSING = Text("Your company name is missing: enter it in the offer terms or in the branding.")
-
-
-@dataclass(frozen=True, slots=True)
-class OfferValidity:
-    """An offer's requested and effective validity dates, and the price that expires first."""
-
-    requested: date
-    until: date
-    first_expiring: PricedLine | None
-    """The position whose price expires first, if that is before the requested date."""
-
-
-def offer_validity(offer: Offer, lines: Sequence[PricedLine], requested: date) -> OfferValidity:
-    """Return the offer's validity, capped at the earliest unexpired price unless a reason is recorded."""
-    expiries = [
-        (priced.line.price_valid_until, priced)
-        for priced in lines
-        if priced.line.price_valid_until is not None and _limits_validity(priced, offer)
-    ]
-    expiry, first_to_expire = min(expiries, key=lambda pair: pair[0], default=(requested, None))
-    if expiry >= requested:
-        return OfferValidity(requested, requested, None)
-    has_reason = bool(offer.project.offer.validity_reason.strip())
-    return OfferValidity(requested, requested if has_reason else expiry, first_to_expire)
-
-
-def _limits_validity(priced: PricedLine, offer: Offer) -> bool:
-    line = priced.line
-    if not line.priced or line.price_stale:
-        return False
-    if line.price_end_assumed:
-        # A tender can bind the bidder for months, and that risk needs a decision.
-        return offer.mode == "tender" and offer.project.offer.binding_until is not None
-    # An example price has no supplier behind it.
-    return priced.edit.valid_until is not None or not offer.has_example_price(line)
-
-
-def describe_expired_prices(offer: Offer) -> Text | None:
-    """Return how many of the vendor's prices have expired, and what to do."""
-    if not offer.expired_lines:
-        return None
-    return Text(
-        "{n:price has|prices have} expired. Import a new price list, or extend this one (prices --extend).",
-        n=len(offer.expired_lines),
-    )
-
-
-def price_age_warnings(offer: Offer) -> Iterator[Text]:
-    """Yield a warning for a draft with expired prices, or with example prices that are all past their date."""
-    if not offer.draft:
-        return
-    examples = [line for line in offer.lines if offer.has_example_price(line) and line.price_valid_until]
-    if examples and all(line.price_stale for line in examples) and offer.example_price_note:
-        yield Text("The example prices are out of date. {note}", note=offer.example_price_note)
-    if expired := describe_expired_prices(offer):
-        yield expired
 
 
 def check_vendor_and_terms(

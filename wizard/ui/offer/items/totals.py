@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.bill_titles import BillTitles
 from wizard.documents.offer.tax import tax_rate_label
-from wizard.flow.offer.remarks import describe_expired_prices
+from wizard.flow.offer.validity import describe_expired_prices
 from wizard.model.labels.names import SHORT_POSITION_KIND_LABELS
 from wizard.model.sales.bill_sections import bill_sections, section_net, spanning_headings
 from wizard.model.sales.offer import Costing, Offer

@@ -8,7 +8,7 @@ from operator import attrgetter
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.offer.defaults import offer_defaults
-from wizard.flow.offer.remarks import describe_expired_prices
+from wizard.flow.offer.validity import describe_expired_prices
 from wizard.model.values.text import Text
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.offer.terms.currency import CurrencyField
