@@ -28,15 +28,15 @@ from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
 from wizard.flow.offer.open_questions import check_open_questions
 from wizard.flow.offer.option_prices import OptionCalculator
-from wizard.flow.offer.remarks import (
+from wizard.flow.offer.remedy_options import check_remedy_options
+from wizard.flow.offer.revision_labels import is_renewable, revision_letter, with_next_revision
+from wizard.flow.offer.send_checks import (
     check_costs,
     check_customer_prices,
     check_edits_against_sizing,
     check_vendor_and_terms,
     redact_cost_blockers,
 )
-from wizard.flow.offer.remedy_options import check_remedy_options
-from wizard.flow.offer.revision_labels import is_renewable, revision_letter, with_next_revision
 from wizard.flow.offer.sent_prices import with_sent_prices
 from wizard.flow.offer.services import with_current_services
 from wizard.flow.offer.survey_remarks import check_survey_answers

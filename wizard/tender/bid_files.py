@@ -26,7 +26,7 @@ from wizard.documents.workbook.document import price_sheet
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.position_edits import change_terms
-from wizard.flow.offer.remarks import group_remarks_by_reason
+from wizard.flow.offer.send_checks import group_remarks_by_reason
 from wizard.flow.quoting import regional
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.model.inputs.brand import Brand

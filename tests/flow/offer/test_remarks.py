@@ -22,7 +22,8 @@ from tests.support.flow.single_part import (
     build_single_part_offer,
 )
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.flow.offer import customer_view, remarks, survey_remarks
+from wizard.flow.offer import customer_view, survey_remarks
+from wizard.flow.offer import send_checks as remarks
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.sales.offer import Offer

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.flow.offer.currency import at_prices_of, with_entered_currency
-from wizard.flow.offer.remarks import group_remarks_by_reason
 from wizard.flow.offer.revision_labels import is_last_sent_offer
+from wizard.flow.offer.send_checks import group_remarks_by_reason
 from wizard.flow.offer.sent_prices import sent_terms
 from wizard.flow.offer.services import with_current_services
 from wizard.flow.project.answers import validated_copy

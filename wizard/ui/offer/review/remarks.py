@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.remarks import group_remarks_by_reason
+from wizard.flow.offer.send_checks import group_remarks_by_reason
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
