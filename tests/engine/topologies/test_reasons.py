@@ -12,7 +12,7 @@ import pytest
 from tests.support.engine.designs import topology_result
 from tests.support.engine.projects import group
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.topologies import ceph, rooms, stretch
+from wizard.engine.topologies import ceph, preconditions, rooms, stretch, zfs_clusters
 
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]
 BOTH_OCCUPIED = {"sites": SITES[:2], "workload": {"groups": [group(site="Wien"), group(site="Graz")]}}

@@ -22,8 +22,7 @@ from tests.support.flow.single_part import (
     build_single_part_offer,
 )
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.flow.offer import customer_view, survey_remarks
-from wizard.flow.offer import send_checks as remarks
+from wizard.flow.offer import customer_view, send_checks, survey_remarks
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.sales.offer import Offer
@@ -302,7 +301,7 @@ def test_remark_appears_only_where_it_applies(level, sentence, concerned, other)
 
 
 def test_every_remark_has_a_test_case() -> None:
-    modules = (remarks, customer_view, survey_remarks)
+    modules = (send_checks, customer_view, survey_remarks)
     templates = [text.replace("'", "’") for module in modules for text in sentence_templates(module)]
     # These need a server with its parts: see test_server_prices.py.
     of_servers = ("the server has", "of this server", "confirm that it is included", "another server model")
