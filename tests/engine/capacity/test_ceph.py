@@ -14,7 +14,7 @@ from tests.support.engine.capacity_layouts import RULES, TIB, ceph_layout, evalu
 from tests.support.measured import load_measurements
 from tests.support.property_runs import example_count
 from wizard.engine.capacity import ceph, crush
-from wizard.engine.capacity.bounds import CopyPlacement, exact_capacity_bound
+from wizard.engine.capacity.ceph_failure_bounds import CopyPlacement, exact_capacity_bound
 from wizard.model.values.judgement import Level
 from wizard.model.values.units import floor_exact
 

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import Any
 
 from wizard.engine.capacity import ceph_findings, ceph_report, crush
-from wizard.engine.capacity.bounds import (
+from wizard.engine.capacity.ceph_failure_bounds import (
     CopyPlacement,
     SiteOsds,
     all_osds,

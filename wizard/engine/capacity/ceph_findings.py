@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from fractions import Fraction
 
-from wizard.engine.capacity.bounds import all_hosts, all_osds
+from wizard.engine.capacity.ceph_failure_bounds import all_hosts, all_osds
 from wizard.engine.capacity.ceph_report import CephFigures
 from wizard.engine.requirements.context import build_finding
 from wizard.model.results.findings import Finding

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
-from wizard.engine.capacity.bounds import (
+from wizard.engine.capacity.ceph_failure_bounds import (
     CopyPlacement,
     SiteOsds,
     all_hosts,

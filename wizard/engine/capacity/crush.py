@@ -16,7 +16,7 @@ from itertools import chain
 from math import exp, sqrt
 from statistics import NormalDist
 
-from wizard.engine.capacity.bounds import CopyPlacement, SiteOsds
+from wizard.engine.capacity.ceph_failure_bounds import CopyPlacement, SiteOsds
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div
 

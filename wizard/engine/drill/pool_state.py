@@ -16,7 +16,7 @@ from fractions import Fraction
 from typing import NamedTuple
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
-from wizard.engine.capacity.bounds import exact_capacity_bound
+from wizard.engine.capacity.ceph_failure_bounds import exact_capacity_bound
 from wizard.engine.capacity.ceph_terms import osd_recovery_rule_id
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.network.port_speeds import CEPH_NETWORK
