@@ -14,7 +14,7 @@ from wizard.engine.capacity.ceph_failure_bounds import (
     exact_capacity_bound,
     recoverable_host_losses,
 )
-from wizard.engine.capacity.ceph_terms import (
+from wizard.engine.capacity.ceph_usable import (
     BALANCED_FORMULA,
     ceph_capacity_terms,
     is_homogeneous_cluster,

@@ -7,7 +7,7 @@ from fractions import Fraction
 from wizard.engine.calculation.ledger import build_calculation
 from wizard.engine.capacity import crush
 from wizard.engine.capacity.ceph_failure_bounds import CopyPlacement, SiteOsds, all_osds, bound_terms
-from wizard.engine.capacity.ceph_terms import BALANCED_FORMULA, CephCapacityTerms
+from wizard.engine.capacity.ceph_usable import BALANCED_FORMULA, CephCapacityTerms
 from wizard.model.results.layout import CephLayout
 from wizard.model.values.calculation import Calculation, record_calculation
 from wizard.model.values.rulebook import Rulebook

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.capacity.ceph_failure_bounds import exact_capacity_bound
-from wizard.engine.capacity.ceph_terms import osd_recovery_rule_id
+from wizard.engine.capacity.ceph_usable import osd_recovery_rule_id
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.network.port_speeds import CEPH_NETWORK
 from wizard.engine.storage.ceph_rebuild import DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
