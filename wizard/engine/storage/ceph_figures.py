@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Final
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.capacity.shared_drives import mixed_capacity
+from wizard.engine.capacity.ceph_mixed_pools import mixed_capacity
 from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.storage.pool_capacity import ceph_pool_capacity
 from wizard.model.results.findings import Finding

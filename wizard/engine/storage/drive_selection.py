@@ -9,7 +9,7 @@ from functools import lru_cache, partial
 
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.capacity import ceph, lvm_raid, zfs
-from wizard.engine.capacity.shared_drives import mixed_capacity
+from wizard.engine.capacity.ceph_mixed_pools import mixed_capacity
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.chassis import BayKind, bay_kind_of
 from wizard.engine.compute.cores import osd_kind

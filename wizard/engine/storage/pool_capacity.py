@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from wizard.engine.capacity import ceph, external
-from wizard.engine.capacity.shared_drives import mixed_capacity
+from wizard.engine.capacity.ceph_mixed_pools import mixed_capacity
 from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size, raid_set_bytes
