@@ -10,7 +10,7 @@ from tests.support.days import DAY
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.findings.backup import ANY_RESTORE_TIME
 from wizard.engine.assess import assess
-from wizard.engine.backup.datastore import required_special_bytes
+from wizard.engine.backup.datastore_drives import required_special_bytes
 from wizard.engine.backup.media import cartridges_per_set, choose_backup_media
 from wizard.engine.backup.offsite import build_offsite_copy, link_data_shares, offsite_link_mbps
 from wizard.engine.backup.planning import plan_backup

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.backup.datastore import datastore_of, required_pool_bytes, required_special_bytes
+from wizard.engine.backup.datastore_drives import datastore_of, required_pool_bytes, required_special_bytes
 from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.planning import required_hosted_units, stored_backups
 from wizard.engine.backup.schedule import planned_interval

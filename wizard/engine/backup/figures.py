@@ -8,7 +8,7 @@ from typing import Any
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.copy_rule import evaluate_copy_rule
-from wizard.engine.backup.datastore import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
+from wizard.engine.backup.datastore_drives import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
 from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy

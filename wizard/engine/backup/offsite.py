@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Literal
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY, sync_mbps, sync_window_hours
-from wizard.engine.backup.datastore import chunk_rate_rule
+from wizard.engine.backup.datastore_drives import chunk_rate_rule
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_plan import BackupServer

@@ -10,7 +10,7 @@ from itertools import chain, product
 from typing import NamedTuple
 
 from wizard.engine.availability.node_recovery import RestoreSource
-from wizard.engine.backup.datastore import chunk_rate_rule, datastore_of, datastore_usable_bytes
+from wizard.engine.backup.datastore_drives import chunk_rate_rule, datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import offsite_link_mbps

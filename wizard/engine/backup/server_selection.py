@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
 
-from wizard.engine.backup.datastore import (
+from wizard.engine.backup.datastore_drives import (
     build_datastore,
     datastore_layouts,
     datastore_usable_bytes,

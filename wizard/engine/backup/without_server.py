@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from wizard.engine.backup.copy_rule import BackupCopies, check_copy_rule, count_copies
-from wizard.engine.backup.datastore import required_pool_bytes
+from wizard.engine.backup.datastore_drives import required_pool_bytes
 from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups

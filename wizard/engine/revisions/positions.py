@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 
 from pydantic import ValidationError
 
-from wizard.engine.backup.datastore import datastore_layouts, datastore_of
+from wizard.engine.backup.datastore_drives import datastore_layouts, datastore_of
 from wizard.engine.backup.planning import resolve_backup, separate_networks
 from wizard.engine.backup.server_selection import backup_server_shape
 from wizard.engine.bill_edits.wiring import with_cables
