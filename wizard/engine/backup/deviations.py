@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.backup.restore import flash_restore_hours
+from wizard.engine.backup.restore_time import flash_restore_hours
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits

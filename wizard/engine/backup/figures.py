@@ -13,7 +13,7 @@ from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gap
 from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set
 from wizard.engine.backup.offsite import build_offsite_copy
 from wizard.engine.backup.planning import required_hosted_units
-from wizard.engine.backup.restore import restore_rate_rule
+from wizard.engine.backup.restore_time import restore_rate_rule
 from wizard.engine.backup.server_selection import backup_server_cores, backup_server_memory
 from wizard.engine.calculation.formula import BoundFormula, compile_formula
 from wizard.engine.calculation.ledger import Ledger

@@ -8,7 +8,7 @@ from fractions import Fraction
 from wizard.engine.availability.site_recovery import sync_window_hours
 from wizard.engine.backup.copy_rule import check_copy_rule
 from wizard.engine.backup.customer_product import check_backup_product
-from wizard.engine.backup.restore import flash_restore_hours
+from wizard.engine.backup.restore_time import flash_restore_hours
 from wizard.engine.backup.schedule import (
     data_loss_by_interval,
     interval_for_site_rpo,

@@ -14,7 +14,7 @@ from wizard.engine.backup.datastore_drives import chunk_rate_rule, datastore_of,
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
 from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import offsite_link_mbps
-from wizard.engine.backup.restore import required_restore_rate, restore_rate_rule
+from wizard.engine.backup.restore_time import required_restore_rate, restore_rate_rule
 from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server_selection import (
     cheapest_backup_server,

@@ -7,7 +7,7 @@ from fractions import Fraction
 from wizard.engine.availability.site_recovery import backup_intervals, backup_sync_loss, sync_mbps
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.offsite import offsite_link_mbps
-from wizard.engine.backup.restore import required_restore_rate
+from wizard.engine.backup.restore_time import required_restore_rate
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.model.values.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, ceil_exact

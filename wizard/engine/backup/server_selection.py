@@ -16,7 +16,7 @@ from wizard.engine.backup.datastore_drives import (
     min_drive_groups,
     required_pool_bytes,
 )
-from wizard.engine.backup.restore import restore_rate_rule
+from wizard.engine.backup.restore_time import restore_rate_rule
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.cluster.backup_plan import BackupServer
 from wizard.engine.cluster.backup_storage import BackupMedia, Datastore
