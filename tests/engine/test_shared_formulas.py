@@ -14,7 +14,8 @@ import pytest
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
 from wizard.engine.backup import datastore_drives as datastore
-from wizard.engine.backup import media, server_selection
+from wizard.engine.backup import server_selection
+from wizard.engine.backup import tape_and_object_store as media
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.compute import cores, memory

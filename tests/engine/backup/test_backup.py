@@ -11,10 +11,10 @@ from tests.support.engine.projects import group, make_context, make_project
 from tests.support.findings.backup import ANY_RESTORE_TIME
 from wizard.engine.assess import assess
 from wizard.engine.backup.datastore_drives import required_special_bytes
-from wizard.engine.backup.media import cartridges_per_set, choose_backup_media
 from wizard.engine.backup.offsite import build_offsite_copy, link_data_shares, offsite_link_mbps
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.backup.server_selection import backup_server_cores, cheapest_backup_server
+from wizard.engine.backup.tape_and_object_store import cartridges_per_set, choose_backup_media
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.design_standard import enforced_limits

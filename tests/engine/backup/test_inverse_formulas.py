@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from wizard.engine.backup.datastore_drives import datastore_usable_bytes, required_pool_bytes
-from wizard.engine.backup.media import REMOVABLE_CAPACITY_FORMULA, disks_per_set
+from wizard.engine.backup.tape_and_object_store import REMOVABLE_CAPACITY_FORMULA, disks_per_set
 from wizard.model.values.units import TB
 from wizard.persistence.rulebook import bundled_rulebook
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from wizard.engine.backup.datastore_drives import datastore_of, required_pool_bytes, required_special_bytes
-from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.planning import required_hosted_units, stored_backups
 from wizard.engine.backup.schedule import planned_interval
 from wizard.engine.backup.server_selection import backup_server_memory
+from wizard.engine.backup.tape_and_object_store import cartridges_per_set, disks_per_set
 from wizard.engine.cluster.backup_plan import copied_bytes
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays

@@ -12,7 +12,6 @@ from typing import NamedTuple
 from wizard.engine.availability.node_recovery import RestoreSource
 from wizard.engine.backup.datastore_drives import chunk_rate_rule, datastore_of, datastore_usable_bytes
 from wizard.engine.backup.datastore_usage import estimate_stored_bytes
-from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.backup.restore_time import required_restore_rate, restore_rate_rule
 from wizard.engine.backup.schedule import planned_interval
@@ -23,6 +22,7 @@ from wizard.engine.backup.server_selection import (
     with_lan_ports,
     with_server_ports,
 )
+from wizard.engine.backup.tape_and_object_store import choose_backup_media
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_plan import BackupPlan, BackupServer

@@ -11,10 +11,10 @@ from typing import NamedTuple
 
 from wizard.engine.backup.copy_rule import BackupCopies, check_copy_rule, count_copies
 from wizard.engine.backup.datastore_drives import required_pool_bytes
-from wizard.engine.backup.media import choose_backup_media
 from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups
 from wizard.engine.backup.server_selection import backup_server_cores, backup_server_memory
+from wizard.engine.backup.tape_and_object_store import choose_backup_media
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.backup_storage import BackupMedia

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from wizard.engine.backup.media import cartridges_per_set, disks_per_set
 from wizard.engine.backup.planning import required_hosted_units
 from wizard.engine.backup.server_selection import backup_server_memory
+from wizard.engine.backup.tape_and_object_store import cartridges_per_set, disks_per_set
 from wizard.engine.cluster.backup_plan import BackupPlan, BackupServer
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
