@@ -22,7 +22,7 @@ from tests.support.findings.existing import COMPATIBILITY_PAIRS, SLOW_MEMORY_WAR
 from tests.support.findings.sites import SITE_FINDINGS
 from tests.support.findings.storage import STORAGE_PAIRS
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.backup import copy_rule
+from wizard.engine.backup import rule_321 as copy_rule
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.values.judgement import Level

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.availability.site_recovery import sync_window_hours
-from wizard.engine.backup.copy_rule import check_copy_rule
 from wizard.engine.backup.customer_product import check_backup_product
 from wizard.engine.backup.restore_time import flash_restore_hours
+from wizard.engine.backup.rule_321 import check_copy_rule
 from wizard.engine.backup.schedule import (
     data_loss_by_interval,
     interval_for_site_rpo,

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-from wizard.engine.backup.copy_rule import BackupCopies, check_copy_rule, count_copies
 from wizard.engine.backup.datastore_drives import required_pool_bytes
 from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups
+from wizard.engine.backup.rule_321 import BackupCopies, check_copy_rule, count_copies
 from wizard.engine.backup.server_selection import backup_server_cores, backup_server_memory
 from wizard.engine.backup.tape_and_object_store import choose_backup_media
 from wizard.engine.bill_item import BillItem

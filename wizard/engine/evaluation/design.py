@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from wizard.engine.availability.node_recovery import compute_recovery, rto_violation
 from wizard.engine.availability.site_recovery import check_site_targets, missed_site_requirements, with_offsite_backup
-from wizard.engine.backup.copy_rule import check_backup_room
 from wizard.engine.backup.figures import backup_link_gbps, build_backup_design
 from wizard.engine.backup.findings import check_backup
 from wizard.engine.backup.planning import restore_source
+from wizard.engine.backup.rule_321 import check_backup_room
 from wizard.engine.backup.without_server import OutsideBackupPlan, plan_outside_backup
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
 from wizard.engine.bill.items import auxiliary_items, cluster_items
