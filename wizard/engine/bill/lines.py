@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
-from wizard.engine.bill.estimates import server_estimates
+from wizard.engine.bill.accessory_estimates import server_estimates
 from wizard.engine.bill_item import BillItem
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import witness_location

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 
-from wizard.engine.bill.estimates import with_estimate_lines
+from wizard.engine.bill.accessory_estimates import with_estimate_lines
 from wizard.engine.bill.lines import renumber_lines
 from wizard.engine.calculation.ledger import Ledger, build_calculation
 from wizard.engine.part_search.catalogue_cache import CatalogueCache

@@ -9,7 +9,7 @@ from decimal import Decimal
 from operator import attrgetter
 from typing import Any, Final
 
-from wizard.engine.bill.estimates import lacks_warranty
+from wizard.engine.bill.accessory_estimates import lacks_warranty
 from wizard.flow.offer.position_edits import change_position, enter_value, position_terms
 from wizard.flow.offer.server_prices import (
     SERVER_AMOUNTS,

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from wizard.engine.bill.estimates import lacks_warranty
+from wizard.engine.bill.accessory_estimates import lacks_warranty
 from wizard.flow.offer.position_numbers import NumberedItem, SentItem, number_positions
 from wizard.model.inputs.offer_terms import (
     KEPT_EDITABLE_FIELDS,
