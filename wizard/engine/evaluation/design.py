@@ -15,11 +15,11 @@ from wizard.engine.backup.planning import restore_source
 from wizard.engine.backup.rule_321 import check_backup_room
 from wizard.engine.backup.without_server import OutsideBackupPlan, plan_outside_backup
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
+from wizard.engine.bill.costs_beside_bill import assumed_support_share, assumed_switch_items
 from wizard.engine.bill.items import auxiliary_items, cluster_items
 from wizard.engine.bill.lines import build_bill, renumber_lines, retained_server_lines
 from wizard.engine.bill.power import estimate_power
 from wizard.engine.bill.pricing import total_bill, total_licences
-from wizard.engine.bill.unbilled import assumed_support_share, assumed_switch_items
 from wizard.engine.bill.ups import UpsPlan, check_missing_ups, plan_ups
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
