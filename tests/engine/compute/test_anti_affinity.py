@@ -11,7 +11,7 @@ from tests.support.days import DAY
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.assess import assess
 from wizard.engine.compute.placement import GuestSet, place_on_equal_nodes
-from wizard.engine.requirements.horizon import GuestClass
+from wizard.engine.requirements.grown_demand import GuestClass
 from wizard.model.parts.topology import Topology
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.units import GIB, MIB

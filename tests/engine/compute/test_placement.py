@@ -18,7 +18,7 @@ from wizard.engine.compute.placement import (
     place,
     place_on_equal_nodes,
 )
-from wizard.engine.requirements.horizon import GuestClass
+from wizard.engine.requirements.grown_demand import GuestClass
 from wizard.persistence.rulebook import bundled_rulebook
 
 STEPS = bundled_rulebook().whole("placement.steps")

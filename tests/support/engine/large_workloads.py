@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 
 from wizard.engine.compute.placement import GuestSet
-from wizard.engine.requirements.horizon import GuestClass
+from wizard.engine.requirements.grown_demand import GuestClass
 from wizard.model.values.units import GIB, MIB
 
 

@@ -7,7 +7,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.horizon import project_demand
+from wizard.engine.requirements.grown_demand import project_demand
 from wizard.engine.topologies.quorum import calculate_quorum
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology

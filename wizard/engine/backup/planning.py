@@ -39,7 +39,7 @@ from wizard.engine.requirements.design_standard import (
     offsite_subscription,
     standard_limits,
 )
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.topologies import networks
 from wizard.model.parts.catalogue import HostedBackup

@@ -10,7 +10,7 @@ from wizard.engine.calculation.formula import BoundFormula, Formula, compile_for
 from wizard.engine.cluster.resolved import Resources
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.model.parts.catalogue import Drive
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div, ceil_exact

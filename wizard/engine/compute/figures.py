@@ -15,7 +15,7 @@ from wizard.engine.compute.guest_placement import PlacementFailure
 from wizard.engine.compute.memory import GUEST_MEMORY_FORMULA, kernel_memory
 from wizard.engine.compute.node_capacity import host_reservation
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.design import Compute

@@ -8,7 +8,7 @@ from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import GuestClass
+from wizard.engine.requirements.grown_demand import GuestClass
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.labels.names import abbreviate_vm_names
 from wizard.model.results.findings import Finding

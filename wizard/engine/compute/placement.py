@@ -13,7 +13,7 @@ from typing import NamedTuple
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.compute.packing import Allocation, PlacementItem, find_packing
 from wizard.engine.gpu.quotas import GpuQuota
-from wizard.engine.requirements.horizon import GuestClass
+from wizard.engine.requirements.grown_demand import GuestClass
 from wizard.model.inputs.workload import GpuNeed
 
 

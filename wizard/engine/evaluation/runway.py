@@ -14,7 +14,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.resolved import ComputeResource, ResolvedCluster, Resources
 from wizard.engine.compute.cores import CORES_NEEDED_FORMULA
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import MONTHS_LEFT_FORMULA, project_demand
+from wizard.engine.requirements.grown_demand import MONTHS_LEFT_FORMULA, project_demand
 from wizard.engine.violations.capacity import capacity_violations
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Compute

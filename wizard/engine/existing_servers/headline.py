@@ -10,7 +10,7 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.existing_servers.conditions import check_host_datastores, datastore_condition
 from wizard.engine.gpu.refusals import GPU_RULE
-from wizard.engine.requirements.horizon import project_demand
+from wizard.engine.requirements.grown_demand import project_demand
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.rebuild import rebuild_reason
 from wizard.engine.upgrade_search.search import ExtensionSearch

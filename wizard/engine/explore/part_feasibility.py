@@ -18,7 +18,7 @@ from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.horizon import project_demand
+from wizard.engine.requirements.grown_demand import project_demand
 from wizard.engine.search.topologies import size_fleet, size_topology
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.inputs.answers import with_answer

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.cluster.shape import Shape
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import GpuGuests
+from wizard.engine.requirements.grown_demand import GpuGuests
 from wizard.model.inputs.workload import GpuNeed
 from wizard.model.parts.catalogue import Gpu
 from wizard.model.values.rulebook import Rulebook

@@ -12,7 +12,7 @@ from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.network.port_speeds import CEPH_NETWORK
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import total_guest_memory
+from wizard.engine.requirements.grown_demand import total_guest_memory
 from wizard.engine.storage import ceph_rebuild
 from wizard.engine.storage.pool_capacity import pool_contexts
 from wizard.engine.topologies.site_pairs import slowest_site_gbps

@@ -9,7 +9,7 @@ from fractions import Fraction
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
-from wizard.engine.requirements.horizon import Demand, project_demand
+from wizard.engine.requirements.grown_demand import Demand, project_demand
 from wizard.model.parts.catalogue import Catalogue, Drive
 from wizard.model.parts.ups import UpsUnits
 from wizard.model.results.findings import Finding, Reason

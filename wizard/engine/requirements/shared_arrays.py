@@ -9,7 +9,7 @@ from fractions import Fraction
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.horizon import project_demand
+from wizard.engine.requirements.grown_demand import project_demand
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import floor_exact

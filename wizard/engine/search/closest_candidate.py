@@ -23,7 +23,7 @@ from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.port_pins import with_any_switch
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import StorageDemand
+from wizard.engine.requirements.grown_demand import StorageDemand
 from wizard.engine.storage.arrays import PopulatedArray
 from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.storage.node_pools import StorageOption, find_storage_options, pinned_drive_kind

@@ -9,7 +9,7 @@ from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import TopologySpec

@@ -17,7 +17,7 @@ from wizard.engine.compute.cores import GUEST_CORES_FORMULA, reserved_threads
 from wizard.engine.compute.memory import HostMemoryReserve, guest_memory, host_memory_reserve
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.cpu_load import CoreSpeed
-from wizard.engine.requirements.horizon import StorageDemand
+from wizard.engine.requirements.grown_demand import StorageDemand
 from wizard.engine.storage.bays_and_boot_drives import (
     BootMirror,
     cheapest_controller,

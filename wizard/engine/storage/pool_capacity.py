@@ -13,7 +13,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.node_capacity import local_pool_size, raid_set_bytes
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.erasure import NOTHING_CODED, CodedShare
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.engine.storage.node_pools import context_for_medium, demand_by_medium, replica_factor
 from wizard.engine.topologies.preconditions import existing_usable_bytes
 from wizard.model.parts.erasure import Chunks

@@ -14,7 +14,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.engine.storage.drive_selection import min_guest_drives
 from wizard.engine.storage.growth import grow_pool

@@ -13,7 +13,7 @@ from wizard.engine.compute.restart.nodes_and_failures import RestartCluster
 from wizard.engine.compute.restart.replay import NodePriorities, VmPlacement
 from wizard.engine.compute.restart.reservations import Reservations
 from wizard.engine.compute.restart.vms import Vm
-from wizard.engine.requirements.horizon import GuestClass
+from wizard.engine.requirements.grown_demand import GuestClass
 
 _place_cached = lru_cache(maxsize=16)(place)
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from wizard.engine.compute.placement import NodeSize
 from wizard.engine.compute.restart.vms import Vm
 from wizard.engine.gpu.quotas import GpuQuota
-from wizard.engine.requirements.horizon import Demand
+from wizard.engine.requirements.grown_demand import Demand
 from wizard.model.parts.node_group import STORAGE_MEDIA, StorageMedium
 from wizard.model.values.rulebook import Rulebook
 

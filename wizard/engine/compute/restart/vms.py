@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.grown_demand import is_restarted_by_ha
 from wizard.engine.requirements.guests import summarise_guests
-from wizard.engine.requirements.horizon import is_restarted_by_ha
 from wizard.engine.requirements.qemu_memory import memory_overhead
 from wizard.engine.requirements.storage_media import classify_by_medium
 from wizard.model.inputs.workload import GpuNeed, GuestGroup
