@@ -14,8 +14,8 @@ from wizard.engine.bill.ups_load import KeptLoad, Place, cluster_places, kept_lo
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.requirements.cluster_requests import answers_for, match_requests, plan_clusters
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import answers_for, match_requests, plan_clusters
 from wizard.model.parts.catalogue import Ups
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.topology import Topology

@@ -16,8 +16,8 @@ from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.network.installed_networks import POINT_TO_POINT
 from wizard.engine.part_search.tie_breaker import with_quorum_host
+from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import requests_of
 from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.quorum import has_qdevice_vote

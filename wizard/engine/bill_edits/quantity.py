@@ -13,9 +13,9 @@ from wizard.engine.bill_edits.paths import value_at, with_value
 from wizard.engine.bill_edits.pools import resize_pool, share_database_drives
 from wizard.engine.bill_edits.wiring import connect_cluster, with_cables
 from wizard.engine.licences.subscriptions import cheapest_covering_subscription, cheapest_subscription
+from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import offsite_subscription
-from wizard.engine.requirements.requests import requests_of
 from wizard.engine.topologies.site_pairs import backup_location
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart

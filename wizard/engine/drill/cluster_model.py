@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from wizard.engine.compute.placement import NodeSize
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import as_taken_over
 from wizard.engine.requirements.grown_demand import Demand
-from wizard.engine.requirements.requests import as_taken_over
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import ENDPOINT_LABELS, NETWORK_LABELS, ROLE_LABELS, join_labels
 from wizard.model.parts.erasure import Chunks, chunks_of

@@ -24,8 +24,8 @@ from wizard.engine.drill.scenarios import (
 from wizard.engine.drill.standby import StandbyFailover
 from wizard.engine.fleet.shared_switches import switch_devices
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import answers_for, requests_of
 from wizard.engine.requirements.grown_demand import project_demand
-from wizard.engine.requirements.requests import answers_for, requests_of
 from wizard.model.labels.names import ROLE_LABELS
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.results.design import ClusterDesign, Design

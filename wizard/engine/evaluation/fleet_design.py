@@ -22,8 +22,8 @@ from wizard.engine.fleet.shared_switches import on_shared_switches
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.licences.findings import LICENCE_FINDING_RULES
 from wizard.engine.licences.items import is_purchase_calculation
+from wizard.engine.requirements.cluster_requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest, answers_for, match_requests, plan_clusters
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.names import POOL_LABELS, abbreviate_names, site_label
 from wizard.model.parts.catalogue import ConfiguredPlatform, Part

@@ -8,8 +8,8 @@ from wizard.engine.backup.server_selection import cheapest_backup_server, lan_ca
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import requests_of
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level

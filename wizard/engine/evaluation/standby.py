@@ -22,8 +22,8 @@ from wizard.engine.fleet.replication import (
     record_links,
     replicated_groups,
 )
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.restart_time import start_duration

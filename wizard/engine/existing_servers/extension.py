@@ -17,8 +17,8 @@ from wizard.engine.existing_servers.findings import (
 from wizard.engine.existing_servers.owned import ExistingInputs
 from wizard.engine.existing_servers.reinstallation import check_reinstallation
 from wizard.engine.existing_servers.unfit import check_unfit
+from wizard.engine.requirements.cluster_requests import OwnedServers
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import OwnedServers
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.layout import SizedLayout
 from wizard.engine.search.project_search import ProjectSearch

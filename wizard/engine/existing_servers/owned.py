@@ -15,8 +15,8 @@ from wizard.engine.existing_servers.unfit import is_unfit
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
+from wizard.engine.requirements.cluster_requests import ClusterRequest, OwnedServers, answers_for, match_requests
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest, OwnedServers, answers_for, match_requests
 from wizard.engine.requirements.sites import joinable_rooms
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from wizard.engine.compute.memory import guest_memory
+from wizard.engine.requirements.cluster_requests import OwnedServers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.qemu_memory import memory_overhead
-from wizard.engine.requirements.requests import OwnedServers
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.node_group import NodeGroup, existing_servers_of

@@ -28,8 +28,8 @@ from wizard.engine.existing_servers.owned import (
 from wizard.engine.existing_servers.unfit import check_unfit, describe_unfit
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
+from wizard.engine.requirements.cluster_requests import ClusterRequest, OwnedServers, requests_of
 from wizard.engine.requirements.context import Context, build_finding
-from wizard.engine.requirements.requests import ClusterRequest, OwnedServers, requests_of
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.layout import Layout, SizedLayout, size_clusters
 from wizard.engine.search.project_search import ProjectSearch

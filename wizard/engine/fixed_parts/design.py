@@ -14,8 +14,8 @@ from wizard.engine.fixed_parts.sources import GivenParts
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.network import with_backup_of
 from wizard.engine.hardware_changes.switches import with_fixed_switches, with_planned_switches
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.standby_replication import size_layout

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest
 from wizard.model.inputs.standard import Deviation
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.configuration import Configuration

@@ -24,9 +24,9 @@ from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import CLUSTER_TOPOLOGIES, groups_of_one_branch
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import Demand, project_demand
-from wizard.engine.requirements.requests import CLUSTER_TOPOLOGIES, groups_of_one_branch
 from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.topologies.site_pairs import link_gbps
 from wizard.model.inputs.workload import GuestGroup

@@ -7,8 +7,8 @@ from dataclasses import replace
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.requirements.sites import has_mutual_standby
 
 

@@ -15,9 +15,9 @@ from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.cluster_requests import ClusterRequest, requests_of
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, enforced_limits
-from wizard.engine.requirements.requests import ClusterRequest, requests_of
 from wizard.model.inputs.pins import NODE_PINS
 from wizard.model.labels.pin_table import hardware_values, main_nodes
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import requests_of
 from wizard.engine.search.topology_reasons import fleet_reason, topology_reason, with_cluster_reasons
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design

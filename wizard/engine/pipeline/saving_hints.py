@@ -8,10 +8,10 @@ from fractions import Fraction
 from typing import Final
 
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import plan_clusters
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.erasure import coded_groups
 from wizard.engine.requirements.guests import summarise_guests
-from wizard.engine.requirements.requests import plan_clusters
 from wizard.engine.requirements.sites import replicated_guests
 from wizard.engine.requirements.storage_media import groups_with_open_medium
 from wizard.engine.search.ranking import unexplained_deviations

@@ -22,8 +22,8 @@ from wizard.engine.cluster.shape import Fabric
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.fleet.shared_backup import backup_for
+from wizard.engine.requirements.cluster_requests import plan_clusters
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import plan_clusters
 from wizard.engine.revisions.earlier_rules import earlier_context
 from wizard.engine.revisions.positions import (
     SoldParts,

@@ -1,6 +1,6 @@
 """Decide topology and clusters for a whole project: rank the designs, fit the budget, and record the reasons.
 
-A ``ClusterRequest`` (``requirements/requests.py``) has the rooms, VMs, availability, pins and owned or given servers of
+A ``ClusterRequest`` (``requirements/cluster_requests.py``) has the rooms, VMs, availability, pins and owned or given servers of
 one cluster, or of several identical branches. ``size_clusters`` in ``layout.py`` is the only loop over the requests::
 
     plan_clusters -> ClusterRequest -> propose_cluster -> assemble -> evaluate -> Design

@@ -8,8 +8,8 @@ from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import context_after_months, last_fitting_month, runway_end_date
 from wizard.engine.fleet.shared_backup import backup_for
+from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import requests_of
 from wizard.engine.violations.capacity import capacity_violations, resource_of
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.results.design import Design

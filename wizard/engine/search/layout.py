@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.requests import ClusterRequest, plan_clusters
+from wizard.engine.requirements.cluster_requests import ClusterRequest, plan_clusters
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
 from wizard.engine.search.propose import propose_cluster
 from wizard.engine.search.ranking import design_rank, judge_topology

@@ -15,9 +15,9 @@ from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, enforced_limits
-from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.search.closest_cluster import closest_cluster, shortfall_rank
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch

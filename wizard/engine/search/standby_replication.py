@@ -24,8 +24,8 @@ from wizard.engine.fleet.replication import (
 )
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.cluster_requests import CLUSTER_TOPOLOGIES, ClusterRequest
 from wizard.engine.requirements.context import Context, build_context
-from wizard.engine.requirements.requests import CLUSTER_TOPOLOGIES, ClusterRequest
 from wizard.engine.requirements.sites import (
     has_mutual_standby,
     replicated_guests,

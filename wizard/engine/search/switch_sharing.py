@@ -10,8 +10,8 @@ from wizard.engine.bill_edits.wiring import with_cables
 from wizard.engine.evaluation.fleet_design import site_designs
 from wizard.engine.fleet.shared_backup import backup_for
 from wizard.engine.fleet.shared_switches import SWITCH_OWN_NETWORKS, SiteSwitches, switch_devices
+from wizard.engine.requirements.cluster_requests import ClusterRequest, requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import ClusterRequest, requests_of
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, SwitchSet
 from wizard.model.parts.node_group import Cables, total_count
 from wizard.model.results.cabling import CableRun

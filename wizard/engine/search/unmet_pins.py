@@ -12,7 +12,7 @@ from operator import itemgetter
 
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.design import as_blockers
-from wizard.engine.requirements.requests import ClusterRequest
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.search.closest_cluster import shortfall_rank
 from wizard.engine.search.layout import Layout, SizedLayout
 from wizard.engine.search.project_search import ProjectSearch

@@ -17,9 +17,9 @@ from wizard.engine.part_search.pins import pinned_shapes
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, NO_LIMITS, Limits, enforced_limits
-from wizard.engine.requirements.requests import ClusterRequest
 from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.engine.topologies.preconditions import collect_reasons

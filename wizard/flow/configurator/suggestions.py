@@ -15,8 +15,8 @@ from wizard.engine.hardware_changes.change import changeable_pins
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.fixes import find_fixes, find_other_topologies
 from wizard.engine.hardware_changes.topology import searched_cluster, with_searched_cluster
+from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.requests import requests_of
 from wizard.flow.configurator.keeping import with_hardware
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import design_values

@@ -11,9 +11,9 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.pipeline.inputs import evaluation_context
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import answers_for
 from wizard.engine.requirements.context import build_context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.requests import answers_for
 from wizard.flow.sizing import Sizer
 from wizard.model.delivery.handover import Installation
 from wizard.model.delivery.vm_changes import CapacityCheck, Fit, VmChange, WorkloadChanges

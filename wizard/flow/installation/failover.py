@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.requests import as_taken_over
+from wizard.engine.requirements.cluster_requests import as_taken_over
 from wizard.engine.requirements.sites import replicated_guests, takeover_sites
 from wizard.flow.installation.addresses import AddressAllocator
 from wizard.flow.installation.guests import place_guests

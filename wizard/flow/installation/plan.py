@@ -11,8 +11,8 @@ from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.simulation import build_cluster_models
 from wizard.engine.fleet.replication import syncs_standby_only
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.cluster_requests import answers_for
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.requests import answers_for
 from wizard.flow.installation.addresses import GENERAL_GROUP, AddressAllocator, validate_entry
 from wizard.flow.installation.current_vms import check_fit, find_current_vms
 from wizard.flow.installation.failover import plan_failovers, plan_mirror_routes, with_mirror_names

@@ -8,8 +8,8 @@ from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 
+from wizard.engine.requirements.cluster_requests import plan_clusters
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.requests import plan_clusters
 from wizard.engine.requirements.shared_arrays import holds_data, planned_disk_bytes
 from wizard.flow.costs.current_hosts import months_left
 from wizard.flow.inventory.places import Place
