@@ -11,7 +11,7 @@ from tests.support.engine.designs import design_for
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import EXISTING_STORAGE, prepare_search
 from wizard.engine.assess import assess
-from wizard.engine.licences.calculator import (
+from wizard.engine.licences.cores_to_license import (
     SQL_ENTERPRISE,
     WINDOWS_DATACENTER,
     WINDOWS_STANDARD,

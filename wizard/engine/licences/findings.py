@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.engine.licences.calculator import (
+from wizard.engine.licences.cores_to_license import (
     WINDOWS_METHODS,
     WINDOWS_PER_VM,
     WINDOWS_STANDARD,

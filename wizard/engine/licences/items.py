@@ -11,7 +11,7 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.formula import BoundFormula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.resolved import ResolvedCluster
-from wizard.engine.licences.calculator import (
+from wizard.engine.licences.cores_to_license import (
     WINDOWS_METHODS,
     WINDOWS_PER_VM,
     WINDOWS_STANDARD,

@@ -23,7 +23,7 @@ from wizard.engine.compute.cores import node_requirement, with_headroom
 from wizard.engine.compute.memory import MemorySet, installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.compute.restart.nodes_and_failures import Node
-from wizard.engine.licences.calculator import Hosts
+from wizard.engine.licences.cores_to_license import Hosts
 from wizard.engine.network.card_selection import Cabling, CablingPlanner, qdevice_cable
 from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_ceph_ports, with_rebuild_bandwidth
 from wizard.engine.part_search.candidate import Candidate

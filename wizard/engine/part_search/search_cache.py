@@ -13,7 +13,7 @@ from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.chassis import BayKind
 from wizard.engine.compute.cores import cores_for_widest_guest
 from wizard.engine.compute.guest_placement import GuestPlacements
-from wizard.engine.licences.calculator import Hosts, LicenceCalculator
+from wizard.engine.licences.cores_to_license import Hosts, LicenceCalculator
 from wizard.engine.network.card_selection import Cabling, CablingPlanner
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.gpu_variants import variants_with_gpus

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.engine.evaluation.checks import sort_by_severity
-from wizard.engine.licences.calculator import WINDOWS_METHODS, WINDOWS_STANDARD
+from wizard.engine.licences.cores_to_license import WINDOWS_METHODS, WINDOWS_STANDARD
 from wizard.engine.licences.findings import WINDOWS_RULE
 from wizard.engine.licences.items import ASSURANCE_SUFFIX, part_id
 from wizard.engine.requirements.context import Context

@@ -12,7 +12,7 @@ from wizard.engine.compute.chassis import NVME_LANES_RULE, card_load, occupied_b
 from wizard.engine.compute.cores import GUEST_CORES_FORMULA
 from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.node_capacity import host_reservation
-from wizard.engine.licences.calculator import Hosts, LicenceCalculator
+from wizard.engine.licences.cores_to_license import Hosts, LicenceCalculator
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror, cheapest_controller
 from wizard.engine.upgrade_search.plan import ExtensionPlan

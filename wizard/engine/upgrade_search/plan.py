@@ -12,7 +12,7 @@ from wizard.engine.compute.chassis import SlotKind, used_slots
 from wizard.engine.compute.fitting_products import with_fitting_options
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.runway import context_after_months
-from wizard.engine.licences.calculator import Hosts, LicenceCalculator
+from wizard.engine.licences.cores_to_license import Hosts, LicenceCalculator
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.violations.capacity import total_shortfall
