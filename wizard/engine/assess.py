@@ -22,7 +22,7 @@ from wizard.engine.pipeline.saving_hints import with_saving_hints
 from wizard.engine.pipeline.validation import validate_project
 from wizard.engine.revisions.earlier_rules import inputs_of_last_revision, rules_for_sent_hardware
 from wizard.engine.search.exchange_rates import require_rates
-from wizard.engine.search.proposal import Proposer
+from wizard.engine.search.ranked_proposal import Proposer
 from wizard.engine.search.ranking import (
     TotalPriceFunction,
     design_net_total,

@@ -11,7 +11,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.revisions.positions import sold_parts
 from wizard.engine.search.contenders import SizingResult
-from wizard.engine.search.proposal import Proposal, Proposer
+from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.engine.search.ranking import (
     rank_designs,
 )

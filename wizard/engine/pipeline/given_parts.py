@@ -23,7 +23,7 @@ from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
-from wizard.engine.search.proposal import Proposal, Proposer
+from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.engine.search.topologies import fleet_layouts
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
 from wizard.model.inputs.project import Project

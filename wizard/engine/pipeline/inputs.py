@@ -10,7 +10,7 @@ from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.pipeline.validation import with_possible_pins
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.search.proposal import Proposer
+from wizard.engine.search.ranked_proposal import Proposer
 from wizard.engine.search.ranking import (
     TotalPriceFunction,
     design_net_total,

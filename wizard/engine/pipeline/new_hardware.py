@@ -20,7 +20,7 @@ from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.search.budget import propose_within_budget, with_side_answers
 from wizard.engine.search.contenders import SizingResult
 from wizard.engine.search.missing_parts import MissingParts
-from wizard.engine.search.proposal import Proposal, Proposer
+from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.engine.search.vendor_parts import restrict_to_priced_parts, unpriced_part_ids
 from wizard.model.inputs.project import Budget, Project
 from wizard.model.parts.catalogue import Catalogue

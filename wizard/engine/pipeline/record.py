@@ -14,7 +14,7 @@ from wizard.engine.requirements.assumptions import (
 from wizard.engine.requirements.design_standard import standard_limits
 from wizard.engine.revisions.fingerprint import fingerprint, project_vm_aliases
 from wizard.engine.search.missing_parts import describe_missing_prices
-from wizard.engine.search.proposal import Proposer
+from wizard.engine.search.ranked_proposal import Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.results.assessment import Assessment

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.design_standard import relaxable_rules
-from wizard.engine.search.proposal import Proposal, Proposer
+from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED, STANDARD_RULES, LoweredRules
 from wizard.model.inputs.workload import GuestGroup

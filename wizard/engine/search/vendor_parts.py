@@ -12,7 +12,7 @@ from wizard.engine.part_search.pin_validation import PART_PINS
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.revisions.positions import split_key
 from wizard.engine.search.missing_parts import MissingParts
-from wizard.engine.search.proposal import Proposal, Proposer
+from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.parts.catalogue import Catalogue, Part
