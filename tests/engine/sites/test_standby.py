@@ -9,7 +9,7 @@ from tests.support.engine.sites import project_with_sites, servers, shops, stand
 from tests.support.property_runs import example_count
 from wizard.engine.evaluation import fleet_design
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.search import propose
+from wizard.engine.search import cluster_hardware as propose
 from wizard.model.inputs.answers import with_answer
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault

@@ -30,10 +30,10 @@ from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.requirements.cluster_requests import ClusterRequest, OwnedServers, requests_of
 from wizard.engine.requirements.context import Context, build_finding
+from wizard.engine.search.cluster_hardware import extension_search
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.layout import Layout, SizedLayout, size_clusters
 from wizard.engine.search.project_search import ProjectSearch
-from wizard.engine.search.propose import extension_search
 from wizard.engine.search.standby_replication import size_layout
 from wizard.engine.search.unmet_pins import size_closest
 from wizard.engine.upgrade_search.plan import ExtensionPlan

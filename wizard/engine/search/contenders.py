@@ -14,8 +14,8 @@ from wizard.engine.part_search.catalogue_cache import CatalogueCache, catalogue_
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context, build_context
+from wizard.engine.search.cluster_hardware import can_beat, leading_design
 from wizard.engine.search.project_search import ProjectSearch
-from wizard.engine.search.propose import can_beat, leading_design
 from wizard.engine.search.topologies import has_one_place, has_site_failover, size_fleet, size_topology
 from wizard.engine.search.unmet_pins import design_for_pins
 from wizard.engine.search.witness_hint import size_with_witness

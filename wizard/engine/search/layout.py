@@ -9,8 +9,8 @@ from typing import NamedTuple
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import ClusterRequest, plan_clusters
+from wizard.engine.search.cluster_hardware import propose_cluster
 from wizard.engine.search.project_search import ClusterProposal, ProjectSearch
-from wizard.engine.search.propose import propose_cluster
 from wizard.engine.search.ranking import design_rank, judge_topology
 from wizard.engine.search.topology_reasons import fleet_reason, topology_reason, with_cluster_reasons
 from wizard.model.parts.standby import SiteReplication

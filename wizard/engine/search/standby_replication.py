@@ -32,9 +32,9 @@ from wizard.engine.requirements.sites import (
     with_joined_rooms,
     without_branches,
 )
+from wizard.engine.search.cluster_hardware import propose_cluster
 from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, size_clusters
 from wizard.engine.search.project_search import ProjectSearch
-from wizard.engine.search.propose import propose_cluster
 from wizard.engine.search.topology_reasons import with_cluster_reasons
 from wizard.engine.topologies.restart_time import start_duration
 from wizard.model.labels.names import TOPOLOGY_LABELS
