@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.engine.storage.growth import grow_pool
+from wizard.engine.storage.pool_growth import grow_pool
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.parts.node_group import MIN_GROUP_WIDTH, PoolLayout, total_count, with_total
 from wizard.model.values.rulebook import Rulebook

@@ -17,9 +17,9 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import Demand
 from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.engine.storage.drive_selection import min_guest_drives
-from wizard.engine.storage.growth import grow_pool
 from wizard.engine.storage.node_pools import is_allowed_by_pins, pinned_drive_kind
 from wizard.engine.storage.pool_capacity import PoolCapacities, pool_capacities, usable_bytes_upper_bound
+from wizard.engine.storage.pool_growth import grow_pool
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.upgrade_search.plan import ExtensionPlan, free_slots
 from wizard.engine.violations.capacity import storage_violations
