@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import SlotKind, used_slots
-from wizard.engine.existing_servers.conditions import check_host_datastores, verdict_conditions
+from wizard.engine.existing_servers.verdict_assumptions import check_host_datastores, verdict_conditions
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context
 from wizard.engine.upgrade_search.inventory import server_of_group

@@ -8,7 +8,7 @@ from datetime import date
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import StorageKind
-from wizard.engine.existing_servers.conditions import check_host_datastores, datastore_condition
+from wizard.engine.existing_servers.verdict_assumptions import check_host_datastores, datastore_condition
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.requirements.grown_demand import project_demand
 from wizard.engine.upgrade_search.plan import ExtensionPlan

@@ -14,7 +14,6 @@ from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import last_fitting_month
 from wizard.engine.existing_servers.compatibility import check_compatibility
-from wizard.engine.existing_servers.conditions import qualify_answer
 from wizard.engine.existing_servers.extension import describe_extension, with_inventory_findings
 from wizard.engine.existing_servers.findings import check_server_assumptions
 from wizard.engine.existing_servers.headline import explain_no_topology, verdict_texts
@@ -26,6 +25,7 @@ from wizard.engine.existing_servers.owned import (
     with_owned_servers,
 )
 from wizard.engine.existing_servers.unfit import check_unfit, describe_unfit
+from wizard.engine.existing_servers.verdict_assumptions import qualify_answer
 from wizard.engine.part_search.pins import PIN_RULE
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS
 from wizard.engine.requirements.cluster_requests import ClusterRequest, OwnedServers, requests_of
