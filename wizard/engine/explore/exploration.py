@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.calculation.ledger import build_calculation
+from wizard.engine.explore.allocated_and_used import basis_options
 from wizard.engine.explore.baseline import build_baseline
-from wizard.engine.explore.bases import basis_options
 from wizard.engine.explore.relaxation import find_relaxations, first_affordable_relaxation
 from wizard.engine.explore.sensitivity import compute_sensitivities
 from wizard.engine.explore.standards import rule_costs, standard_options

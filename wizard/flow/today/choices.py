@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple, get_args
 
-from wizard.engine.explore.bases import basis_scenario, can_size_by_usage, describe_basis
+from wizard.engine.explore.allocated_and_used import basis_scenario, can_size_by_usage, describe_basis
 from wizard.engine.licences.cores_to_license import SQL_ENTERPRISE, SQL_STANDARD, per_vm_formulas
 from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.usage_sizing import may_shrink, shrunk_memory, usage_reserve

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
-from wizard.engine.explore.bases import can_size_by_usage, priced_basis
+from wizard.engine.explore.allocated_and_used import can_size_by_usage, priced_basis
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.today.choices import project_proposals, with_basis
