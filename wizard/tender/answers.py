@@ -36,9 +36,9 @@ from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.tender.condition_checks import misses_condition, proves_condition
 from wizard.tender.confirmation import design_digest, needs_hardware, recorded_hardware
 from wizard.tender.links import answer_from_link
-from wizard.tender.matching import misses_condition, proves_condition
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.rows import ParsedRow, parse_requirement_row
 from wizard.tender.sections import chosen_machine

@@ -21,7 +21,7 @@ from wizard.model.parts.catalogue import Cpu, Drive, Part, Platform
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.values.units import MONTHS_PER_YEAR, SECONDS_PER_DAY, ceil_div, ceil_exact
-from wizard.tender.matching import meets_bound, meets_size
+from wizard.tender.condition_checks import meets_bound, meets_size
 from wizard.tender.parsing.conditions import UPPER_LIMITS, RequirementCondition
 
 _PartT = TypeVar("_PartT", bound=Part)

@@ -23,7 +23,7 @@ from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_DAY, SECONDS_PER_MINUTE
 from wizard.persistence.earlier_keys import figure_key
-from wizard.tender.matching import proves_condition
+from wizard.tender.condition_checks import proves_condition
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.parser import parse_amounts
 from wizard.tender.parsing.rows import parse_requirement_row
