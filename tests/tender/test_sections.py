@@ -25,7 +25,7 @@ from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.inputs.tender import Requirement, SectionMachine
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import answer_requirements, propose_answer
-from wizard.tender.fitting import DesignFitter
+from wizard.tender.fit_design import DesignFitter
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import choose_machine, find_sections
 

@@ -19,7 +19,7 @@ from wizard.persistence.versions import file_version
 from wizard.tender.advice_text import describe_fix, describe_miss, describe_question
 from wizard.tender.answers import change_bidder_answer, confirm_answers
 from wizard.tender.confirmation import needs_hardware
-from wizard.tender.fitting import DesignFitter, apply_fix
+from wizard.tender.fit_design import DesignFitter, apply_fix
 from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.sections import (
     MACHINE_LABELS,

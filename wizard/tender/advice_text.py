@@ -10,7 +10,7 @@ from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names, join_te
 from wizard.model.labels.pin_table import PINS, describe_pin
 from wizard.model.parts.catalogue import Part
 from wizard.model.values.text import Text
-from wizard.tender.fitting import DesignFix, MissedRequirement, TopologyChange
+from wizard.tender.fit_design import DesignFix, MissedRequirement, TopologyChange
 
 _PHRASES: Mapping[str, Text] = {
     "subscription_years": Text("subscription for {value:year|years}"),

@@ -15,7 +15,7 @@ from wizard.model.parts.catalogue import Part
 from wizard.model.values.text import Text
 from wizard.tender.advice_text import describe_fix, describe_miss, describe_question
 from wizard.tender.answers import change_bidder_answer
-from wizard.tender.fitting import DesignAdvice, DesignFitter, DesignFix, MissedRequirement, apply_fix
+from wizard.tender.fit_design import DesignAdvice, DesignFitter, DesignFix, MissedRequirement, apply_fix
 from wizard.tender.sections import MACHINE_LABELS, UnclearSection, choose_machine, describe_section
 from wizard.tender.service import usual_particulars
 from wizard.ui.state.session import Session
