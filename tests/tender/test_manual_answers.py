@@ -14,6 +14,7 @@ from tests.support.documents import sample
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer
 from wizard.persistence.languages import language
+from wizard.tender.answered_list import fill_requirement_list
 from wizard.tender.answers import (
     answer_requirements,
     check_exclusion_criteria,
@@ -21,7 +22,6 @@ from wizard.tender.answers import (
     set_bidder_answer,
 )
 from wizard.tender.importer.read import read_requirements
-from wizard.tender.sheet import fill_requirement_list
 
 OFFER = sample.offer()
 CERTIFICATION_REQUIREMENT = "Der Bieter ist nach ISO 27001 zertifiziert"

@@ -19,11 +19,11 @@ from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project, write_project
+from wizard.tender.answered_list import fill_requirement_list
 from wizard.tender.answers import propose_answer, set_bidder_answer
 from wizard.tender.confirmation import record_hardware
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.service import TenderService
-from wizard.tender.sheet import fill_requirement_list
 
 pytestmark = pytest.mark.slow
 

@@ -43,6 +43,7 @@ from wizard.persistence.reproducible import write_reproducible
 from wizard.persistence.sent_files import write_sent_revision
 from wizard.persistence.tender_history import is_pasted_list
 from wizard.process import TaskRunner, run_in_process
+from wizard.tender.answered_list import answers_on, fill_requirement_list, write_answer_sheet
 from wizard.tender.answers import (
     REQUIREMENT_CLASS_LABELS,
     answer_requirements,
@@ -54,7 +55,6 @@ from wizard.tender.buyer_files.file import FilledFile
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import describe_section, find_sections
-from wizard.tender.sheet import answers_on, fill_requirement_list, write_answer_sheet
 
 
 @dataclass(frozen=True, slots=True)
