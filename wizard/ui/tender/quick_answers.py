@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.model.inputs.tender import Answer
 from wizard.tender.answers import answer_as_shown
-from wizard.tender.statements import find_statement
+from wizard.tender.feature_statements import find_statement
 from wizard.ui.tender.answers import TenderAnswersModel
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button, create_label

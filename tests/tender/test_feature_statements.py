@@ -5,7 +5,7 @@ import pytest
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.inputs.tender import Requirement
 from wizard.tender.answers import propose_answer
-from wizard.tender.statements import bundled_statements, find_statement
+from wizard.tender.feature_statements import bundled_statements, find_statement
 
 
 def test_every_statement_has_a_source_with_a_url():
