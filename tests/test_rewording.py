@@ -27,7 +27,7 @@ from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
 from wizard.tender.answers import change_bidder_answer
 from wizard.tender.confirmation import design_digest, record_hardware
-from wizard.tender.links import figure_name, link_to, provable_comparisons
+from wizard.tender.figure_links import figure_name, link_to, provable_comparisons
 
 DATA = Path(__file__).parent / "data"
 DEALS = (

@@ -24,9 +24,9 @@ from wizard.persistence.projects import read_project, write_project
 from wizard.tender.advice_text import describe_fix
 from wizard.tender.answers import answer_requirements, set_bidder_answer
 from wizard.tender.bid_files import build_bid_bundle
+from wizard.tender.figure_links import link_to
 from wizard.tender.fit_design import DesignAdvice, DesignFitter, apply_fix
 from wizard.tender.importer.read import read_requirements
-from wizard.tender.links import link_to
 
 pytestmark = pytest.mark.slow
 

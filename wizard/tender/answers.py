@@ -39,7 +39,7 @@ from wizard.model.values.text import Text
 from wizard.tender.condition_checks import misses_condition, proves_condition
 from wizard.tender.confirmation import design_digest, needs_hardware, recorded_hardware
 from wizard.tender.feature_statements import bundled_statements, find_statement
-from wizard.tender.links import answer_from_link
+from wizard.tender.figure_links import answer_from_link
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.rows import ParsedRow, parse_requirement_row
 from wizard.tender.sections import chosen_machine

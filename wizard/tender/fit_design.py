@@ -33,7 +33,7 @@ from wizard.model.values.text import Text
 from wizard.tender.answers import apply_bidder_answers, find_proof, propose_answer
 from wizard.tender.candidates import CANDIDATES, Situation
 from wizard.tender.confirmation import design_digest, record_hardware
-from wizard.tender.links import find_figure, is_link_met, link_condition
+from wizard.tender.figure_links import find_figure, is_link_met, link_condition
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.rows import ParsedRow, parse_requirement_row
 from wizard.tender.sections import UnclearSection, chosen_machine, find_sections

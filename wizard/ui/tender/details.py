@@ -12,7 +12,7 @@ from wizard.model.inputs.tender import Answer, FigureLink, Proof, Requirement
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, describe_unread_parts
-from wizard.tender.links import describe_link
+from wizard.tender.figure_links import describe_link
 from wizard.tender.service import OpenedRequirementList
 from wizard.tender.suggestions import Suggestion
 from wizard.ui.tender.link import FigureLinkDialog

@@ -8,7 +8,7 @@ from fractions import Fraction
 from PySide6.QtWidgets import QDialog, QFormLayout, QHBoxLayout, QLineEdit, QVBoxLayout, QWidget
 
 from wizard.model.inputs.tender import ComparisonOperator, FigureLink, Proof, Requirement
-from wizard.tender.links import (
+from wizard.tender.figure_links import (
     COMPARISON_LABELS,
     figure_name,
     find_figure,
