@@ -22,7 +22,7 @@ from tests.support.findings.existing import COMPATIBILITY_PAIRS, SLOW_MEMORY_WAR
 from tests.support.findings.sites import SITE_FINDINGS
 from tests.support.findings.storage import STORAGE_PAIRS
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.backup import rule_321 as copy_rule
+from wizard.engine.backup import rule_321
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.values.judgement import Level
@@ -1190,7 +1190,7 @@ def test_every_finding_has_a_test_case():
     )
     modules = [module for module in modules if not any(package in module.__name__ for package in with_own_tests)]
     with_findings = [module for module in modules if "context.finding(" in inspect.getsource(module)]
-    templates = [text for module in (copy_rule, *with_findings) for text in sentence_templates(module)]
+    templates = [text for module in (rule_321, *with_findings) for text in sentence_templates(module)]
     assert len(templates) > 80
     templates = uncovered_templates(
         templates, [sentence.removeprefix("Graz: ") for _, sentence, *_ in BACKUP_PAIRS]

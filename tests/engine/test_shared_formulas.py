@@ -13,9 +13,7 @@ import pytest
 
 from tests.support.engine.projects import group, make_context, make_project
 from tests.support.solver.choices import SPECS_BY_TOPOLOGY
-from wizard.engine.backup import datastore_drives as datastore
-from wizard.engine.backup import server_selection
-from wizard.engine.backup import tape_and_object_store as media
+from wizard.engine.backup import datastore_drives, server_selection, tape_and_object_store
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.compute import cores, memory
@@ -98,8 +96,8 @@ def find_contradictions(design: Design) -> list[str]:
         (LOCAL_SECONDS_FORMULA, ZFS, "storage.iops"),
         (server_selection.CORES_FORMULA, SHARED, "backup.cores_needed"),
         (server_selection.MEMORY_FORMULA, SHARED, "backup.memory_needed_bytes"),
-        (datastore.SPECIAL_DEVICE_FORMULA, SHARED, "backup.special_needed_bytes"),
-        (media.CARTRIDGES_FORMULA, SHARED, "backup.tape.per_set"),
+        (datastore_drives.SPECIAL_DEVICE_FORMULA, SHARED, "backup.special_needed_bytes"),
+        (tape_and_object_store.CARTRIDGES_FORMULA, SHARED, "backup.tape.per_set"),
     ],
 )
 def test_changed_formula_affects_search_and_explanation(monkeypatch, formula, topology, key):

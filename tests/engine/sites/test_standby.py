@@ -9,7 +9,7 @@ from tests.support.engine.sites import project_with_sites, servers, shops, stand
 from tests.support.property_runs import example_count
 from wizard.engine.evaluation import fleet_design
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.search import cluster_hardware as propose
+from wizard.engine.search import cluster_hardware
 from wizard.model.inputs.answers import with_answer
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
@@ -185,7 +185,7 @@ def test_changing_one_site_sizes_and_evaluates_only_that_site(monkeypatch):
     groups = [group.model_copy(update={"vcpus": 2 + n}) for n, group in enumerate(project.workload.groups)]
     size(with_answer(project, "workload.groups", tuple(groups)))
     calls = []
-    for module, name in ((propose, "search_new_cluster"), (fleet_design, "build_design")):
+    for module, name in ((cluster_hardware, "search_new_cluster"), (fleet_design, "build_design")):
         original = getattr(module, name)
         monkeypatch.setattr(module, name, lambda *args, f=original: calls.append(args) or f(*args))
     groups[2] = groups[2].model_copy(update={"vcpus": 12})

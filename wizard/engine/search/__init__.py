@@ -1,7 +1,8 @@
 """Decide topology and clusters for a whole project: rank the designs, fit the budget, and record the reasons.
 
-A ``ClusterRequest`` (``requirements/cluster_requests.py``) has the rooms, VMs, availability, pins and owned or given servers of
-one cluster, or of several identical branches. ``size_clusters`` in ``layout.py`` is the only loop over the requests::
+A ``ClusterRequest`` (``requirements/cluster_requests.py``) has the rooms, VMs, availability, pins and owned or given
+servers of one cluster, or of several identical branches. ``size_clusters`` in ``layout.py`` is the only loop over the
+requests::
 
     plan_clusters -> ClusterRequest -> propose_cluster -> assemble -> evaluate -> Design
                                          given: fixed, kept or sent servers
