@@ -7,16 +7,14 @@ from fractions import Fraction
 from functools import lru_cache
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
-from wizard.engine.backup.retention import daily_backup_gaps
+from wizard.engine.backup.retention import retention_gaps_days
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
-from wizard.model.inputs.project import Keep
 from wizard.model.results.backup import BackupRange
 from wizard.model.values.calculation import FormulaInputs
-from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
-from wizard.model.values.units import ceil_div, ceil_exact
+from wizard.model.values.units import ceil_exact
 
 _SHARE_PRECISION = Decimal("0.000001")
 STORED_BYTES_FORMULA = Formula(
@@ -26,31 +24,6 @@ FREQUENT_STORED_BYTES_FORMULA = Formula(
     "ceil(data / compression * (1 / max(1, dedup / domains) + sum(changed) + change * min(runs, peak) * (gc_days + 1)))"
 )
 """With several backups a day, blocks are stored again in each run, and stay until garbage collection."""
-
-
-def retention_gaps_days(keep: Keep, rules: Rulebook, interval: int | None = None) -> tuple[int, ...]:
-    """Return the days between the kept backups of different days, in the steady state.
-
-    With an ``interval`` of less than a day [minutes], the last and the hourly backups cover fewer days.
-    """
-    if interval is not None:
-        last_days = ceil_div(keep.last * interval, MINUTES_PER_DAY)
-        hourly_days = ceil_div(keep.hourly * interval, MINUTES_PER_DAY)
-        keep = keep.model_copy(update={"last": last_days, "hourly": hourly_days})
-    year = rules.whole("backup.days_per_year")
-    # Every year after the second is identical, so only two are simulated.
-    simulated = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
-    span = (
-        1
-        + keep.last
-        + keep.hourly
-        + keep.daily
-        + (1 + keep.weekly) * rules.whole("backup.days_per_week")
-        + (1 + keep.monthly) * rules.whole("backup.days_per_month")
-        + simulated.yearly * year
-    )
-    further_years = keep.yearly - simulated.yearly
-    return daily_backup_gaps(simulated, span) + (year,) * further_years
 
 
 @lru_cache(maxsize=4096)

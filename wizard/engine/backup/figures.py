@@ -8,10 +8,11 @@ from typing import Any
 
 from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.datastore_drives import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
-from wizard.engine.backup.datastore_usage import guest_used_bytes, retention_gaps_days
+from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.offsite import build_offsite_copy
 from wizard.engine.backup.planning import required_hosted_units
 from wizard.engine.backup.restore_time import restore_rate_rule
+from wizard.engine.backup.retention import retention_gaps_days
 from wizard.engine.backup.rule_321 import evaluate_copy_rule
 from wizard.engine.backup.server_selection import backup_server_cores, backup_server_memory
 from wizard.engine.backup.tape_and_object_store import REMOVABLE_CAPACITY_FORMULA, cartridges_per_set, disks_per_set

@@ -7,7 +7,10 @@ from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from itertools import pairwise
 
+from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.model.inputs.project import Keep
+from wizard.model.values.rulebook import Rulebook
+from wizard.model.values.units import ceil_div
 
 _PERIODS: tuple[tuple[str, Callable[[datetime], Hashable]], ...] = (
     ("last", lambda timestamp: timestamp),
@@ -103,3 +106,28 @@ def daily_backup_gaps(keep: Keep, days: int) -> tuple[int, ...]:
     first = datetime.min.replace(tzinfo=UTC)
     kept = simulate_history(first + timedelta(days=days), timedelta(days=1), days, keep)
     return tuple((newer - older).days for newer, older in pairwise(kept))
+
+
+def retention_gaps_days(keep: Keep, rules: Rulebook, interval: int | None = None) -> tuple[int, ...]:
+    """Return the days between the kept backups of different days, in the steady state.
+
+    With an ``interval`` of less than a day [minutes], the last and the hourly backups cover fewer days.
+    """
+    if interval is not None:
+        last_days = ceil_div(keep.last * interval, MINUTES_PER_DAY)
+        hourly_days = ceil_div(keep.hourly * interval, MINUTES_PER_DAY)
+        keep = keep.model_copy(update={"last": last_days, "hourly": hourly_days})
+    year = rules.whole("backup.days_per_year")
+    # Every year after the second is identical, so only two are simulated.
+    simulated = keep.model_copy(update={"yearly": min(keep.yearly, 2)})
+    span = (
+        1
+        + keep.last
+        + keep.hourly
+        + keep.daily
+        + (1 + keep.weekly) * rules.whole("backup.days_per_week")
+        + (1 + keep.monthly) * rules.whole("backup.days_per_month")
+        + simulated.yearly * year
+    )
+    further_years = keep.yearly - simulated.yearly
+    return daily_backup_gaps(simulated, span) + (year,) * further_years
