@@ -56,7 +56,7 @@ def resource_runways(
             yield replace(space, failures=failures, pools=pools)
     if gpu is not None:
         # The end date follows from steady growth, not from the need in whole VMs.
-        grown = ceil_exact(gpu.today * (1 + context.answers.growth) ** context.answers.years)
+        grown = ceil_exact(gpu.today * context.answers.growth_factor)
         dated = _with_end_date(replace(gpu, needed=grown), context, ledger)
         yield replace(dated, needed=gpu.needed)
 
@@ -89,11 +89,11 @@ def backup_runway(backup: BackupDesign, context: Context, ledger: Ledger) -> Res
 
 def _today(grown: int, context: Context) -> int:
     """Return the amount that has grown to ``grown``, rounded up, at the end of the planning period."""
-    return floor_exact(grown / (1 + context.answers.growth) ** context.answers.years)
+    return floor_exact(grown / context.answers.growth_factor)
 
 
 def _data_today(grown: int, context: Context) -> int:
-    return floor_exact(grown / (1 + context.answers.data_growth) ** context.answers.years)
+    return floor_exact(grown / context.answers.data_growth_factor)
 
 
 def _storage_runway(storage: Storage, context: Context, ledger: Ledger) -> ResourceRunway:

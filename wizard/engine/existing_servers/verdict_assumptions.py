@@ -79,7 +79,7 @@ def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
         yield VerdictCondition(_STORAGE_CLAUSE, warning)
     fill = percent_to_share(plan.existing.storage_fill_percent or 0)
     limit = context.rules("existing.fill_warning")
-    grown = fill * (1 + context.answers.data_growth) ** context.answers.years
+    grown = fill * context.answers.data_growth_factor
     if fill > limit:
         text = Text("The fullest storage is currently {fill:percent} full.", fill=fill)
         yield VerdictCondition(_STORAGE_CLAUSE, _build_warning(plan, "existing.fill_warning", text))

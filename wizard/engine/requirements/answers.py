@@ -169,6 +169,16 @@ class Answers:
         return self.growth if self.own_data_growth is None else self.own_data_growth
 
     @property
+    def growth_factor(self) -> Fraction:
+        """The demand at the end of the planning period as a multiple of today's."""
+        return (1 + self.growth) ** self.years
+
+    @property
+    def data_growth_factor(self) -> Fraction:
+        """The disk space at the end of the planning period as a multiple of today's."""
+        return (1 + self.data_growth) ** self.years
+
+    @property
     def grows(self) -> bool:
         """Whether any demand grows."""
         return bool(self.growth or self.data_growth)

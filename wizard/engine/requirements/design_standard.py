@@ -250,8 +250,8 @@ class _LimitBuilder:
         self.size = answers.guests.memory_bytes / rules("standard.vm_memory")
         """Size of the workload in VM equivalents."""
         self.by_medium = answers.by_medium
-        self.growth = (1 + answers.growth) ** answers.years
-        self.data_growth = (1 + answers.data_growth) ** answers.years
+        self.growth = answers.growth_factor
+        self.data_growth = answers.data_growth_factor
 
     def value(self, name: str) -> Fraction | None:
         rule = f"{name}.{self.level}"

@@ -67,8 +67,7 @@ class RestartChecks:
         if min(node.threads for node in planned.nodes) < demand.largest_vcpus:
             return False
         grown = demand.surviving_memory_bytes if planned.stops_other_vms(demand) else demand.required_memory_bytes
-        answers = self._context.answers
-        today = ceil_exact(grown / (1 + answers.growth) ** answers.years)
+        today = ceil_exact(grown / self._context.answers.growth_factor)
         return demand.largest_required_memory_bytes + self._apart_bytes <= planned.headroom(today)
 
     @cached_property
