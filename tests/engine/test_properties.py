@@ -21,7 +21,8 @@ from tests.support.engine.strategies import (
 )
 from wizard.engine.assess import assess
 from wizard.engine.capacity import ceph, zfs
-from wizard.engine.part_search.cheapest import find_cheapest_design, find_unplaced_guest
+from wizard.engine.part_search.cheapest import find_cheapest_design
+from wizard.engine.part_search.cpu_and_memory_selection import find_unplaced_guest
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.parts.topology import Topology

@@ -8,34 +8,32 @@ Licences depend only on the shape and the processors, so they are added to the p
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from fractions import Fraction
 from functools import lru_cache
-from itertools import product
 from operator import itemgetter
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.cluster.resolved import Resources
-from wizard.engine.cluster.shape import Shape, StorageKind
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.cores import node_requirement, with_headroom
-from wizard.engine.compute.memory import MemorySet, installed_memory_for
+from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
-from wizard.engine.compute.restart.nodes_and_failures import Node
 from wizard.engine.licences.cores_to_license import Hosts
 from wizard.engine.network.card_selection import Cabling, CablingPlanner, qdevice_cable
 from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_ceph_ports, with_rebuild_bandwidth
 from wizard.engine.part_search.candidate import Candidate
+from wizard.engine.part_search.cpu_and_memory_selection import find_unplaced_guest, has_enough_cores, pairs_by_price
 from wizard.engine.part_search.platforms import INFEASIBLE_CENTS, LicenceCost, PlatformVariant
 from wizard.engine.part_search.power_supplies import has_sufficient_power
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.drive_selection import max_platform_bays
 from wizard.engine.storage.lower_bounds import min_host_memory, min_storage_cents
-from wizard.engine.storage.node_pools import StorageOption, find_storage_options, replica_factor
-from wizard.model.parts.catalogue import Cpu
-from wizard.model.values.units import ceil_exact, floor_exact
+from wizard.engine.storage.node_pools import StorageOption, find_storage_options
+from wizard.model.values.units import ceil_exact
 
 
 class RestartCost(NamedTuple):
@@ -310,7 +308,10 @@ def _try_cpus_and_memory(
     """Try processors and memory by ascending price until the guests fit or the best price is exceeded."""
     licences = search_cache.licence_cost(shape)
     threads = search_cache.context.demand.largest_vcpus
-    for cents, cpu, memory in _cpu_memory_pairs(shape, need, threads, variant, option, base_cents, licences, state):
+    cpus = [cpu for cpu in variant.cpus if has_enough_cores(cpu, variant.sockets, need, threads, option)]
+    memories = [memory for memory in variant.memories if option.guest_memory(memory.bytes) >= need.memory_bytes]
+    state.evaluated += len(cpus) * len(memories)
+    for cents, cpu, memory in pairs_by_price(cpus, memories, shape.nodes, variant.sockets, base_cents, licences):
         if not state.would_improve(cents, shape.nodes):
             return
         candidate = Candidate(shape, variant, cpu, memory, option, network, cents, search_cache.array_for(shape))
@@ -325,67 +326,3 @@ def _try_cpus_and_memory(
         state.unplaced = unplaced_guest
         if unplaced_guest.only_on_restart is not None:
             state.failed_restarts.append(RestartCost(unplaced_guest, cents))
-
-
-class _CpuMemoryPair(NamedTuple):
-    """A processor and memory set, with the price of all nodes and their licences."""
-
-    cents: int
-    cpu: Cpu
-    memory: MemorySet
-
-
-def _cpu_memory_pairs(
-    shape: Shape,
-    need: Resources,
-    threads: int,
-    variant: PlatformVariant,
-    option: StorageOption,
-    base_cents: int,
-    licences: LicenceCost | None,
-    state: _SearchState,
-) -> Iterator[_CpuMemoryPair]:
-    """Yield the processor and memory combinations that meet the node's totals, cheapest first."""
-    sufficient = [memory for memory in variant.memories if option.guest_memory(memory.bytes) >= need.memory_bytes]
-    cpus = [cpu for cpu in variant.cpus if has_enough_cores(cpu, variant.sockets, need, threads, option)]
-    state.evaluated += len(sufficient) * len(cpus)
-    if not sufficient or not cpus:
-        return
-    nodes = shape.nodes
-    sockets = variant.sockets
-
-    def priced(cpu: Cpu, memory: MemorySet) -> _CpuMemoryPair:
-        licence_cents = 0 if licences is None else licences(sockets, cpu)
-        return _CpuMemoryPair(base_cents + nodes * (memory.cents + sockets * cpu.cents) + licence_cents, cpu, memory)
-
-    if licences is not None:
-        cpus.sort(key=lambda cpu: priced(cpu, sufficient[0]).cents)
-    # The caller stops at the first pair that works, so the cheapest one comes before all pairs are built and sorted.
-    if sufficient[0].bytes <= cpus[0].maximum_memory * sockets:
-        yield priced(cpus[0], sufficient[0])
-    pairs = [
-        priced(cpu, memory) for memory, cpu in product(sufficient, cpus) if memory.bytes <= cpu.maximum_memory * sockets
-    ]
-    yield from sorted(pairs, key=lambda pair: (pair.cents, pair.cpu.id, pair.memory.bytes))
-
-
-def has_enough_cores(cpu: Cpu, sockets: int, need: Resources, threads: int, option: StorageOption) -> bool:
-    """Return whether a node's processors leave enough cores for its guests, and ``threads`` for the widest."""
-    return cpu.threads * sockets >= threads and option.guest_cores(cpu, sockets) >= need.cores
-
-
-def find_unplaced_guest(candidate: Candidate, search_cache: SearchCache) -> UnplacedGuest | None:
-    """Return a guest that does not fit on a candidate's nodes, or cannot restart on them after a planned failure."""
-    placements = search_cache.placements
-    cards = candidate.variant.gpus
-    capacity = Resources(candidate.guest_cores, candidate.guest_memory)
-    unplaced = placements.on_equal_nodes(candidate.shape, capacity, cards)
-    if unplaced is not None or not search_cache.context.limits.restarts:
-        return unplaced
-    threads = candidate.cpu.threads * candidate.variant.sockets
-    node = Node(placements.node_size(capacity), threads, candidate.memory.bytes)
-    usable = None
-    if candidate.shape.storage is StorageKind.ZFS:
-        factor = replica_factor(candidate.shape, search_cache.context)
-        usable = sum(floor_exact(pool.usable_bytes / factor) for pool in candidate.storage.pools)
-    return placements.restart_on_equal_nodes(candidate.shape, node, usable, cards)

@@ -17,7 +17,8 @@ from wizard.engine.compute.cores import node_requirement
 from wizard.engine.network.card_selection import Cabling
 from wizard.engine.network.port_speeds import with_ceph_port_speed
 from wizard.engine.part_search.candidate import Candidate
-from wizard.engine.part_search.cheapest import find_unplaced_guest, has_enough_cores, storage_fits_platform
+from wizard.engine.part_search.cheapest import storage_fits_platform
+from wizard.engine.part_search.cpu_and_memory_selection import find_unplaced_guest, has_enough_cores
 from wizard.engine.part_search.gpu_variants import variants_with_gpus
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.port_pins import with_any_switch
