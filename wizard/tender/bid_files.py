@@ -20,8 +20,8 @@ from wizard.documents.files import ascii_name
 from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.technical_data import technical_data_anchor
+from wizard.documents.pdf.chapter_pages import chapter_pages
 from wizard.documents.pdf.document import pdf, render_pdf
-from wizard.documents.pdf.page_numbers import chapter_pages
 from wizard.documents.workbook.document import price_sheet
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
