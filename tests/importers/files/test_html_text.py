@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from wizard.importers import read_inventory as read
-from wizard.importers.columns.amounts import SizeParser
+from wizard.importers.columns.byte_sizes import SizeParser
 from wizard.importers.files.html_text import parse_prose_rows
 from wizard.importers.sniffing import sniff_kind
 from wizard.model.values.faults import FileFault

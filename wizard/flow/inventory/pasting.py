@@ -117,7 +117,7 @@ class PastedTable:
 
 
 def _cell_value(machine: MachineRow, field: str, cells: Sequence[object], index: int | None) -> str | int:
-    from wizard.importers.columns.amounts import is_unknown
+    from wizard.importers.columns.byte_sizes import is_unknown
 
     if index is None:  # the names state the counts
         return machine.count

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any, Literal
 
-from wizard.importers.columns.amounts import MAX_BYTES
+from wizard.importers.columns.byte_sizes import MAX_BYTES
 from wizard.importers.files.ceph_text import parse_osd_tree, parse_pool_usage
 from wizard.importers.files.json_text import DAMAGED_JSON, extract_json
 from wizard.importers.files.proxmox_text import REPORT_MARKER

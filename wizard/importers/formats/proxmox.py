@@ -7,7 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
-from wizard.importers.columns.amounts import MAX_BYTES, SizeParser
+from wizard.importers.columns.byte_sizes import MAX_BYTES, SizeParser
 from wizard.importers.columns.cells import Number, parse_cell_number
 from wizard.importers.columns.headings import split_unit
 from wizard.importers.files.csvtext import parse_aligned_table

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from wizard.importers.columns.amounts import SizeParser, has_unit, infer_unit
+from wizard.importers.columns.byte_sizes import SizeParser, has_unit, infer_unit
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import (
     BARE_VERSION_HEADINGS,

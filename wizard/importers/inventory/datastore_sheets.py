@@ -7,7 +7,7 @@ from collections import Counter
 from dataclasses import replace
 from typing import Final
 
-from wizard.importers.columns.amounts import MAX_BYTES, bytes_per_unit
+from wizard.importers.columns.byte_sizes import MAX_BYTES, bytes_per_unit
 from wizard.importers.columns.cells import FieldSheet, SheetRow, parse_bool
 from wizard.importers.columns.headings import split_unit
 from wizard.importers.columns.rows import is_total_row

@@ -10,7 +10,7 @@ from itertools import islice
 from operator import itemgetter
 from typing import Final
 
-from wizard.importers.columns.amounts import (
+from wizard.importers.columns.byte_sizes import (
     SizeParser,
     bytes_per_unit,
     has_unit,

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from typing import Final, Literal
 
-from wizard.importers.columns.amounts import SizeParser, bytes_per_unit
+from wizard.importers.columns.byte_sizes import SizeParser, bytes_per_unit
 from wizard.importers.columns.cells import Number
 from wizard.importers.columns.headings import DISK_HEADINGS, GUEST_HEADINGS, HEADING_KEYWORDS, heading_words, split_unit
 from wizard.importers.files.tables import Cell

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from typing import Final, Literal
 
-from wizard.importers.columns.amounts import MAX_BYTES
+from wizard.importers.columns.byte_sizes import MAX_BYTES
 from wizard.importers.columns.cells import FieldSheet, parse_bool
 from wizard.model.parts.servers import ServerDrives, ServerPorts
 from wizard.model.values.units import GIB, MIB, ceil_div

@@ -10,7 +10,7 @@ from functools import lru_cache
 from itertools import repeat
 from typing import Final, Literal, TypeVar
 
-from wizard.importers.columns.amounts import SizeParser, is_unknown
+from wizard.importers.columns.byte_sizes import SizeParser, is_unknown
 from wizard.importers.columns.cells import Number, column_texts, map_distinct, normalise_heading, parse_bool
 from wizard.importers.columns.headings import CELL_KEYWORDS, POWER_STATES
 from wizard.importers.columns.rows import RunningTotals, is_total_label, is_total_row, repeats_header

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from wizard.importers.columns.amounts import bytes_per_unit
+from wizard.importers.columns.byte_sizes import bytes_per_unit
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import heading_variants, match_headings, normalise_all, split_unit
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, replace
 from functools import partial
 
-from wizard.importers.columns.amounts import has_two_figures
+from wizard.importers.columns.byte_sizes import has_two_figures
 from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
 from wizard.importers.columns.rows import split_host_rows, split_machine_lists
 from wizard.importers.files.tables import ImportSource, RawTable

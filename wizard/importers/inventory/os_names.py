@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Final, Literal
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.importers.columns.amounts import is_unknown
+from wizard.importers.columns.byte_sizes import is_unknown
 from wizard.model.imported.guest_software import is_windows_server
 
 _PATTERNS: Final = tomllib.loads((asset_folder(AssetKind.RESOURCES) / "guest_systems.toml").read_text(encoding="utf-8"))

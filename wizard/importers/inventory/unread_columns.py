@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from itertools import pairwise
 from typing import Final, Literal
 
-from wizard.importers.columns.amounts import SizeParser, infer_unit, unitless_numbers
+from wizard.importers.columns.byte_sizes import SizeParser, infer_unit, unitless_numbers
 from wizard.importers.columns.cells import Number, normalise_heading
 from wizard.importers.columns.headings import (
     GUEST_HEADINGS,

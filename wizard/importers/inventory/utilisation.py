@@ -9,7 +9,7 @@ from fractions import Fraction
 from itertools import islice
 from typing import Final, NamedTuple
 
-from wizard.importers.columns.amounts import is_unknown
+from wizard.importers.columns.byte_sizes import is_unknown
 from wizard.importers.columns.cells import detect_decimal_mark, map_distinct, normalise_heading
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.detected_columns import ColumnDetection

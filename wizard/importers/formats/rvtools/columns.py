@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from wizard.importers.columns.amounts import SizeParser, has_unit
+from wizard.importers.columns.byte_sizes import SizeParser, has_unit
 from wizard.importers.columns.cells import FieldSheet, normalise_heading
 from wizard.importers.columns.headings import GUEST_HEADINGS, HEADING_KEYWORDS, heading_words, split_unit
 from wizard.importers.files.tables import Cell, RawTable

@@ -9,7 +9,7 @@ from fractions import Fraction
 from functools import lru_cache, partial
 from typing import Any, Literal
 
-from wizard.importers.columns.amounts import MAX_BYTES
+from wizard.importers.columns.byte_sizes import MAX_BYTES
 from wizard.importers.columns.cells import FieldSheet, Number, SheetRow, map_distinct, parse_bool
 from wizard.importers.columns.rows import RunningTotals, is_total_row
 from wizard.importers.inventory.detected_columns import parse_firmware
