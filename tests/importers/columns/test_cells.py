@@ -6,13 +6,8 @@ from fractions import Fraction
 
 import pytest
 
-from wizard.importers.columns.cells import (
-    FieldSheet,
-    detect_decimal_mark,
-    format_row_numbers,
-    normalise_heading,
-    parse_bool,
-)
+from wizard.importers.columns.cells import FieldSheet, format_row_numbers, normalise_heading, parse_bool
+from wizard.importers.columns.numbers import detect_decimal_mark
 from wizard.importers.files.csvtext import decode_text, detect_delimiter, parse_csv
 from wizard.importers.files.tables import Cell, build_table
 

@@ -8,8 +8,8 @@ from fractions import Fraction
 from functools import cache
 from typing import Final
 
-from wizard.importers.columns.cells import Number, detect_decimal_mark, parse_cell_number
 from wizard.importers.columns.headings import CELL_KEYWORDS
+from wizard.importers.columns.numbers import Number, detect_decimal_mark, parse_cell_number
 from wizard.importers.files.tables import Cell
 from wizard.model.values.units import GIB, TIB, parse_size_input
 

@@ -13,7 +13,7 @@ from string import ascii_uppercase
 from typing import Final
 
 from wizard.checkpoint import with_checkpoints
-from wizard.importers.columns.cells import Number, normalise_heading
+from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import (
     GUEST_HEADINGS,
     SHEET_KEYWORDS,
@@ -21,6 +21,7 @@ from wizard.importers.columns.headings import (
     count_matched_fields,
     split_unit,
 )
+from wizard.importers.columns.numbers import Number
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.model.imported.column_meanings import SumCompared
 

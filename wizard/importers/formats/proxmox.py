@@ -8,8 +8,8 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.importers.columns.byte_sizes import MAX_BYTES, SizeParser
-from wizard.importers.columns.cells import Number, parse_cell_number
 from wizard.importers.columns.headings import split_unit
+from wizard.importers.columns.numbers import Number, parse_cell_number
 from wizard.importers.files.csvtext import parse_aligned_table
 from wizard.importers.files.json_text import extract_json
 from wizard.importers.files.proxmox_text import REPORT_MARKER, NodeReport, parse_guest_lists, parse_report

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Final, Literal
 
 from wizard.importers.columns.byte_sizes import SizeParser, bytes_per_unit
-from wizard.importers.columns.cells import Number
 from wizard.importers.columns.headings import DISK_HEADINGS, GUEST_HEADINGS, HEADING_KEYWORDS, heading_words, split_unit
+from wizard.importers.columns.numbers import Number
 from wizard.importers.files.tables import Cell
 from wizard.importers.inventory.detected_columns import SAMPLE_ROWS, ColumnDetection
 from wizard.model.imported.column_meanings import Choice, ColumnCertainty, Question

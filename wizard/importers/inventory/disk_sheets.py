@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from wizard.importers.columns.cells import Number
 from wizard.importers.columns.headings import SHEET_KEYWORDS, heading_words, split_unit
+from wizard.importers.columns.numbers import Number
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.guests import MachineRow, read_machines
 from wizard.importers.inventory.merging import ImportAudit

@@ -10,8 +10,9 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
-from wizard.importers.columns.cells import Number, format_row_numbers
+from wizard.importers.columns.cells import format_row_numbers
 from wizard.importers.columns.headings import HEADING_KEYWORDS, heading_words
+from wizard.importers.columns.numbers import Number
 from wizard.importers.inventory.detected_columns import SIZING_FIELDS, ColumnDetection
 from wizard.importers.inventory.guests import (
     MIN_PLAUSIBLE_MEMORY,

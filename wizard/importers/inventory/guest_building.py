@@ -7,7 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final
 
-from wizard.importers.columns.cells import Number
+from wizard.importers.columns.numbers import Number
 from wizard.importers.inventory.detected_columns import parse_firmware
 from wizard.importers.inventory.guests import (
     MAX_VCPUS,

@@ -11,8 +11,9 @@ from itertools import repeat
 from typing import Final, Literal, TypeVar
 
 from wizard.importers.columns.byte_sizes import SizeParser, is_unknown
-from wizard.importers.columns.cells import Number, column_texts, map_distinct, normalise_heading, parse_bool
+from wizard.importers.columns.cells import column_texts, map_distinct, normalise_heading, parse_bool
 from wizard.importers.columns.headings import CELL_KEYWORDS, POWER_STATES
+from wizard.importers.columns.numbers import Number
 from wizard.importers.columns.rows import RunningTotals, is_total_label, is_total_row, repeats_header
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.descriptions import read_descriptions

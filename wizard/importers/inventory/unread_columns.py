@@ -7,7 +7,7 @@ from itertools import pairwise
 from typing import Final, Literal
 
 from wizard.importers.columns.byte_sizes import SizeParser, infer_unit, unitless_numbers
-from wizard.importers.columns.cells import Number, normalise_heading
+from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import (
     GUEST_HEADINGS,
     HEADING_KEYWORDS,
@@ -15,6 +15,7 @@ from wizard.importers.columns.headings import (
     heading_words,
     split_unit,
 )
+from wizard.importers.columns.numbers import Number
 from wizard.importers.inventory.detected_columns import SIZING_FIELDS, ColumnDetection, parse_count
 from wizard.importers.inventory.disk_columns import sample_sizes
 from wizard.importers.inventory.guests import MachineRow, describe_totals

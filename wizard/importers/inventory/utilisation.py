@@ -10,7 +10,8 @@ from itertools import islice
 from typing import Final, NamedTuple
 
 from wizard.importers.columns.byte_sizes import is_unknown
-from wizard.importers.columns.cells import detect_decimal_mark, map_distinct, normalise_heading
+from wizard.importers.columns.cells import map_distinct, normalise_heading
+from wizard.importers.columns.numbers import detect_decimal_mark
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.detected_columns import ColumnDetection
 from wizard.importers.inventory.load_columns import column_statistic

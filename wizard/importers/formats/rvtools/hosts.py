@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.importers.columns.cells import FieldSheet, Number, SheetRow, normalise_heading, parse_bool
+from wizard.importers.columns.cells import FieldSheet, SheetRow, normalise_heading, parse_bool
+from wizard.importers.columns.numbers import Number
 from wizard.importers.formats.rvtools.rows import VmRecord, mib_to_bytes
 from wizard.importers.inventory.detected_columns import PERCENT_FIELDS, ColumnDetection
 from wizard.importers.inventory.equipment import read_host_ports

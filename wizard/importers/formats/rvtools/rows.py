@@ -10,7 +10,8 @@ from functools import lru_cache, partial
 from typing import Any, Literal
 
 from wizard.importers.columns.byte_sizes import MAX_BYTES
-from wizard.importers.columns.cells import FieldSheet, Number, SheetRow, map_distinct, parse_bool
+from wizard.importers.columns.cells import FieldSheet, SheetRow, map_distinct, parse_bool
+from wizard.importers.columns.numbers import Number
 from wizard.importers.columns.rows import RunningTotals, is_total_row
 from wizard.importers.inventory.detected_columns import parse_firmware
 from wizard.importers.inventory.guests import MAX_VCPUS, is_vcls, network_names, parse_power_state
