@@ -7,8 +7,9 @@ import pytest
 from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric
+from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.port_speeds import planned_ceph_gbps
-from wizard.engine.network.switch_selection import cheapest_cable, stack_request
+from wizard.engine.network.switch_selection import stack_request
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import corosync_network
 from wizard.model.parts.topology import Topology

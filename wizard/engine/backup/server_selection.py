@@ -22,8 +22,8 @@ from wizard.engine.cluster.backup_plan import BackupServer
 from wizard.engine.cluster.backup_storage import BackupMedia, Datastore
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape, StorageKind
+from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.card_selection import CablingPlanner
-from wizard.engine.network.switch_selection import cheapest_cable
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers

@@ -10,10 +10,11 @@ from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import NetworkNeed
 from wizard.engine.evaluation.resolve import resolve_cluster
+from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.cabling_table import cluster_links, find_cable
 from wizard.engine.network.card_selection import connection_for
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps
-from wizard.engine.network.switch_selection import SwitchPlanner, cheapest_cable, stack_request
+from wizard.engine.network.switch_selection import SwitchPlanner, stack_request
 from wizard.engine.requirements.context import Context
 from wizard.engine.violations.network import lacks_fast_switches, missing_ports
 from wizard.model.parts.catalogue import Catalogue

@@ -10,7 +10,7 @@ from wizard.engine.bill_edits.wiring import connect_cluster, with_missing_cards
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
-from wizard.engine.network.switch_selection import cheapest_cable
+from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.engine.upgrade_search.inventory import largest_layout

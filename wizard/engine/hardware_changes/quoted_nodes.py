@@ -18,9 +18,10 @@ from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.network import with_backup_ports
 from wizard.engine.hardware_changes.switches import has_owned_switches, switched_networks, with_planned_switches
 from wizard.engine.licences.subscriptions import cheapest_subscription
+from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.card_selection import connection_for
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
-from wizard.engine.network.switch_selection import SwitchPlanner, cheapest_cable, stack_request
+from wizard.engine.network.switch_selection import SwitchPlanner, stack_request
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.requirements.context import Context
 from wizard.engine.search.new_cluster import search_new_cluster

@@ -13,7 +13,8 @@ from typing import NamedTuple
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, NetworkNeed
-from wizard.engine.network.card_selection import PEER_NETWORK, is_array_on_lan, qdevice_port, uplink_network_name
+from wizard.engine.network.cable_selection import qdevice_port
+from wizard.engine.network.card_selection import PEER_NETWORK, is_array_on_lan, uplink_network_name
 from wizard.engine.network.installed_networks import POINT_TO_POINT, machine_links, planned_lan_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.networks import tie_breaker_networks

@@ -9,14 +9,8 @@ from typing import NamedTuple, Self, get_args
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
-from wizard.engine.network.switch_selection import (
-    NetworkPurchase,
-    SwitchPlanner,
-    cheapest_cable,
-    uses_existing_switches,
-)
-from wizard.engine.requirements.context import Context
-from wizard.model.parts.catalogue import Adapter, Cable, Catalogue, Connector
+from wizard.engine.network.switch_selection import NetworkPurchase, SwitchPlanner, uses_existing_switches
+from wizard.model.parts.catalogue import Adapter, Catalogue, Connector
 from wizard.model.parts.node_group import FASTER_PORT_TYPES, Cables, Cards, Connection
 from wizard.model.results.cabling import BMC_NETWORK, RedundancyScheme
 
@@ -405,13 +399,3 @@ def is_array_on_lan(need: NetworkNeed, stacks: tuple[SwitchStack, ...]) -> bool:
 def uplink_network_name(target: str) -> str:
     """Return the network of the cables from a new switch to ``target``: storage or uplink."""
     return "storage" if target in ("array", "pool") else UPLINK_NETWORK
-
-
-def qdevice_port(context: Context) -> PortClass:
-    """Return the port type of the QDevice host, which reaches the nodes over the customer's network."""
-    return PortClass(context.rules.whole("network.corosync_gbps"), "RJ45")
-
-
-def qdevice_cable(context: Context) -> Cable | None:
-    """Return the cable for the QDevice host."""
-    return cheapest_cable(qdevice_port(context), context.catalogue)

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from wizard.engine.cluster.network import PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
+from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.model.parts.catalogue import Cable, Catalogue, Switch
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div
@@ -193,9 +194,3 @@ def _is_suitable(switch: Switch, request: StackRequest) -> bool:
 
 def _count_ports(switch: Switch, kind: PortClass) -> int:
     return sum(ports.count for ports in switch.ports if (ports.gbps, ports.connector) == (kind.gbps, kind.connector))
-
-
-def cheapest_cable(kind: PortClass, catalogue: Catalogue) -> Cable | None:
-    """Return the cheapest cable that fits a port type and supports its speed."""
-    matching = [cable for cable in catalogue.cables if cable.connector == kind.connector and cable.gbps >= kind.gbps]
-    return min(matching, key=lambda cable: (cable.cents, cable.id), default=None)

@@ -22,7 +22,8 @@ from wizard.engine.compute.cores import node_requirement, with_headroom
 from wizard.engine.compute.memory import installed_memory_for
 from wizard.engine.compute.placement import UnplacedGuest
 from wizard.engine.licences.cores_to_license import Hosts
-from wizard.engine.network.card_selection import Cabling, CablingPlanner, qdevice_cable
+from wizard.engine.network.cable_selection import qdevice_cable
+from wizard.engine.network.card_selection import Cabling, CablingPlanner
 from wizard.engine.network.port_speeds import needs_fast_ceph_ports, with_fast_ceph_ports, with_rebuild_bandwidth
 from wizard.engine.part_search.candidate import Candidate
 from wizard.engine.part_search.cpu_and_memory_selection import find_unplaced_guest, has_enough_cores, pairs_by_price

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from wizard.engine.cluster.shape import Shape, StorageKind
-from wizard.engine.network.card_selection import qdevice_cable
+from wizard.engine.network.cable_selection import qdevice_cable
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays_and_boot_drives import cheapest_boot_mirror

@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, NetworkNeed
+from wizard.engine.network.cable_selection import qdevice_cable
 from wizard.engine.network.cabling_table import cluster_links, find_cable
-from wizard.engine.network.card_selection import qdevice_cable
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.network.port_speeds import CEPH_NETWORK, rebuild_gbps
 from wizard.engine.requirements.context import Context
