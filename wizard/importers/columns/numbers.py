@@ -10,10 +10,7 @@ from wizard.importers.files.tables import Cell
 from wizard.model.values.numerals import parse_numbers
 
 _THOUSANDS_OR_PLAIN = re.compile(r"-?\d{1,3}(?:[.,]\d{3})*")
-
-
 _DECIMAL = re.compile(r"-?\d*[.,]\d+")
-
 
 Number = int | Fraction
 """An exact number. Most values are whole and stay ``int``, which is cheaper than ``Fraction``."""
