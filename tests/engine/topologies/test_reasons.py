@@ -12,7 +12,7 @@ import pytest
 from tests.support.engine.designs import topology_result
 from tests.support.engine.projects import group
 from tests.support.sentences import sentence_templates, uncovered_templates
-from wizard.engine.topologies import ceph, preconditions, rooms, stretch, zfs_clusters
+from wizard.engine.topologies import ceph, preconditions, rooms, site_latency, stretch, zfs_clusters
 
 SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "witness"}]
 BOTH_OCCUPIED = {"sites": SITES[:2], "workload": {"groups": [group(site="Wien"), group(site="Graz")]}}
@@ -425,7 +425,9 @@ def test_a_topology_is_excluded_just_beyond_its_limit(topology, sentence, beyond
 
 def test_every_exclusion_reason_has_a_test_case():
     templates = [
-        text for module in (ceph, zfs_clusters, preconditions, rooms, stretch) for text in sentence_templates(module)
+        text
+        for module in (ceph, zfs_clusters, preconditions, rooms, site_latency, stretch)
+        for text in sentence_templates(module)
     ]
     assert len(templates) > 20
     assert uncovered_templates(templates, [sentence for _, sentence, *_ in CASES]) == []

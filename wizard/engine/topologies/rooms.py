@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.preconditions import best_existing_storage, check_single_site, collect_reasons
-from wizard.engine.topologies.site_pairs import data_site_pairs, slowest_site_gbps
+from wizard.engine.topologies.site_latency import check_data_site_latency
+from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.engine.topologies.spec import planned_rooms
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Reason
@@ -16,7 +17,7 @@ def site_exclusions(context: Context, topology: Topology) -> tuple[Reason, ...]:
     rooms = planned_rooms(topology, context)
     if rooms == 1:
         return collect_reasons(check_single_site(context))
-    reasons = [check_site_latency(context, topology), check_guests_restart(context)]
+    reasons = [check_data_site_latency(context, topology), check_guests_restart(context)]
     if topology is Topology.HCI_CEPH:
         return collect_reasons(*reasons, check_ceph_bandwidth(context, topology), _check_one_copy_per_room(context))
     reasons += [check_witness_site(context), _check_qdevice_location(context)]
@@ -36,22 +37,6 @@ def check_witness_site(context: Context) -> Reason | None:
             "a majority."
         ),
     )
-
-
-def check_site_latency(context: Context, topology: Topology) -> Reason | None:
-    """Return a reason if the latency between the sites exceeds Corosync's limit, which holds for all nodes."""
-    supported = context.rules("cluster.latency_supported_ms")
-    maximum = context.rules("cluster.latency_maximum_ms")
-    worst = max((pair.rtt_ms for pair in data_site_pairs(context) if pair.rtt_ms is not None), default=0)
-    # A pinned topology may exceed the documented limit, up to the time at which a cluster is unlikely to work.
-    allowed = maximum if context.answers.pinned is topology else supported
-    if worst <= allowed:
-        return None
-    rule_id = "cluster.latency_maximum_ms" if worst > maximum else "cluster.latency_supported_ms"
-    text = Text(
-        "The sites are {rtt} ms apart; Corosync is documented for up to {limit} ms.", rtt=worst, limit=supported
-    )
-    return context.reason(rule_id, text)
 
 
 def check_ceph_bandwidth(context: Context, topology: Topology) -> Reason | None:

@@ -11,13 +11,9 @@ from wizard.engine.topologies.preconditions import (
     check_single_site,
     collect_reasons,
 )
-from wizard.engine.topologies.rooms import (
-    check_ceph_bandwidth,
-    check_guests_restart,
-    check_site_latency,
-    check_witness_site,
-)
-from wizard.engine.topologies.site_pairs import is_tie_breaker_distant, witness_site_pairs
+from wizard.engine.topologies.rooms import check_ceph_bandwidth, check_guests_restart, check_witness_site
+from wizard.engine.topologies.site_latency import check_data_site_latency, check_witness_latency
+from wizard.engine.topologies.site_pairs import is_tie_breaker_distant
 from wizard.engine.topologies.spec import TopologySpec
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Reason
@@ -36,22 +32,6 @@ def _check_two_sites(context: Context) -> Reason | None:
         "cluster.stretch_nodes_per_site",
         Text("A stretch cluster needs 2 sites with VMs; the project has {sites}.", sites=sites),
     )
-
-
-def _check_witness_latency(context: Context) -> Reason | None:
-    """Return a reason if the tie-breaker's site is too distant even for a QDevice and a Ceph monitor."""
-    times = [pair.rtt_ms for pair in witness_site_pairs(context) if pair.rtt_ms is not None]
-    monitor_limit = context.rules("cluster.tie_breaker_latency_ms")
-    if not times or max(times) <= monitor_limit:
-        return None
-    text = Text(
-        "The tie-breaker location is {rtt} ms away; Corosync is documented for up to {limit} ms between all nodes, "
-        "and even a standalone Ceph monitor only for up to {monitor} ms.",
-        rtt=max(times),
-        limit=context.rules("cluster.latency_supported_ms"),
-        monitor=monitor_limit,
-    )
-    return context.reason("cluster.tie_breaker_latency_ms", text)
 
 
 def _check_concurrent_failures(context: Context, nodes_per_site: int) -> Reason | None:
@@ -87,7 +67,7 @@ def stretch_exclusions(context: Context) -> tuple[Reason, ...]:
     return collect_reasons(
         _check_two_sites(context),
         check_witness_site(context),
-        check_site_latency(context, Topology.STRETCH_CEPH) or _check_witness_latency(context),
+        check_data_site_latency(context, Topology.STRETCH_CEPH) or check_witness_latency(context),
         check_ceph_bandwidth(context, Topology.STRETCH_CEPH),
         _check_concurrent_failures(context, nodes_per_site),
         check_guests_restart(context),
