@@ -21,7 +21,7 @@ from wizard.flow.offer.customer_view import (
     customer_project,
     without_seller_waivers,
 )
-from wizard.flow.offer.defaults import offer_defaults, running_defaults, standard_tax_rate, usual_country
+from wizard.flow.offer.defaults import offer_defaults, running_defaults
 from wizard.flow.offer.defaults import vat_countries as vat_countries
 from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
@@ -52,6 +52,7 @@ from wizard.flow.offer.totals import (
     total_vat,
 )
 from wizard.flow.offer.validity import OfferValidity, offer_validity
+from wizard.flow.offer.vat_rates import country_and_vat, offer_vat_rate
 from wizard.flow.project.stored_hardware import offered_hardware
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OfferTerms, Particulars
 from wizard.model.inputs.project import Project, Revision
@@ -71,13 +72,10 @@ from wizard.model.sales.offer import (
 )
 from wizard.model.sales.selling_price import line_edits
 from wizard.model.stored.sent_result import describe_damaged_result, stored_offer
-from wizard.model.values.country import has_local_tax_rates
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
-
-_MISTAKEN_COUNTRY_CODES = {"UK": "GB", "EN": "GB", "EL": "GR"}
 
 
 def make_offer(
@@ -214,7 +212,7 @@ def _build_offer(
     if sent is None:
         project = with_current_services(project, skeleton.sized.configuration)
         skeleton = replace(skeleton, project=project)
-    country, vat = _country_and_vat(project)
+    country, vat = country_and_vat(project)
     sent_keys = None if sent is None else frozenset(position.key for position in sent.positions)
     pricing = PricingContext(project.offer, vat, on, sent_keys)
     lines = price_lines(project, skeleton.sized.bill, pricing)
@@ -279,7 +277,7 @@ def made_by(offer: Offer, usual: Particulars) -> Offer:
 def offered_total(project: Project, on: date, design: Design) -> Decimal:
     """Return the net total of a design's offer over its term, with custom positions and after all discounts."""
     project = with_current_services(project, design.configuration)
-    _, vat_percent = _country_and_vat(project, require_rate=False)
+    _, vat_percent = country_and_vat(project, require_rate=False)
     pricing = PricingContext(project.offer, vat_percent, on)
     lines = [priced.line for priced in price_lines(project, design.bill, pricing)]
     sums = sums_by_rate(build_bill_groups(lines, project.offer))
@@ -341,7 +339,7 @@ def _with_totals(offer: Offer, lines: Sequence[PricedLine], country: str, pricin
     once = to_cents(net.once)
     yearly = to_cents(net.yearly)
     vat_by_rate = build_vat_lines(sums, offer.years, country)
-    default_vat = ZERO if pricing.terms.reverse_charge else _default_vat_rate(pricing)
+    default_vat = offer_vat_rate(pricing.terms, pricing.vat_percent)
     options = calculator.all_options_difference()
     priced = [line for line in offer_lines if line.priced]
     return replace(
@@ -359,11 +357,6 @@ def _with_totals(offer: Offer, lines: Sequence[PricedLine], country: str, pricin
         stale=any(line.price_stale for line in priced),
         estimated=any(line.price_estimated for line in priced),
     )
-
-
-def _default_vat_rate(pricing: PricingContext) -> Decimal:
-    override = pricing.terms.vat_percent
-    return pricing.vat_percent if override is None else override
 
 
 def _to_customer_view(offer: Offer, lines: Sequence[PricedLine]) -> Offer:
@@ -397,27 +390,3 @@ def _limiting_part(valid: OfferValidity) -> str | None:
     if valid.first_expiring is None or valid.until == valid.requested:
         return None
     return valid.first_expiring.line.part or valid.first_expiring.line.key
-
-
-def _country_and_vat(project: Project, *, require_rate: bool = True) -> tuple[str, Decimal]:
-    """Return the customer's country and its standard VAT rate, which is optional if the offer sets its own.
-
-    Net sums need no rate; pass ``require_rate=False`` to accept an unknown one.
-    """
-    terms = project.offer
-    country = project.customer.country or usual_country()
-    rate = standard_tax_rate(country)
-    if rate is not None:
-        return country, rate
-    is_tax_stated = terms.vat_percent is not None or terms.reverse_charge
-    if not require_rate or is_tax_stated or has_local_tax_rates(country):
-        return country, terms.vat_percent or ZERO
-    if country in _MISTAKEN_COUNTRY_CODES:
-        text = Text("customer.country: {country} is not a country code; did you mean {code}?")
-        raise InputFault(text.filled(country=country, code=_MISTAKEN_COUNTRY_CODES[country]))
-    raise InputFault(
-        Text(
-            "customer.country: no tax rate is known for {country}; enter it under “Other tax rate” (offer.vat_percent)",
-            country=country,
-        )
-    )

@@ -10,6 +10,7 @@ from decimal import Decimal
 
 from wizard.engine.bill.accessory_estimates import lacks_warranty
 from wizard.flow.offer.position_numbers import NumberedItem, SentItem, number_positions
+from wizard.flow.offer.vat_rates import position_vat_rate
 from wizard.model.inputs.offer_terms import (
     KEPT_EDITABLE_FIELDS,
     KEPT_HEADING,
@@ -597,16 +598,7 @@ def _support_terms(terms: PositionTerms, pricing: PricingContext, group: str) ->
 
 
 def _vat_rate(terms: PositionTerms, pricing: PricingContext, group: str) -> Decimal:
-    if pricing.terms.reverse_charge:
-        return ZERO
-    if terms.vat_percent is not None:
-        return terms.vat_percent
-    heading = pricing.group_terms(group)
-    if heading is not None and heading.vat_percent is not None:
-        return heading.vat_percent
-    if pricing.terms.vat_percent is not None:
-        return pricing.terms.vat_percent
-    return pricing.vat_percent
+    return position_vat_rate(terms, pricing.group_terms(group), pricing.terms, pricing.vat_percent)
 
 
 def _finalise_line(priced: PricedLine, pricing: PricingContext) -> PricedLine:
