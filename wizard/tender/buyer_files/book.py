@@ -7,7 +7,7 @@ import zipfile
 from collections.abc import Callable
 from xml.parsers import expat
 
-from wizard.tender.buyer_files.sheet import unfillable_file_fault
+from wizard.tender.buyer_files.sheet_xml import unfillable_file_fault
 
 WORKBOOK_PART = "xl/workbook.xml"
 _CALC_PROPERTIES = re.compile(rb"<((?:\w+:)?)calcPr\b([^>]*?)(/?)>")

@@ -24,7 +24,7 @@ from wizard.tender.buyer_files.book import (
     with_full_recalculation,
 )
 from wizard.tender.buyer_files.formulas import find_stale_formulas
-from wizard.tender.buyer_files.sheet import (
+from wizard.tender.buyer_files.sheet_xml import (
     CELL_REFERENCE,
     BuyerSheet,
     SheetCell,

@@ -14,7 +14,7 @@ from openpyxl.formula import Tokenizer
 from openpyxl.formula.tokenizer import Token
 from openpyxl.formula.translate import Translator
 
-from wizard.tender.buyer_files.sheet import BuyerSheet, column_name, column_number
+from wizard.tender.buyer_files.sheet_xml import BuyerSheet, column_name, column_number
 
 _RANGE_REFERENCE = re.compile(
     r"(?:(?P<sheet>'(?:[^']|'')+'|[^'!]+)!)?"
