@@ -51,7 +51,7 @@ from wizard.tender.answers import (
     describe_answer_status,
     describe_unread_parts,
 )
-from wizard.tender.buyer_files.file import FilledFile
+from wizard.tender.buyer_files.workbook_writer import FilledFile
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import describe_section, find_sections

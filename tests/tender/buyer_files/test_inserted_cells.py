@@ -7,7 +7,7 @@ import zipfile
 import pytest
 import xlsxwriter
 
-from wizard.tender.buyer_files.file import fill_workbook
+from wizard.tender.buyer_files.workbook_writer import fill_workbook
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ import re
 
 from wizard.documents.bill_files import escape_formula
 from wizard.model.values.text import Text
-from wizard.tender.buyer_files.file import CONTROL_CHARACTERS, CellTexts, FilledFile
+from wizard.tender.buyer_files.workbook_writer import CONTROL_CHARACTERS, CellTexts, FilledFile
 
 _ENCODINGS_BY_BOM = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", codecs.BOM_UTF8: "utf-8"}
 
