@@ -14,7 +14,7 @@ from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import apply_bidder_answers, change_bidder_answer
-from wizard.tender.buyer_files.csv_file import fill_csv
+from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.figure_links import figure_name, link_to, propose_condition, propose_figure, provable_comparisons
 from wizard.tender.service import TenderService
 

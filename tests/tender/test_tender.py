@@ -22,7 +22,7 @@ from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import answer_requirements, propose_answer, set_bidder_answer
 from wizard.tender.bid_files import build_bid_bundle, write_bid_bundle
-from wizard.tender.buyer_files.csv_file import fill_csv
+from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.buyer_files.workbook_writer import fill_workbook
 from wizard.tender.importer.read import read_requirements
 

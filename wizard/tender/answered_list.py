@@ -21,7 +21,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import with_fault_source
 from wizard.model.values.text import Language, Text
 from wizard.tender.answers import ANSWER_STATUS_LABELS
-from wizard.tender.buyer_files.csv_file import fill_csv
+from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.buyer_files.sheet_xml import CELL_REFERENCE, column_number
 from wizard.tender.buyer_files.workbook_writer import FilledFile, fill_workbook, read_dropdown_lists
 from wizard.tender.importer.answers import parse_choices

@@ -2,7 +2,7 @@
 
 import pytest
 
-from wizard.tender.buyer_files.csv_file import fill_csv
+from wizard.tender.buyer_files.csv_writer import fill_csv
 
 
 @pytest.mark.parametrize(
