@@ -16,13 +16,6 @@ from typing import NamedTuple
 from xml.sax.saxutils import escape
 
 from wizard.model.values.text import Text
-from wizard.tender.buyer_files.book import (
-    WORKBOOK_PART,
-    defined_names,
-    sheet_parts,
-    visit_tags,
-    with_full_recalculation,
-)
 from wizard.tender.buyer_files.formulas import find_stale_formulas
 from wizard.tender.buyer_files.sheet_xml import (
     CELL_REFERENCE,
@@ -31,6 +24,13 @@ from wizard.tender.buyer_files.sheet_xml import (
     column_name,
     column_number,
     unfillable_file_fault,
+)
+from wizard.tender.buyer_files.workbook_metadata import (
+    WORKBOOK_PART,
+    defined_names,
+    sheet_parts,
+    visit_tags,
+    with_full_recalculation,
 )
 
 CellTexts = Mapping[tuple[int, int], str]
