@@ -55,6 +55,14 @@ def test_missing_data_is_asked_only_of_parts_that_a_design_could_use(tmp_path):
     assert by_number(catalogue).keys() == {number for number, _, _ in OWN_PARTS} - SLOTS.keys()
 
 
+def test_a_wrong_ean_of_an_incomplete_part_is_asked_for(tmp_path):
+    path = tmp_path / "list.csv"
+    path.write_text("Art.-Nr.;EAN;Bezeichnung;HEK\nZ-1;4006381333932;HPE 64GB 2Rx4 DDR5;1.500,00\n", encoding="utf-8")
+    _, report, _ = import_price_list(path, bundled_catalogue(), DAY, (), PriceMapping())
+    assert "ean" in report.questions[0].fields
+    assert "to be entered: EAN" in str(report.problems[0].text)
+
+
 def test_both_types_of_offer_use_the_same_own_parts(tmp_path):
     sizer = Sizer(imported(tmp_path)[0], bundled_rulebook())
     quote, binding = (sizer.size(partner_project(mode=mode), DAY).chosen for mode in ("indication", "binding"))

@@ -14,6 +14,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "vendor": Text("Manufacturer"),
     "name": Text("Name"),
     "number": Text("Manufacturer’s number"),
+    "ean": Text("EAN"),
     "warranty": Text("Warranty, response time"),
     "includes": Text("Comes with"),
     "typical_watts": Text("Typical power in W"),
