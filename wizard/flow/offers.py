@@ -22,6 +22,7 @@ from wizard.flow.offer.customer_view import (
     without_seller_waivers,
 )
 from wizard.flow.offer.defaults import offer_defaults, running_defaults
+from wizard.flow.offer.defaults import usual_country as usual_country
 from wizard.flow.offer.defaults import vat_countries as vat_countries
 from wizard.flow.offer.lines import PricedLine, PricingContext, price_lines
 from wizard.flow.offer.missing_glyphs import check_glyphs
