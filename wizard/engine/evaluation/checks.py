@@ -14,7 +14,6 @@ from wizard.engine.network import findings as network
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage import findings as storage
 from wizard.engine.topologies import findings as topologies
-from wizard.engine.topologies.site_latency import check_site_latency
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 
@@ -40,7 +39,7 @@ _CHECKS: tuple[DesignCheck, ...] = (
     topologies.check_redundancy,
     topologies.check_rack_layout,
     topologies.check_empty_sites,
-    check_site_latency,
+    topologies.check_site_latency,
     storage.check_replication,
     storage.check_osd_count,
     storage.check_thin_disks,

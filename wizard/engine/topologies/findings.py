@@ -9,6 +9,10 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.topologies.quorum import new_membership_seconds, required_monitors
+from wizard.engine.topologies.site_pairs import (
+    all_site_pairs,
+    data_site_pairs,
+)
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -277,3 +281,27 @@ def check_cluster_size(cluster: ResolvedCluster, context: Context) -> Iterator[F
             n=context.demand.surviving_guests,
         )
         yield context.finding(Level.WARNING, "cluster.ha_guests_static", text)
+
+
+def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
+    """Check the round-trip times of a cluster that spans sites; a QDevice tolerates longer ones."""
+    if cluster.shape.sites == 1:
+        return
+    limit = context.rules("cluster.latency_supported_ms")
+    has_voting_node = cluster.shape.is_stretch and not cluster.shape.far_tie_breaker
+    pairs = all_site_pairs(context) if has_voting_node else data_site_pairs(context)
+    for pair in pairs:
+        params = {"one": pair.first.name, "other": pair.second.name, "limit": limit}
+        if pair.rtt_ms is None:
+            text = Text(
+                "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **params
+            )
+            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/unknown", text)
+        elif pair.rtt_ms > limit:
+            text = Text(
+                "{rtt} ms between {one} and {other} is outside the documented limit of {limit} ms: measure and record "
+                "latency and jitter over several days.",
+                rtt=pair.rtt_ms,
+                **params,
+            )
+            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/exceeded", text)

@@ -1,19 +1,14 @@
-"""The limits on the round-trip time between sites: reasons that exclude a topology, and warnings on a design."""
+"""The limits on the round-trip time between sites that exclude a topology. ``findings.py`` has the warnings."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
-from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import (
-    all_site_pairs,
     data_site_pairs,
     witness_site_pairs,
 )
 from wizard.model.parts.topology import Topology
-from wizard.model.results.findings import Finding, Reason
-from wizard.model.values.judgement import Level
+from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
 
 
@@ -47,27 +42,3 @@ def check_witness_latency(context: Context) -> Reason | None:
         monitor=monitor_limit,
     )
     return context.reason("cluster.tie_breaker_latency_ms", text)
-
-
-def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Check the round-trip times of a cluster that spans sites; a QDevice tolerates longer ones."""
-    if cluster.shape.sites == 1:
-        return
-    limit = context.rules("cluster.latency_supported_ms")
-    has_voting_node = cluster.shape.is_stretch and not cluster.shape.far_tie_breaker
-    pairs = all_site_pairs(context) if has_voting_node else data_site_pairs(context)
-    for pair in pairs:
-        params = {"one": pair.first.name, "other": pair.second.name, "limit": limit}
-        if pair.rtt_ms is None:
-            text = Text(
-                "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **params
-            )
-            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/unknown", text)
-        elif pair.rtt_ms > limit:
-            text = Text(
-                "{rtt} ms between {one} and {other} is outside the documented limit of {limit} ms: measure and record "
-                "latency and jitter over several days.",
-                rtt=pair.rtt_ms,
-                **params,
-            )
-            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/exceeded", text)
