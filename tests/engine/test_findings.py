@@ -1178,15 +1178,15 @@ def test_figures_of_unspecified_hardware_say_that_they_are_unknown():
 def test_every_finding_has_a_test_case():
     modules = [import_module(info.name) for info in pkgutil.walk_packages(wizard.engine.__path__, "wizard.engine.")]
     with_own_tests = (
-        ".existing.",
+        ".existing_servers.",
         ".revisions.",
-        ".edits.",
+        ".bill_edits.",
         ".standby",
         ".site_recovery",
         ".bill.ups",
-        ".demand.findings",
+        ".requirements.findings",
         ".shared_switches",
-        ".backup.outside",
+        ".backup.without_server",
     )
     modules = [module for module in modules if not any(package in module.__name__ for package in with_own_tests)]
     with_findings = [module for module in modules if "context.finding(" in inspect.getsource(module)]

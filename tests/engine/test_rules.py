@@ -101,7 +101,7 @@ def test_every_rule_that_the_engine_names_exists():
                 continue
             name = ast.unparse(node.func).split(".")[-1]
             named = []
-            is_per_standard = path.name == "limits.py" and ast.unparse(node.func) in (
+            is_per_standard = path.name == "design_standard.py" and ast.unparse(node.func) in (
                 "self.value",
                 "self.whole",
                 "self.exceeds",

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.slow
 
 ROW = Requirement(2, "1", "The solution must be hyper-converged.", "information")
 LIST = RequirementList("list.csv", "", {}, {}, (ROW,))
-RELEASED = Path(__file__).parents[2] / "data" / "releases" / "029217c1" / "sent.rackwright"
+RELEASED = Path(__file__).parents[1] / "data" / "releases" / "029217c1" / "sent.rackwright"
 
 
 def is_unconfirmed(project: Project, sizer: Sizer | None = None) -> bool:
