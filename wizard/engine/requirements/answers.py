@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -207,7 +208,7 @@ class Answers:
     @property
     def headquarters(self) -> Site:
         """The first data site, or else the first site. Guests without a site are counted there."""
-        return next((site for site in self.sites if site.role == "data"), self.sites[0])
+        return first_data_site(self.sites)
 
     @property
     def backup_sites(self) -> list[str | None]:
@@ -275,3 +276,8 @@ def max_nodes_per_site(pins: Pins, rules: Rulebook) -> int:
     """Return the most nodes per site that a search with these pins may propose."""
     most = rules.whole("cluster.nodes_reported")
     return min(pins.max_nodes_per_site or most, most)
+
+
+def first_data_site(sites: Sequence[Site]) -> Site:
+    """Return the first data site, or else the first site."""
+    return next((site for site in sites if site.role == "data"), sites[0])

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.answers import Answers, first_data_site
 from wizard.model.inputs.project import Availability, Project, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.topology import ROOM_COUNTS, Topology
@@ -22,7 +22,7 @@ def resolve_sites(project: Project) -> dict[str, Any]:
     occupied = {sites[0].name}
     if len(sites) > 1:
         sites = tuple(sorted(sites, key=lambda site: site.role == "standby"))  # the standby site last
-        default_site = _first_data_site(sites).name
+        default_site = first_data_site(sites).name
         occupied = {default_site if group.site is None else group.site for group in project.workload.groups}
         if len(occupied) == 1:
             sites = tuple(sorted(sites, key=lambda site: site.name not in occupied))  # the site with guests first
@@ -30,16 +30,11 @@ def resolve_sites(project: Project) -> dict[str, Any]:
     return {
         "sites": sites,
         "occupied": sum(site.count for site in with_guests) or 1,
-        "main_site": _first_data_site(with_guests or sites),
+        "main_site": first_data_site(with_guests or sites),
         "standby": _standby_site(sites, occupied, project.availability or Availability()),
         "witnesses": tuple(site for site in project.sites if site.role == "witness"),
         "links": project.site_links,
     }
-
-
-def _first_data_site(sites: Sequence[Site]) -> Site:
-    """Return the first data site, or else the first site."""
-    return next((site for site in sites if site.role == "data"), sites[0])
 
 
 def _standby_site(sites: tuple[Site, ...], occupied: set[str], availability: Availability) -> Site | None:
