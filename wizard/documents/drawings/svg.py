@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 from wizard.documents.drawings.scene import ColourRole, Label, Line, Rect, Scene
+from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 
-_NOT_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
-"""Control characters such as U+0007, lone surrogates and two non-characters."""
 _FONTS = "Inter, 'Segoe UI', Helvetica, Arial, sans-serif"
 
 
@@ -19,10 +17,11 @@ def scene_svg(scene: Scene, palette: Mapping[ColourRole, str], description: str)
     height = scene.height + 2
     size = {"width": f"{width:g}pt", "height": f"{height:g}pt", "viewBox": f"-1 -1 {width:g} {height:g}"}
     root = Element("svg", {"xmlns": "http://www.w3.org/2000/svg", "role": "img", "font-family": _FONTS, **size})
-    SubElement(root, "desc").text = _NOT_IN_XML.sub("", description)
+    SubElement(root, "desc").text = INVALID_XML_CHARACTERS.sub("", description)
     for shape in scene.shapes:
         if isinstance(shape, Label):
-            SubElement(root, "text", _label_attributes(shape, palette)).text = _NOT_IN_XML.sub("", shape.text)
+            label = SubElement(root, "text", _label_attributes(shape, palette))
+            label.text = INVALID_XML_CHARACTERS.sub("", shape.text)
         elif isinstance(shape, Line):
             points = " ".join(f"{x:g},{y:g}" for x, y in shape.points)
             stroke = _stroke(palette[shape.role], shape.width, shape.dash)

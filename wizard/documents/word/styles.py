@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -13,6 +12,7 @@ from docx.oxml.ns import qn
 from docx.shared import Pt, RGBColor
 
 from wizard.documents.page_theme import CELL_PADDING, PageTheme
+from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 
 _FONT = "Arial"
 """A font that is installed everywhere, because the file embeds none."""
@@ -45,8 +45,6 @@ _PDF_STYLE_NAMES: Mapping[str, str] = {
 }
 """The PDF style that each Word style imitates."""
 _KEEP_WITH_NEXT = ("Title", "Heading 1", "Heading 2", "Section", "Lead In", "Cell Group", "Cell Head", "Amount Head")
-_INVALID_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
-"""Control characters such as U+0007, lone surrogates and two non-characters."""
 RULED_TABLE = "Ruled"
 BORDERLESS_TABLE = "Open"
 """Table styles with and without lines between the rows."""
@@ -61,7 +59,7 @@ def xml_element(tag: str, *children: Any, **attributes: object) -> Any:
 
 def sanitise_xml_text(text: str) -> str:
     """Replace characters that XML does not allow with spaces."""
-    return _INVALID_XML.sub(" ", text)
+    return INVALID_XML_CHARACTERS.sub(" ", text)
 
 
 def add_styled_text(paragraph: Any, text: str, style: str) -> Any:

@@ -25,6 +25,7 @@ from openpyxl.worksheet.worksheet import Worksheet
 from wizard.documents.bill_files import server_type
 from wizard.documents.offer.bill import describe_line, line_location, unit_label
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
@@ -38,8 +39,6 @@ _PRESERVED_PARTS = re.compile(
 )
 """The parts of a workbook that saving keeps: ``xl/worksheets/sheet1.xml``, but not ``xl/vbaProject.bin``."""
 _SHAPE_TAGS = (b"<xdr:sp>", b"<xdr:sp ", b"<xdr:grpSp", b"<xdr:cxnSp")
-_CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
-"""Characters that XML does not allow, such as U+0007."""
 _MAX_FILE_BYTES = 20_000_000
 _MAX_UNPACKED_BYTES = 200_000_000
 _MAX_CELL_LENGTH = 32_000
@@ -158,7 +157,7 @@ def _write_cell(cell: Any, value: CellValue) -> int:
         return 0
     number_format = cell.number_format
     if isinstance(value, str):
-        cell.value = _CONTROL_CHARACTERS.sub("", value)[:_MAX_CELL_LENGTH]
+        cell.value = INVALID_XML_CHARACTERS.sub("", value)[:_MAX_CELL_LENGTH]
         cell.data_type = "s"
     else:
         cell.value = value

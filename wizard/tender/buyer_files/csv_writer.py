@@ -6,8 +6,9 @@ import codecs
 import re
 
 from wizard.documents.bill_files import escape_formula
+from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 from wizard.model.values.text import Text
-from wizard.tender.buyer_files.workbook_writer import CONTROL_CHARACTERS, CellTexts, FilledFile
+from wizard.tender.buyer_files.workbook_writer import CellTexts, FilledFile
 
 _ENCODINGS_BY_BOM = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be", codecs.BOM_UTF8: "utf-8"}
 
@@ -43,7 +44,7 @@ def fill_csv(content: bytes, delimiter: str, cells: CellTexts) -> FilledFile:
 
 
 def _quote_field(answer: str, delimiter: str) -> str:
-    answer = CONTROL_CHARACTERS.sub("", answer)
+    answer = INVALID_XML_CHARACTERS.sub("", answer)
     if answer != "-":  # a buyer's word for "not applicable"
         answer = escape_formula(answer)
     return '"' + answer.replace('"', '""') + '"' if re.search(r'[\r\n"]|' + re.escape(delimiter), answer) else answer

@@ -8,13 +8,13 @@ and cells within a merged range are not written; each is reported.
 from __future__ import annotations
 
 import io
-import re
 import zipfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 from xml.sax.saxutils import escape
 
+from wizard.documents.xml_characters import INVALID_XML_CHARACTERS
 from wizard.model.values.text import Text
 from wizard.tender.buyer_files.formulas import find_stale_formulas
 from wizard.tender.buyer_files.sheet_xml import (
@@ -35,7 +35,6 @@ from wizard.tender.buyer_files.workbook_metadata import (
 
 CellTexts = Mapping[tuple[int, int], str]
 """Texts by row (from 1) and column (from 0)."""
-CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
 _MAX_SHEET_BYTES = 200 * 2**20
 
 
@@ -218,7 +217,7 @@ def _column_style(sheet: BuyerSheet, column: int) -> str | None:
 
 
 def _cell_xml(name: str, style: str | None, text: str) -> bytes:
-    clean = escape(CONTROL_CHARACTERS.sub("", text)[:32_000])
+    clean = escape(INVALID_XML_CHARACTERS.sub("", text)[:32_000])
     style_attribute = f' s="{style}"' if style is not None else ""
     return f'<c r="{name}"{style_attribute} t="inlineStr"><is><t xml:space="preserve">{clean}</t></is></c>'.encode()
 
