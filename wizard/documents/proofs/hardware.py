@@ -47,7 +47,7 @@ def knows_storage(offer: Offer) -> bool:
 def knows_drive_layout(offer: Offer) -> bool:
     """Return False for a ZFS pool or RAID set that may be in use: the design assumes its most spacious layout."""
     pools = (pool for group in _node_groups(offer.design) if group.server is not None for pool in group.pools)
-    return all(pool.layout == "osd" or not any(drives.owned for drives in pool.drives) for pool in pools)
+    return all(pool.layout == "osd" or not pool.has_owned_drives for pool in pools)
 
 
 def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:

@@ -51,7 +51,7 @@ def _regroup(pool: PoolLayout, count: int, rules: Rulebook) -> tuple[str, int] |
     if not is_mirror and count >= MIN_GROUP_WIDTH[pool.layout]:
         if count > pool.width and count % pool.width == 0:
             return pool.layout, pool.width
-        is_built = any(drives.owned for drives in pool.drives)
+        is_built = pool.has_owned_drives
         if not is_built and (count <= pool.width or (pool.groups == 1 and count <= _max_width(pool, rules))):
             return "raid6" if is_raid else pool.layout, count
         return (pool.layout, count) if count == pool.width else None

@@ -74,13 +74,13 @@ def _changeable_node_pins(cluster: ClusterConfiguration) -> Iterator[str]:
         yield "memory_per_node"
     if machines.is_built_to_order(nodes):
         yield from ("platform", "vendor", "cpu", "sockets")
-        if nodes.pools and not any(_has_owned_drives(pool) for pool in nodes.pools):
+        if nodes.pools and not any(_has_owned_components(pool) for pool in nodes.pools):
             yield from ("drive", "drive_kind")
     if all(group.chassis for group in cluster.groups) and not any(cards.owned for cards in cluster.gpus):
         yield "gpu"
 
 
-def _has_owned_drives(pool: PoolLayout) -> bool:
+def _has_owned_components(pool: PoolLayout) -> bool:
     return any(drives.owned for drives in pool.components)
 
 

@@ -263,7 +263,7 @@ def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[F
     if not context.demand.assumed_iops or not cluster.pools:
         return
     pool = cluster.pools[0]
-    if pool.medium != "flash" or any(_has_owned_drives(member.drives) for member in pool.members):
+    if pool.medium != "flash" or any(member.drives.has_owned_drives for member in pool.members):
         return
     pool_context = pool_contexts(cluster, context)["flash"]
     demand = pool_context.demand
@@ -281,10 +281,6 @@ def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[F
             needed=demand.expected_iops,
         )
         yield context.finding(Level.WARNING, "default.iops", text)
-
-
-def _has_owned_drives(pool: PoolLayout) -> bool:
-    return any(drives.owned for drives in pool.drives)
 
 
 def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

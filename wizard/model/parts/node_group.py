@@ -172,6 +172,11 @@ class PoolLayout(InputModel):
         return (*self.drives, *self.special, *self.spares)
 
     @property
+    def has_owned_drives(self) -> bool:
+        """Whether the customer already has any of the data drives."""
+        return any(drives.owned for drives in self.drives)
+
+    @property
     def drive_count(self) -> int:
         """Number of data drives."""
         return total_count(self.drives)
