@@ -5,7 +5,7 @@ import json
 import pytest
 
 from wizard.flow.prices.described_parts import draft_part
-from wizard.flow.prices.field_labels import FIELD_LABELS
+from wizard.flow.prices.field_labels import FIELD_LABELS, field_label
 from wizard.flow.prices.part_drafts import PART_MODELS, draft_of
 from wizard.flow.schemas import schema_text
 from wizard.model.parts.catalogue import Part
@@ -20,6 +20,11 @@ def test_every_bundled_part_survives_the_form():
         for part in parts:
             draft = draft_of(part, group).with_values({"price": part.price})
             assert (draft.errors(), draft.build(part.id)) == ({}, part)
+
+
+def test_a_message_can_name_every_field_of_a_part():
+    labels = {name: str(field_label(name, model)) for model in PART_MODELS.values() for name in model.model_fields}
+    assert (labels["sold_as"], labels["class_id"]) == ("Actual product", "“class_id”")
 
 
 @pytest.mark.parametrize(

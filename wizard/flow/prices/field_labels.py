@@ -15,6 +15,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "name": Text("Name"),
     "number": Text("Manufacturer’s number"),
     "ean": Text("EAN"),
+    "sold_as": Text("Actual product"),
     "warranty": Text("Warranty, response time"),
     "includes": Text("Comes with"),
     "typical_watts": Text("Typical power in W"),
@@ -153,7 +154,10 @@ def field_label(name: str, model: type[Part]) -> Text:
     """Return the label of a part's field."""
     if name == "size" and model is Gpu:
         return Text("Memory per GPU")
-    return Text("Part type") if name == "kind" and model is ServerAccessory else FIELD_LABELS[name]
+    if name == "kind" and model is ServerAccessory:
+        return Text("Part type")
+    # ``prices --data`` can also set fields that no form shows.
+    return FIELD_LABELS.get(name) or Text("“{key}”", key=name)
 
 
 def describe_assumed(fields: Iterable[str]) -> Text | None:
