@@ -17,7 +17,7 @@ from wizard.persistence.settings import read_settings
 from wizard.persistence.tender_history import read_answer_history
 
 RELEASES = Path(__file__).parents[1] / "data" / "releases"
-VERSIONS = {"318c5045": "0.3.0", "96e591b6": "0.4.0"}
+VERSIONS = {"318c5045": "0.3.0", "96e591b6": "0.4.0", "a4f85c43": "0.5.0"}
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
 
@@ -37,13 +37,14 @@ def test_projects_lose_no_value(path):
     assert contains_stored_values(plain_project(read_project(path)), json.loads(path.read_bytes()))
 
 
-@pytest.mark.parametrize("release", ["0f5372f", "76cffc3", "029217c1", "318c5045", "96e591b6"])
+@pytest.mark.parametrize("release", ["0f5372f", "76cffc3", "029217c1", "318c5045", "96e591b6", "a4f85c43"])
 def test_stored_files_open(release, monkeypatch):
     folder = RELEASES / release
     project = read_project(folder / "sent.rackwright")
     assert read_recovery(folder / "recovery.json").project.workload == project.workload
     catalogue = json.loads((folder / "catalogue.json").read_bytes())
     catalogue.pop("rates", None)
+    catalogue.pop("price_lists", None)
     ids = {part["id"] for parts in catalogue.values() if isinstance(parts, list) for part in parts}
     assert set(read_catalogue(folder / "catalogue.json").parts) == ids
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(folder))
@@ -59,6 +60,11 @@ def test_stored_results_are_restored(path):
     assert {line.key: line.net for line in offer.lines} == {item.key: item.net for item in sent.positions}
 
 
+def test_a_supplier_layout_is_remembered():
+    (layout,) = read_catalogue(RELEASES / "a4f85c43" / "catalogue.json").price_lists
+    assert (layout.headings[1], len(layout.listed)) == ("mpn", 18)
+
+
 def test_a_layout_opens():
     assert len(read_layout(RELEASES / "76cffc3" / "layout.json").hosts) == 3
 
@@ -69,7 +75,7 @@ def test_saved_tender_answers_open(monkeypatch):
     assert (manual.status, linked.link.value) == ("fulfilled", 64 * 2**30)
 
 
-@pytest.mark.parametrize("release", ["76cffc3", "029217c1", "318c5045", "96e591b6"])
+@pytest.mark.parametrize("release", ["76cffc3", "029217c1", "318c5045", "96e591b6", "a4f85c43"])
 def test_sent_files_are_restored(release, tmp_path):
     path = RELEASES / release / "sent.rackwright"
     (written,) = restore_sent_files(path, read_project(path).revisions[0], tmp_path)
