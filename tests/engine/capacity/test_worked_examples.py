@@ -2,6 +2,7 @@
 
 import pytest
 
+from wizard.engine.capacity.ceph_failure_bounds import CopyPlacement, bound_after_host_loss
 from wizard.engine.capacity.layout import calculate_layout_capacity
 from wizard.model.results.layout import LAYOUT_ADAPTER
 from wizard.model.values.units import TIB, drive_bytes, parse_size
@@ -55,3 +56,10 @@ LIMITS = [
 @pytest.mark.parametrize(("hosts", "copies", "limit"), LIMITS)
 def test_limiting_factor_is_named(hosts, copies, limit):
     assert str(cluster_capacity(hosts, {"kind": "replicated", "copies": copies}).limited_by) == limit
+
+
+def test_the_reserve_is_for_the_largest_host():
+    """Without one 32 TB host, 80 TB remain. The other large host holds one copy, and 48 TB the other two."""
+    small, large = (16 * 10**12,), (32 * 10**12,)
+    hosts = (small, large, small, large, small)
+    assert bound_after_host_loss([hosts], CopyPlacement(copies=3, per_site=3), failures=1) == 24 * 10**12

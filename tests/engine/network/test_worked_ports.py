@@ -9,9 +9,9 @@ from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric
 from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.port_speeds import planned_ceph_gbps
-from wizard.engine.network.switch_selection import stack_request
+from wizard.engine.network.switch_selection import stack_layouts, stack_request
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
-from wizard.engine.topologies.networks import corosync_network
+from wizard.engine.topologies.networks import corosync_network, production_network
 from wizard.model.parts.topology import Topology
 
 
@@ -24,6 +24,17 @@ def test_the_management_switch_has_a_port_for_corosync_and_one_for_the_bmc():
     needs = [corosync_network(context, Fabric.MANAGEMENT)]
     request = stack_request(ceph_shape(context, 4), PortClass(1, "RJ45"), needs, context.rules)
     assert (request.width, request.ports_per_node) == (1, 2)
+
+
+@pytest.mark.parametrize(("backup_servers", "pairs"), [(0, 1), (1, 2)])
+def test_the_backup_server_takes_a_port_of_each_switch(catalogue, backup_servers, pairs):
+    """Of 24 ports, one is the uplink and 23 serve 23 nodes. The peer links use the faster ports."""
+    context = make_context(make_project())
+    switch = next(one for one in catalogue.switches if [(p.count, p.gbps) for p in one.ports][:1] == [(24, 25)])
+    need = replace(production_network(context, Fabric.PAIR), backup_servers=backup_servers)
+    request = stack_request(ceph_shape(context, 23), PortClass(25, "SFP28"), [need], context.rules)
+    assert request.uplinks == (("lan", 1),)
+    assert [stack.sets for stack in stack_layouts(request, switch) if stack.peer_port.gbps == 100] == [pairs]
 
 
 def test_a_cheaper_cable_that_is_too_slow_is_not_used(catalogue):
