@@ -39,7 +39,7 @@ DEALS = (
 
 
 def offer_of(project):
-    return make_offer(project, SIZER.size(project, DAY), on=DAY, view="internal")
+    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal")
 
 
 def with_every_reference(project):

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from tests.support.engine.equal_vms import plain_project, size
+from tests.support.engine.equal_vms import plain_project, size, size_every_topology
 from tests.support.property_runs import example_count
 from wizard.model.values.units import GIB
 
@@ -66,7 +66,7 @@ def test_a_stated_reason_is_true_of_the_design(seed):
     count = round(10 * 50 ** dice.random())
     availability = dice.choice(({}, {"rpo_minutes": 0}, {"rpo_minutes": 15}))
     vm = {"memory": f"{dice.choice((4, 12, 24))} GiB"}
-    assessment = sized(count, availability, vm=vm)
+    assessment = size_every_topology(plain_project(count, parts={"availability": availability}, vm=vm))
     design = assessment.chosen
     (topology_cause, topology), (_, nodes) = reasons(assessment)["topology"], reasons(assessment)["nodes"]
     assert not re.search("cheapest|warning|rank", str(assessment.recommendation))

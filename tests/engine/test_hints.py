@@ -28,7 +28,7 @@ def savings_by_key(assessment):
 def test_a_hint_states_what_its_answer_saves(vms, discount, answer):
     deal = deal_of(vms, offer__discount_percent=discount or None)
     (key,) = answer
-    hint = savings_by_key(deal.assessment)[key]
+    hint = savings_by_key(deal.complete)[key]
     before = deal.total
     assert hint.endswith(f"saves {before - deal.answer(answer).total:,.0f} EUR.")
 

@@ -24,7 +24,7 @@ SIZER = bundled_sizer()
 
 
 def full_offer(project):
-    return build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
+    return build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,7 @@ LARGE_VMS = {"groups": [group(count=9, memory="96 GiB", disk="10 GiB")], "growth
 def test_another_topology_lasts_as_long_whether_it_is_requested_or_pinned():
     project = make_project(workload=LARGE_VMS)
     topology = Topology.CLUSTER_SHARED
-    assessment = SIZER.size(project, DAY)
+    assessment = SIZER.size(project, DAY, offered_only=True)
     pinned = full_offer(with_answer(project, "preferences.topology", topology))
     assert assessment.recommended is not topology
     assert first_limit(pinned.sized.runway).cause is not None
@@ -85,7 +85,8 @@ def test_new_hardware_lasts_as_long_whether_it_is_compared_or_chosen():
     existing = {"servers": [{"count": 3, "cores": 48, "memory": "1 TiB"}], "switch_gbps": 25}
     new = {"workload": LARGE_VMS, "preferences": {"topology": "cluster-shared"}}
     kept, replaced = (
-        SIZER.size(make_project(**new, existing=existing | {"keep_nodes": keep}), DAY) for keep in (True, False)
+        SIZER.size(make_project(**new, existing=existing | {"keep_nodes": keep}), DAY, offered_only=True)
+        for keep in (True, False)
     )
     assert kept.chosen.keeps_servers
     assert first_limit(replaced.chosen.runway).cause is not None

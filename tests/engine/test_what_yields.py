@@ -7,6 +7,7 @@ from fractions import Fraction
 import pytest
 
 from tests.support.days import DAY
+from tests.support.engine.equal_vms import size_every_topology
 from wizard.flow.offers import make_offer
 from wizard.flow.results.outcome import main_savings
 from wizard.flow.scenarios.remedies import find_remedies
@@ -27,7 +28,7 @@ def project(vms, *more, workload=(), **fields):
 
 
 def size(vms, *more, **fields):
-    return SIZER.size(project(vms, *more, **fields), DAY)
+    return SIZER.size(project(vms, *more, **fields), DAY, offered_only=True)
 
 
 def price(vms, **fields):
@@ -193,10 +194,14 @@ def test_the_step_to_nvme_is_the_exception_and_costs_less_than_a_third():
 
 
 def test_standard_buys_an_entry_array_only_on_request():
-    unasked = size(20)
+    unasked = size_every_topology(project(20))
     assert unasked.chosen.configuration.clusters[0].array is None
     assert [missed.rule for missed in unasked.judged(Topology.CLUSTER_SHARED).design.deviations] == ["array"]
-    assert not size(20, preferences={"array": "nfs"}).judged(Topology.CLUSTER_SHARED).design.deviations
+    assert (
+        not size_every_topology(project(20, preferences={"array": "nfs"}))
+        .judged(Topology.CLUSTER_SHARED)
+        .design.deviations
+    )
 
 
 @pytest.mark.slow

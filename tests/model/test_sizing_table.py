@@ -52,7 +52,9 @@ def check_assessment(assessment):
 
 def test_the_worked_example():
     pins = {"preferences.drive": "ssd-nvme-ri-7.68tb", "preferences.nodes_per_site": 4}
-    assessment = bundled_sizer().size(with_answers(read_project(PROJECTS["vmware-replacement"]), pins), DAY)
+    assessment = bundled_sizer().size(
+        with_answers(read_project(PROJECTS["vmware-replacement"]), pins), DAY, offered_only=True
+    )
     (table,) = sizing_tables(assessment.chosen, assessment)
     assert printed(table) == [
         ["Installed", "4 × 64", "256", "4 × 640", "2,560", "20 × 7.68 TB", "139.73"],
@@ -80,7 +82,7 @@ def test_every_row_follows_from_the_printed_figures(name):
 @pytest.mark.slow
 @pytest.mark.parametrize("feature", FEATURES)
 def test_every_row_follows_with_each_feature(feature):
-    check_assessment(SIZER.size(project_with(feature), DAY))
+    check_assessment(SIZER.size(project_with(feature), DAY, offered_only=True))
 
 
 def test_a_wrong_figure_is_noticed():

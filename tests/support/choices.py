@@ -45,7 +45,7 @@ def availability_choices(deal):
 def design_choices(deal):
     *_, prices = further_prices(deal.pricer, lambda: deal.sizer)
     changes = (*prices.tabs.values(), *prices.fixes, prices.suggestion, *prices.conflicts, *prices.hints)
-    return [*_listed("design", changes), *_listed("topology", topology_prices(deal.pricer, deal.sizer))]
+    return [*_listed("design", changes), *_listed("topology", topology_prices(deal.pricer.completed(), deal.sizer))]
 
 
 def budget_choices(deal):

@@ -82,8 +82,13 @@ class Deal:
     def pricer(self):
         return pricer_of(self.project, self.assessment, self.sizer.size, DAY)
 
+    @property
+    def complete(self):
+        """The assessment with the topologies that lose and the saving hints, which the window sizes on request."""
+        return self.sizer.size(self.project, DAY)
+
     def size(self):
-        self.assessment = self.sizer.size(self.project, DAY)
+        self.assessment = self.sizer.size(self.project, DAY, offered_only=True)
         self.offer = self.design and make_offer(self.project, self.assessment, on=DAY, view="internal")
 
     def apply(self, project):

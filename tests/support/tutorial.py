@@ -35,7 +35,9 @@ def with_further_answers(project, sizer):
     """Return the project after step 4."""
     project = with_answers(project, {"workload.growth_percent_per_year": 5})
     for row in (OFFSITE_ROW, OFFLINE_ROW):
-        project = price_tick(row, ChangePricer(project, sizer.size(project, DAY), sizer.size, DAY)).project
+        project = price_tick(
+            row, ChangePricer(project, sizer.size(project, DAY, offered_only=True), sizer.size, DAY)
+        ).project
     return project
 
 
@@ -49,7 +51,9 @@ def load_prices(folder, *options):
 
 def completed(project, sizer, language):
     """Return the project that step 6 sends."""
-    days = estimate_service_days(project, sizer.size(project, DAY).chosen.configuration, sizer.rulebook)
+    days = estimate_service_days(
+        project, sizer.size(project, DAY, offered_only=True).chosen.configuration, sizer.rulebook
+    )
     project = propose_services(project, days, Decimal(1250), language).project
     customer, vendor = COMPANIES[language.code]
     answers = {

@@ -7,8 +7,9 @@ import openpyxl
 import pytest
 
 from tests.support.days import DAY
-from tests.support.tender.bids import OFFER, PROJECT, SIZER
+from tests.support.tender.bids import PROJECT, SIZER
 from wizard.documents.proofs.collect import collect_proofs
+from wizard.flow.offers import make_offer
 from wizard.model.inputs.tender import Amount, Answer, ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB
@@ -18,7 +19,7 @@ from wizard.tender.buyer_files.csv_writer import fill_csv
 from wizard.tender.figure_links import figure_name, link_to, propose_condition, propose_figure, provable_comparisons
 from wizard.tender.service import TenderService
 
-PROOFS = collect_proofs(OFFER)
+PROOFS = collect_proofs(make_offer(PROJECT, SIZER.size(PROJECT, DAY, design_only=True), on=DAY))
 MEMORY = next(proof for proof in PROOFS if proof.subject == "memory")
 ROW = Requirement(2, "1", "Frobnicated memory of at least 128 GB in each host", "exclusion")
 LINKED = change_bidder_answer(PROJECT, ROW, link=link_to(MEMORY, "at least", 128 * GIB), comment="Plenty")

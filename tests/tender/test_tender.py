@@ -12,7 +12,7 @@ import pytest
 import xlsxwriter
 
 from tests.support.days import DAY
-from tests.support.tender.bids import OFFER, PROJECT, ROWS, SIZER, sizer_with_firm_prices, write_buyer_workbook
+from tests.support.tender.bids import PROJECT, ROWS, SIZER, full_offer, sizer_with_firm_prices, write_buyer_workbook
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.preparing import build_full_offer
 from wizard.model.inputs.tender import Requirement, TenderAnswer
@@ -67,7 +67,7 @@ def test_requirements_are_read_verbatim(buyers):
 )
 def test_asynchronous_replication_does_not_prove_lossless_failover(example, status, text):
     project = read_project(Path(f"tests/data/deals/{example}.json"))
-    offer = build_full_offer(project, SIZER.size(project, DAY), SIZER.size, on=DAY)
+    offer = build_full_offer(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, on=DAY)
     assert propose_answer(Requirement(1, "1", text, "exclusion"), collect_proofs(offer)).status == status
 
 
@@ -162,7 +162,7 @@ def test_bidder_answers_override_proposals_and_are_saved(buyers, tmp_path):
     )
     write_project(project, tmp_path / "p.json")
     project = read_project(tmp_path / "p.json")
-    answer = answer_requirements(requirement_list, OFFER, project)[4]
+    answer = answer_requirements(requirement_list, full_offer(), project)[4]
     assert (answer.status, str(answer.comment), answer.evidence) == ("fulfilled", "Zertifikat <liegt> bei", "Anlage 7")
     bundle = build_bid_bundle(project, buyers, SIZER.size, DAY, GERMAN)
     assert not any("1.5" in str(text) for text in bundle.blockers)
@@ -172,7 +172,7 @@ def test_bidder_answers_override_proposals_and_are_saved(buyers, tmp_path):
     other = set_bidder_answer(
         project, Requirement(open_requirement.row, "1.5", "another text", "exclusion"), status="fulfilled"
     )
-    assert answer_requirements(requirement_list, OFFER, other)[4].status is None, (
+    assert answer_requirements(requirement_list, full_offer(), other)[4].status is None, (
         "an answer to another text does not count"
     )
     assert set_bidder_answer(project, open_requirement) == PROJECT

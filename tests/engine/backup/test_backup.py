@@ -7,7 +7,7 @@ from fractions import Fraction
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_context, make_project
+from tests.support.engine.projects import assess_offered, group, make_context, make_project
 from tests.support.findings.backup import ANY_RESTORE_TIME
 from wizard.engine.assess import assess
 from wizard.engine.backup.datastore_drives import required_special_bytes
@@ -40,7 +40,7 @@ def backup_settings(**backup):
 
 
 def assess_project(catalogue, rules, **parts):
-    return assess(make_project(**parts), catalogue, rules, DAY)
+    return assess_offered(make_project(**parts), catalogue, rules, DAY)
 
 
 def design_with_backup(catalogue, rules, workload=TEN_TIB, **backup):
@@ -264,13 +264,9 @@ def test_tape_is_billed_and_disks_sustain_its_write_rate(catalogue, rules):
 @pytest.mark.parametrize(("guests", "drives"), [(30, 1), (120, 2)])
 def test_a_tape_job_writes_with_one_drive(guests, drives, catalogue, rules):
     workload = {"groups": [group(count=guests, disk="1536 GiB")], "years": 0}
-    design = (
-        assess_project(
-            catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, backup=backup_settings(tape=True)
-        )
-        .judged(Topology.HCI_CEPH)
-        .design
-    )
+    design = assess_project(
+        catalogue, rules.with_changes(ANY_RESTORE_TIME), workload=workload, backup=backup_settings(tape=True)
+    ).best.design
     tape = design.backup.tape
     assert tape.drives == drives
     assert tape.job_hours == -(-design.backup.stored.typical_bytes // (300 * 10**6 * 3600))
@@ -366,7 +362,7 @@ def test_a_short_history_is_a_warning(catalogue, rules):
 def test_separate_keys_lose_deduplication_savings(catalogue, rules):
     def backup_with_domains(domains):
         project = make_project(workload=TEN_TIB, rules={"backup.dedup": 2}, backup=backup_settings(domains=domains))
-        return assess(project, catalogue, rules, DAY).best.design.backup
+        return assess_offered(project, catalogue, rules, DAY).best.design.backup
 
     single = backup_with_domains(1)
     two = backup_with_domains(2)
@@ -539,7 +535,7 @@ def test_copy_over_a_slow_link_does_not_count(catalogue, rules):
     def backup_with_link(mbps):
         backup = {"wanted": True, "offsite": "one-way", "sync": "pull", "offsite_mbps": mbps}
         project = make_project(workload={"groups": [group(count=100)], "years": 0}, backup=backup)
-        return assess(project, catalogue, rules, DAY).best.design.backup
+        return assess_offered(project, catalogue, rules, DAY).best.design.backup
 
     needed = backup_with_link(None).offsite_copy.mbps_needed
     for mbps, copies in ((None, 1), (needed, 1), (needed - 1, 0)):
@@ -551,7 +547,7 @@ def test_copy_over_a_slow_link_does_not_count(catalogue, rules):
 
 def test_copies_without_backups_are_reported(catalogue, rules):
     project = make_project(backup={"wanted": False, "tape": True})
-    design = assess(project, catalogue, rules, DAY).best.design
+    design = assess_offered(project, catalogue, rules, DAY).best.design
     assert any("The project specifies backup copies but no backups" in str(finding.text) for finding in design.findings)
     plain = assess(make_project(backup={"wanted": False}), catalogue, rules, DAY).best.design
     assert not any(

@@ -25,7 +25,7 @@ def kept_hosts(datastores, *features, count=4, **host):
 
 
 def offer_of(project):
-    return make_offer(project, SIZER.size(project, DAY), on=DAY)
+    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
 
 
 @pytest.mark.parametrize("features", [(), ("branch",), ("standby",), ("budget",), ("topology pin",)])

@@ -192,7 +192,8 @@ def test_replicated_vm_disks_must_fit_on_one_node():
     assert existing_assessment([existing_server(4)], vm_group(2, disk=7000), there=existing).verdict == "enough"
     assessment = assess_with_servers([existing_server(4)], vm_group(1, disk=14000), there=existing)
     assert str(assessment.existing.because) == "The largest VM needs 13.67 TiB on each of 2 servers."
-    new = next(topology.design for topology in assessment.topologies if topology.id == "cluster-replicated")
+    pinned = {"topology": "cluster-replicated"}
+    new = assess_with_servers([existing_server(4)], vm_group(1, disk=14000), preferences=pinned).best.design
     assert new.storage.usable_bytes * 2 >= new.nodes[0].count * 14000 * GIB
 
 

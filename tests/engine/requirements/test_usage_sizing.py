@@ -5,8 +5,7 @@ from fractions import Fraction
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_context, make_project
-from wizard.engine.assess import assess
+from tests.support.engine.projects import assess_offered, group, make_context, make_project
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 
@@ -63,7 +62,7 @@ def test_allocation_is_used_without_measurements():
 )
 def test_design_reports_that_it_was_sized_by_usage(catalogue, rules, days, said):
     groups = measured_workload(measured_group(cpu_percent=20, memory="5 GiB", days=days))
-    assessment = assess(make_project(workload=groups), catalogue, rules, DAY)
+    assessment = assess_offered(make_project(workload=groups), catalogue, rules, DAY)
     assert assessment.demand.reserve_percent == 30
     texts = [finding.text.render(ENGLISH) for finding in assessment.best.design.findings]
     assert any("no more than 65 GiB" in text for text in texts)
@@ -82,7 +81,7 @@ def test_each_site_of_a_fleet_is_sized_by_its_own_guests(catalogue, rules):
     project = make_project(
         workload=measured_workload(*groups, reserve_percent=0), sites=sites, preferences={"topology": "fleet"}
     )
-    design = assess(project, catalogue, rules, DAY).best.design
+    design = assess_offered(project, catalogue, rules, DAY).best.design
     needed = {entry.site: entry.design.compute.cores_needed for entry in design.per_site}
     # 40 vCPUs at 80 % are 32 cores; at 10 % they are 4, but no more than 8 vCPUs share a core.
     assert needed == {"busy": 32, "idle": 5}

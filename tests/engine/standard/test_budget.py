@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.equal_vms import missed, plain_project, size
+from tests.support.engine.equal_vms import missed, plain_project, size, size_every_topology
 from wizard.cli.summary import build_summary
 from wizard.flow.offer.customer_view import customer_assessment
 from wizard.flow.sizing import bundled_sizer
@@ -77,7 +77,7 @@ def test_a_specified_subscription_is_not_relaxed():
 
 
 def test_below_economy_the_number_of_vms_that_fit_with_ha_is_stated():
-    assessment = size(plain_project(25, budget=50000))
+    assessment = size_every_topology(plain_project(25, budget=50000))
     count = assessment.budget_relaxation.affordable_guests
     least = {"standard": "economy", "parts": {"availability": {"rpo_minutes": 15}}}
     assert price(count, **least) <= 50000 < price(count + 1, **least)
@@ -88,7 +88,7 @@ def test_below_economy_the_number_of_vms_that_fit_with_ha_is_stated():
 
 
 def test_a_budget_for_no_vm_says_so():
-    assessment = size(plain_project(25, budget=1000))
+    assessment = size_every_topology(plain_project(25, budget=1000))
     assert assessment.budget_relaxation.affordable_guests == 0
     assert "not cover even the smallest design" in str(assessment.recommendation)
 

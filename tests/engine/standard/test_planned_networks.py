@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.equal_vms import plain_project, size, speeds, switch_pairs
+from tests.support.engine.equal_vms import plain_project, size, size_every_topology, speeds, switch_pairs
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.judgement import Level
@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 
 
 def designs(project):
-    return [topology.design for topology in size(project).topologies if topology.design]
+    return [topology.design for topology in size_every_topology(project).topologies if topology.design]
 
 
 def has_vm_switches(design):

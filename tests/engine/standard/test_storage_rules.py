@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.equal_vms import missed, plain_project, size
+from tests.support.engine.equal_vms import missed, plain_project, size, size_every_topology
 from tests.support.features import SIZER, project_data
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offers import make_offer
@@ -17,7 +17,7 @@ NO_HA = {"availability": {"ha": False}}
 
 
 def judged(count, topology, **answers):
-    return size(plain_project(count, **answers)).judged(Topology(topology)).design
+    return size_every_topology(plain_project(count, **answers)).judged(Topology(topology)).design
 
 
 def test_the_customers_san_is_used_although_its_snapshots_are_a_preview():

@@ -7,7 +7,7 @@ from math import ceil
 
 import pytest
 
-from tests.support.engine.equal_vms import plain_project, size
+from tests.support.engine.equal_vms import plain_project, size, size_every_topology
 from tests.support.engine.projects import make_project
 from tests.support.property_runs import EXAMPLES_OVERRIDE
 from wizard.model.inputs.standard import DESIGN_STANDARDS
@@ -64,7 +64,7 @@ def check_hardware(project, assessment):
 def test_the_recommendation_meets_its_standard_and_a_further_node_saves_too_little(seed):
     prices = []
     for standard in DESIGN_STANDARDS:
-        assessment = size(project := random_project(seed, standard=standard))
+        assessment = size_every_topology(project := random_project(seed, standard=standard))
         design = assessment.chosen
         saving = 0 if standard == "economy" else NODE_SAVING
         assert design.deviations == (), standard
@@ -73,7 +73,7 @@ def test_the_recommendation_meets_its_standard_and_a_further_node_saves_too_litt
             check_hardware(project, assessment)
         price = design.ranking_net
         nodes = design.configuration.clusters[0].nodes
-        one_more = size(random_project(seed, standard=standard, nodes_per_site=nodes + 1))
+        one_more = size_every_topology(random_project(seed, standard=standard, nodes_per_site=nodes + 1))
         others = [judged.design for judged in (*assessment.topologies, *one_more.topologies) if judged.design]
         within_standard = [other for other in others if not other.deviations]
         for other in within_standard:

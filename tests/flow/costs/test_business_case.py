@@ -46,7 +46,7 @@ EARLY = "Hardware bought early"
 def offer_with(hypervisor="vmware", hosts=(HOSTS,), terms=None, base=BASE, **costs):
     changes = {"existing.servers": hosts, "existing.hypervisor": hypervisor, "offer.costs": {"confirmed": True} | costs}
     project = with_answers(base, changes | (terms or {}))
-    return make_offer(project, SIZER.size(base, DAY), on=DAY)
+    return make_offer(project, SIZER.size(base, DAY, offered_only=True), on=DAY)
 
 
 def values(offer, *names):
@@ -266,7 +266,7 @@ def test_the_names_of_deleted_estimates_stay_empty():
 def test_each_feature_has_a_consistent_case(feature):
     project = project_with(feature)
     project = with_answers(project, {"offer.costs": {"renewal_net": 9000, "backup_net": 900, "today_watts": 900}})
-    offer = make_offer(project, SIZER.size(project, DAY), on=DAY)
+    offer = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
     costs = offer.costs
     assert [row.text for row in costs.rows] == [row.text for row in costs.today]
     assert abs(costs.case.staying[-1] - costs.case.moving[-1] - costs.case.saving) < Decimal("0.2")

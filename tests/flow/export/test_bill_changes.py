@@ -30,7 +30,7 @@ def rows(offer):
 
 def test_a_drive_added_by_hand_is_the_only_change_of_the_nodes():
     sent = send(project_with("topology pin"))
-    design = SIZER.size(sent, DAY).chosen
+    design = SIZER.size(sent, DAY, offered_only=True).chosen
     edited = HardwareEditor(sent, design, PinScope.of(design), SIZER, DAY).step("drives_per_node", 1).project
     offer = offer_of(with_answers(edited, {"backup.tape": True}))
     cluster = design.configuration.clusters[0]

@@ -42,7 +42,7 @@ def test_only_the_chosen_parts_are_copied(design, prices):
 @pytest.mark.parametrize("feature", FEATURES)
 def test_fixed_hardware_is_copied_unless_it_is_the_customers(feature):
     project = project_with(feature)
-    design = SIZER.size(project, DAY).chosen
+    design = SIZER.size(project, DAY, offered_only=True).chosen
     copy = copy_for_new_customer(send(with_answers(project, {"configuration": design.configuration})), ENGLISH)
     assert [trace for trace in TRACES if trace in project_text(copy)] == []
     offer = offer_of(copy)

@@ -57,7 +57,7 @@ def edit(project, name, /, **changes):
 
 
 def size(project):
-    return bundled_sizer().size(with_answer(project, "existing.servers", None), DAY)
+    return bundled_sizer().size(with_answer(project, "existing.servers", None), DAY, offered_only=True)
 
 
 def test_each_vm_and_the_choices_survive_saving(project, tmp_path):

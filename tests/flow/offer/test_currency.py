@@ -144,7 +144,9 @@ def test_a_project_without_amounts_or_without_their_currency_needs_no_rate() -> 
 @pytest.mark.slow
 def test_a_sent_revision_stays_in_euros_and_the_next_one_is_converted_once() -> None:
     def offer_with(sizer, project):
-        return make_offer(project, sizer.size(project, DAY), on=DAY, view="internal", size=sizer.size)
+        return make_offer(
+            project, sizer.size(project, DAY, offered_only=True), on=DAY, view="internal", size=sizer.size
+        )
 
     def delivery(offer):
         return offer.currency, next(line.net for line in offer.lines if str(line.text) == "Delivery")

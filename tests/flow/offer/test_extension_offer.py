@@ -28,7 +28,7 @@ SIZER = bundled_sizer()
 
 
 def build_offer_for(project, sizer=SIZER, **options):
-    return build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY, **options)
+    return build_full_offer(project, sizer.size(project, DAY, offered_only=True), sizer.size, on=DAY, **options)
 
 
 def chapter_anchors(offer):
@@ -84,7 +84,7 @@ def test_price_on_request_blocks_a_binding_offer_until_entered():
 
 
 def test_all_new_offer_includes_the_verdict_on_existing_servers():
-    assessment = SIZER.size(extension_project(), DAY)
+    assessment = SIZER.size(extension_project(), DAY, offered_only=True)
     offer = make_offer(extension_project(), assessment, on=DAY, topology=assessment.recommended)
     assert offer.total_net == assessment.best.design.price.total_net
     assert str(assessment.existing.because) in str(offer_document(offer, ENGLISH).blocks)

@@ -86,7 +86,10 @@ def test_a_cost_without_a_margin_and_an_old_kept_price_are_not_confirmed():
     project = deal_of(30).project
     for days, is_old in ((30, False), (31, True)):
         later = DAY + timedelta(days=days)
-        assert grid_rows(make_offer(project, sizer.size(project, later), on=later))[0].is_example == is_old
+        assert (
+            grid_rows(make_offer(project, sizer.size(project, later, offered_only=True), on=later))[0].is_example
+            == is_old
+        )
 
 
 def test_the_margin_of_a_row_is_what_its_discount_leaves():

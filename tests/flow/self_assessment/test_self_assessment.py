@@ -39,14 +39,14 @@ TWELVE = with_answers(
 
 
 def choices_for(project: Project) -> SelectableResult:
-    assessment = SIZER.size(project, DAY)
+    assessment = SIZER.size(project, DAY, offered_only=True)
     return assess_choices(project, assessment, make_offer(project, assessment, on=DAY), SIZER.size)
 
 
 def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
     for entry in (*selectable.result.choices, *selectable.result.concessions):
         project = selectable.projects[entry.key]
-        assert estimate_price(SIZER.size(project, DAY)) == entry.estimate, entry.key
+        assert estimate_price(SIZER.size(project, DAY, offered_only=True)) == entry.estimate, entry.key
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_the_choices_stay_the_same_whichever_is_selected() -> None:
 def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None:
     project = with_answers(TWELVE, {"budget.net": 25_000})
     selectable = choices_for(project)
-    assessment = SIZER.size(project, DAY)
+    assessment = SIZER.size(project, DAY, offered_only=True)
     result = selectable.result
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert "“Wait for the repair” is within your budget." in str(result.explanation)
@@ -128,7 +128,9 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
 
 @pytest.mark.slow
 def test_the_users_own_hardware_is_shown_as_it_is() -> None:
-    small = SIZER.size(with_answers(TWELVE, {"workload.groups.0.count": 2}), DAY).chosen.configuration
+    small = SIZER.size(
+        with_answers(TWELVE, {"workload.groups.0.count": 2}), DAY, offered_only=True
+    ).chosen.configuration
     selectable = choices_for(with_answers(TWELVE, {"configuration": small, "workload.groups.0.count": 30}))
     own, automatic = selectable.result.choices
     assert (own is selectable.result.selected, str(own.title)) == (True, "Your own design")
@@ -140,7 +142,7 @@ def test_the_users_own_hardware_is_shown_as_it_is() -> None:
 @pytest.mark.slow
 def test_a_sent_revision_is_the_selected_choice_at_its_sent_price() -> None:
     project = with_answers(TWELVE, {"offer.vendor": "Example Systems", "offer.discount_percent": 8})
-    offer = make_offer(project, SIZER.size(project, DAY), on=DAY)
+    offer = make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
     selectable = choices_for(freeze_revision(project, offer, ENGLISH))
     assert selectable.result.selected.estimate.total_net == offer.total_net
     assert len(selectable.result.choices) > 1
@@ -149,7 +151,7 @@ def test_a_sent_revision_is_the_selected_choice_at_its_sent_price() -> None:
 
 @pytest.mark.slow
 def test_a_binding_offer_gets_no_choice_that_it_cannot_price() -> None:
-    hardware = SIZER.size(TWELVE, DAY).chosen.configuration
+    hardware = SIZER.size(TWELVE, DAY, offered_only=True).chosen.configuration
     selectable = choices_for(with_answers(TWELVE, {"configuration": hardware, "offer.mode": "binding"}))
     check_selecting_gives_the_shown_price(selectable)
 
@@ -200,7 +202,7 @@ def test_consequences_state_whether_a_backup_survives_a_fire(safety: str, line: 
     for name, option in (("safety", safety), ("line", line)):
         question = next(candidate for candidate in load_questionnaire().questions if candidate.id == name)
         project = answer_question(project, question, question.option_by_id(option))
-    best = bundled_sizer().size(project, DAY).best
+    best = bundled_sizer().size(project, DAY, offered_only=True).best
     assert best is not None
     assert best.design is not None
     assert said in " ".join(map(str, describe_consequences(best.design)))

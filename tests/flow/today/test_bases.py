@@ -82,7 +82,9 @@ def test_typed_hosts_size_the_vms_of_their_own_site():
         "existing.servers": (hosts(25, 1, "Unknown").model_copy(update={"site": "Shop"}),),
     }
     project = with_basis(with_answers(Project(format="rackwright-project/1"), answers), ENGLISH, "measured")
-    needed = {one.site: one.design.compute.cores_needed for one in SIZER.size(project, DAY).chosen.clusters}
+    needed = {
+        one.site: one.design.compute.cores_needed for one in SIZER.size(project, DAY, offered_only=True).chosen.clusters
+    }
     assert needed == {"Works": 20, "Shop": 16}
 
 
@@ -122,7 +124,7 @@ def test_as_used_keeps_the_floors_and_carries_the_measured_load(seed):
         "preferences.standard": "economy",
         "preferences.cpu": rng.choice((None, "epyc-8534p")),
     }
-    design = SIZER.size(with_answers(project, pins), DAY).chosen
+    design = SIZER.size(with_answers(project, pins), DAY, offered_only=True).chosen
     (nodes,) = design.configuration.clusters[0].groups
     vcpus = sum(guest.vcpus for guest in guests)
     left = (nodes.count - 1) * nodes.cores
@@ -138,7 +140,7 @@ def test_as_used_keeps_the_floors_and_carries_the_measured_load(seed):
 @pytest.mark.slow
 def test_the_verdict_names_what_decides_it():
     def verdict(project):
-        existing = SIZER.size(project, DAY).existing
+        existing = SIZER.size(project, DAY, offered_only=True).existing
         return f"{words(existing.answer)}. {words(existing.because)}"
 
     assert "because 14 powered-off VMs count as running" in verdict(draft_project(example_estate()))
@@ -151,7 +153,7 @@ def test_the_verdict_names_what_decides_it():
 @pytest.mark.slow
 def test_today_stands_beside_the_design_and_the_exploration_prices_both_bases():
     project = example()
-    assessment = SIZER.size(project, DAY)
+    assessment = SIZER.size(project, DAY, offered_only=True)
     assert [words(row.today) for row in compare_with_today(project, assessment.chosen)] == [
         "4 × PowerEdge R740",
         "128 (2.8 vCPUs per core)",
@@ -159,9 +161,12 @@ def test_today_stands_beside_the_design_and_the_exploration_prices_both_bases():
         "11.51 TiB of data",
     ]
     project = with_answers(project, {"existing.servers": ()})
-    allocated, used = SIZER.explore(project, SIZER.size(project, DAY)).exploration.bases
+    allocated, used = SIZER.explore(project, SIZER.size(project, DAY, offered_only=True)).exploration.bases
     assert allocated.figures.total_net == assessment.chosen.price.total_net
-    assert used.figures.total_net == SIZER.size(with_basis(project, ENGLISH, "measured"), DAY).chosen.price.total_net
+    assert (
+        used.figures.total_net
+        == SIZER.size(with_basis(project, ENGLISH, "measured"), DAY, offered_only=True).chosen.price.total_net
+    )
     assert used.figures.total_net < allocated.figures.total_net
 
 

@@ -176,14 +176,14 @@ def test_each_way_includes_backup_and_a_cheaper_one_is_named(offsite):
     prices = [price_way(project, cluster, way, SIZER.size, DAY, with_costs=False) for way in cluster.ways]
     assert prices[0].total_net < prices[1].total_net < prices[2].total_net
     assert all(price.design.backup for price in prices)
-    [hint] = describe_cheaper_ways(project, SIZER.size(project, DAY), SIZER.size, DAY)
+    [hint] = describe_cheaper_ways(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
     assert "“Keep servers and array” would cost" in str(hint)
 
 
 @pytest.mark.slow
 def test_clusters_can_go_different_ways():
     project = with_way(planned(), Place(None, "DMZ"), "keep")
-    design = SIZER.size(project, DAY).chosen
+    design = SIZER.size(project, DAY, offered_only=True).chosen
     assert [one.key for one in design.clusters if one.design.keeps_servers] == ["HQ / DMZ"]
 
 
@@ -250,7 +250,7 @@ def test_a_gap_in_the_price_list_does_not_discard_the_kept_array():
     example_adapters = [SIZER.catalogue.parts[one.id] if one.ports.connector == "FC" else one for one in own.adapters]
     sizer = replace(SIZER, catalogue=own.model_copy(update={"adapters": tuple(example_adapters)}))
     project = with_answers(single(2021), {"existing.storage": (ExternalStorage(kind="fc", usable=40 * TIB),)})
-    assessment = sizer.size(project, DAY)
+    assessment = sizer.size(project, DAY, offered_only=True)
     assert (assessment.chosen.storage.existing, assessment.unpriced_kinds) == (True, ("adapters",))
 
 
@@ -309,4 +309,4 @@ def test_every_merged_cluster_is_named():
 )
 def test_the_verdict_is_one_sentence(year, count, sentence):
     project = single(year, count)
-    assert re.search(sentence, str(describe_today_verdict(project, SIZER.size(project, DAY), DAY)))
+    assert re.search(sentence, str(describe_today_verdict(project, SIZER.size(project, DAY, offered_only=True), DAY)))

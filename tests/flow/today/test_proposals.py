@@ -86,7 +86,7 @@ def test_owned_sql_licences_follow_the_edition_and_a_typed_number_stays(project)
 def test_a_price_effect_is_what_the_answer_then_changes(project):
     *_, prices = today_prices(project, SIZER.size, DAY, ENGLISH)
     before, stopped, licensed = (
-        SIZER.size(with_choices(project, ENGLISH, **choice), DAY).chosen
+        SIZER.size(with_choices(project, ENGLISH, **choice), DAY, offered_only=True).chosen
         for choice in ({}, {"powered_off": "disks-only"}, {"sql_server": "stated"})
     )
     assert prices.effects["powered_off"] == stopped.price.total_net - before.price.total_net < 0
@@ -96,7 +96,9 @@ def test_a_price_effect_is_what_the_answer_then_changes(project):
 @pytest.mark.slow
 def test_an_unanswered_proposal_is_an_obstacle_in_the_handover(project):
     def obstacles(project):
-        plan = build_handover_plan(make_offer(project, SIZER.size(project, DAY), on=DAY), {}, SIZER, named=project)
+        plan = build_handover_plan(
+            make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY), {}, SIZER, named=project
+        )
         return {guest.name: guest.obstacles for guest in plan.guests if guest.name in ("vcsa01", "old1")}
 
     assert obstacles(project) == {"vcsa01": ("open-appliances",), "old1": ("open-powered-off",)}

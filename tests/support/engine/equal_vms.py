@@ -1,7 +1,7 @@
 """Projects of equal VMs, sized with the bundled catalogue."""
 
 from tests.support.days import DAY
-from tests.support.engine.projects import make_project
+from tests.support.engine.projects import assess_offered, make_project
 from wizard.engine.assess import assess
 from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.rulebook import bundled_rulebook
@@ -21,7 +21,11 @@ def plain_project(count, *, vm=None, workload=None, existing=None, budget=None, 
 
 
 def size(project, catalogue=None):
-    return assess(project, catalogue or bundled_catalogue(), bundled_rulebook(), DAY)
+    return assess_offered(project, catalogue or bundled_catalogue(), bundled_rulebook(), DAY)
+
+
+def size_every_topology(project):
+    return assess(project, bundled_catalogue(), bundled_rulebook(), DAY)
 
 
 def missed(design):

@@ -3,11 +3,13 @@
 from dataclasses import replace
 
 from tests.support.days import DAY
+from wizard.engine.assess import ProjectSizing
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.grown_demand import project_demand
+from wizard.engine.search.ranking import design_net_total
 from wizard.engine.topologies.quorum import calculate_quorum
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
@@ -25,6 +27,11 @@ def make_project(**parts) -> Project:
         "backup": {"wanted": False},
     }
     return Project.model_validate({**defaults, **parts})
+
+
+def assess_offered(project, catalogue, rules, on):
+    """Return what the window shows first: no losing topologies and no saving hints, at a fraction of the work."""
+    return ProjectSizing(project, catalogue, rules, on, design_net_total, None).assess("offered")
 
 
 def group(**parts) -> dict:

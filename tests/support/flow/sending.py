@@ -13,7 +13,9 @@ TRAINING = {"id": "t", "text": "Training", "quantity": 2, "unit_net": 900}
 
 
 def offer_of(project, view="customer"):
-    return with_changes_since_revision(make_offer(project, SIZER.size(project, DAY), on=DAY, view=view), project)
+    return with_changes_since_revision(
+        make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view=view), project
+    )
 
 
 def send(project):

@@ -1,6 +1,7 @@
 """A project, its prices and a buyer’s workbook."""
 
 from datetime import date
+from functools import cache
 from pathlib import Path
 
 import xlsxwriter
@@ -13,7 +14,6 @@ from wizard.persistence.projects import read_project
 
 SIZER = bundled_sizer()
 PROJECT = read_project(Path("tests/data/deals/vmware-replacement.json"))
-OFFER = build_full_offer(PROJECT, SIZER.size(PROJECT, DAY), SIZER.size, on=DAY)
 ROWS = (
     ("1.1", "A", "Mindestens 3 Server für die Virtualisierung"),
     ("1.2", "A", "Der Ausfall eines Servers muss ohne Datenverlust überstanden werden (N+1)."),
@@ -23,6 +23,11 @@ ROWS = (
     ("1.6", "B", "Leistungsaufnahme höchstens 100 kW"),
     ("1.7", "I", "Bitte beachten Sie die Anlagen"),
 )
+
+
+@cache
+def full_offer():
+    return build_full_offer(PROJECT, SIZER.size(PROJECT, DAY, offered_only=True), SIZER.size, on=DAY)
 
 
 def write_buyer_workbook(path):
