@@ -97,3 +97,33 @@ def test_the_list_has_six_columns_and_folded_ones_still_take_pasted_values(open_
     _, typed, pasted = person.session.project.workload.groups
     assert (typed.name, typed.count, pasted.iops, pasted.software) == ("ERP", 3, 90, ("windows-server",))
     assert page.more_columns.summary.text() == "Specified: IOPS"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("last_keys", [["Return"], ["Tab", "Tab"], ["Tab", "Return"]], ids=" ".join)
+def test_rows_are_typed_one_after_the_other(open_window, last_keys):
+    person, page = open_project(open_window, StepId.WORKLOAD)
+    page.new_row.setFocus()
+    for *cells, disk in (("web", "10", "2", "8", "80"), ("Wiki", "2", "8", "64", "500")):
+        for cell in cells:
+            person.write(cell)
+            person.press("Tab")
+        person.write(disk)
+        for key in last_keys:
+            person.press(key)
+            person.wait()
+    typed = [(row.name, row.count, row.disk >> 30, row.software) for row in person.session.project.workload.groups[1:]]
+    assert typed == [("web", 10, 80, ()), ("Wiki", 2, 500, ())]
+
+
+@pytest.mark.slow
+def test_typing_below_a_table_without_an_empty_row_adds_one(open_window):
+    sites = [{"name": "Works", "role": "data"}, {"name": "Shop", "role": "branch"}]
+    person, page = open_project(open_window, StepId.SITES, sites=sites)
+    page.sites.view.setFocus()
+    page.sites.view.setCurrentIndex(page.sites.model.index(0, 0))
+    for name in ("Head office", "Kiosk", "Outlet"):
+        person.write(name)
+        person.press("Return")
+        person.wait()
+    assert [site.name for site in person.session.project.sites] == ["Head office", "Kiosk", "Outlet"]

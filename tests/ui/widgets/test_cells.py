@@ -154,6 +154,7 @@ def test_an_edited_row_stays_visible_despite_the_filter(guests: Person) -> None:
     press_enter()
     guests.rest()
     assert not table.view.isRowHidden(7)
+    click_cell(table.view, cell)
     type_keys("32")
     press_enter()
     assert vcpu_counts(guests) == [4, 2, 2, 2, 2, 2, 2, 32, 2, 2]

@@ -6,12 +6,14 @@ from typing import Final
 
 from PySide6.QtCore import QAbstractItemModel, QItemSelectionModel, QKeyCombination, QModelIndex, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent
-from PySide6.QtWidgets import QAbstractItemView
+from PySide6.QtWidgets import QAbstractItemDelegate, QAbstractItemView, QWidget
 
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.widgets.tables.table_view import TableView
 
 _FILL_DOWN_KEY: Final = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_D)
+_DOWN: Final = QAbstractItemView.CursorAction.MoveDown
+_NO_MODIFIER: Final = Qt.KeyboardModifier.NoModifier
 
 
 class SpreadsheetView(TableView):
@@ -36,10 +38,22 @@ class SpreadsheetView(TableView):
     def moveCursor(self, action: QAbstractItemView.CursorAction, modifiers: Qt.KeyboardModifier) -> QModelIndex:
         """Move the cursor, and report a move down from the last row."""
         index = super().moveCursor(action, modifiers)
-        is_down = action == QAbstractItemView.CursorAction.MoveDown and modifiers == Qt.KeyboardModifier.NoModifier
-        if is_down and index == self.currentIndex():
+        if action == _DOWN and modifiers == _NO_MODIFIER and index == self.currentIndex():
             self.left_at_bottom.emit()
         return index
+
+    def closeEditor(self, editor: QWidget, hint: QAbstractItemDelegate.EndEditHint) -> None:
+        """Go on to the next row after Enter, and after Tab in the last cell."""
+        hints = QAbstractItemDelegate.EndEditHint
+        is_last_cell = self.moveCursor(QAbstractItemView.CursorAction.MoveNext, _NO_MODIFIER) == self.currentIndex()
+        if hint is hints.SubmitModelCache or (hint is hints.EditNextItem and is_last_cell):
+            super().closeEditor(editor, hints.NoHint)
+            self._move_down()
+        else:
+            super().closeEditor(editor, hint)
+
+    def _move_down(self) -> None:
+        self.setCurrentIndex(self.moveCursor(_DOWN, _NO_MODIFIER))
 
     def setModel(self, model: QAbstractItemModel | None) -> None:
         """Set the model. The headers do not track the selection, which would query every cell of 10,000 rows."""
@@ -49,13 +63,15 @@ class SpreadsheetView(TableView):
                 header.setSelectionModel(QItemSelectionModel(model, header))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Handle paste, delete and fill down; pass other keys to the base class."""
+        """Handle paste, delete, fill down and Enter; pass other keys to the base class."""
         if event.matches(QKeySequence.StandardKey.Paste) and self._allow_paste:
             self.paste_requested.emit()
         elif event.key() == Qt.Key.Key_Delete:
             self.delete_requested.emit()
         elif event.keyCombination() == _FILL_DOWN_KEY:
             self.fill_down_requested.emit()
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and self.hasFocus():
+            self._move_down()
         else:
             super().keyPressEvent(event)
 

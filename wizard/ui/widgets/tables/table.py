@@ -90,6 +90,7 @@ class RowsTable(QWidget):
         view.copy_requested.connect(controller.copy_selection)
         view.fill_down_requested.connect(controller.fill_down)
         view.delete_requested.connect(self.delete_rows)
+        view.left_at_bottom.connect(self._focus_new_row)
         view.resized.connect(self.fit_first_column)
         view.horizontalHeader().sectionDoubleClicked.connect(self._on_header_double_clicked)
         controller.parsing_started.connect(self._on_parsing_started)
@@ -138,7 +139,11 @@ class RowsTable(QWidget):
         """Put a widget for new rows directly below the table, which is then shown even while it is empty."""
         self._last_row = widget
         self._grid_column.addWidget(widget)
-        self.view.left_at_bottom.connect(widget.setFocus)
+
+    def _focus_new_row(self) -> None:
+        target = self._last_row or self.add_button
+        if target.isEnabled():
+            target.setFocus(Qt.FocusReason.TabFocusReason)
 
     def show_only_columns(self, keys: Container[str] | None) -> None:
         """Fold all columns but these; None shows all that apply to the project."""
@@ -268,9 +273,13 @@ class RowsTable(QWidget):
             self.controller.paste(data.text(), read_copy_source(data))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Handle paste while a button has the focus, because an empty table shows only its buttons."""
+        """Paste while a button has the focus. Typing on Add starts a new row, so that no key is lost."""
+        is_typed = event.text().isprintable() and bool(event.text().strip())
         if self.allow_paste and event.matches(QKeySequence.StandardKey.Paste):
             self.paste_clipboard()
+        elif is_typed and self.add_button.hasFocus() and self.create_row() is not None:
+            self.add_row()
+            QApplication.sendEvent(self.focusWidget(), event)
         else:
             super().keyPressEvent(event)
 
