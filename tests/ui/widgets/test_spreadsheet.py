@@ -212,7 +212,7 @@ def test_totals_stay_visible_and_are_applied_once(open_window: OpenWindow) -> No
     person.go(StepId.WORKLOAD)
     guests = person.found(QLineEdit, "sum-guests")
     disk = person.found(QLineEdit, "sum-disk")
-    for line, text in ((guests, "14"), (disk, "2 TB")):
+    for line, text in ((guests, "14"), (disk, "2")):
         line.setFocus()
         person.write(text)
     for _ in range(2):

@@ -35,7 +35,9 @@ TOTALS_PATH: Final = "workload.totals"
 class TotalsEditor(QWidget):
     """Applies the totals while they are typed. Text that cannot be applied is kept as a draft."""
 
-    def __init__(self, session: Session, names: dict[str, Text] | None = None) -> None:
+    def __init__(
+        self, session: Session, names: dict[str, Text] | None = None, size_codec: FieldCodec = GUEST_SIZE_CODEC
+    ) -> None:
         super().__init__()
         self._session = session
         self._names = names or {
@@ -45,7 +47,7 @@ class TotalsEditor(QWidget):
             "disk": Text("Disk"),
         }
         integer_entry: FieldCodec = NumberCodec(whole=True)
-        self._entries = {key: GUEST_SIZE_CODEC if key in ("memory", "disk") else integer_entry for key in self._names}
+        self._entries = {key: size_codec if key in ("memory", "disk") else integer_entry for key in self._names}
         self._displayed: tuple[tuple[GuestGroup, ...], dict[str, InputDraft]] | None = None
         self.edits: dict[str, LineEdit] = {}
         grid = QGridLayout(self)

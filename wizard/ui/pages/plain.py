@@ -23,7 +23,7 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.text.parsers import MoneyCodec
+from wizard.ui.text.parsers import MoneyCodec, SizeCodec
 from wizard.ui.widgets.base import CARD_GAP, Card, create_button, create_label, set_checked_silently
 from wizard.ui.widgets.collapsible import unfold
 from wizard.ui.widgets.fields.budget import budget_accessor, budget_currency
@@ -73,7 +73,8 @@ class QuestionsPage(Page):
             "servers counts as 14."
         )
         card = Card(tr("How many servers do you run today?"), hint)
-        totals = TotalsEditor(self.session, {"guests": Text("Number of servers"), "disk": Text("Data in total")})
+        names = {"guests": Text("Number of servers"), "disk": Text("Data in total (TB)")}
+        totals = TotalsEditor(self.session, names, SizeCodec(binary=True, default_unit="TB"))
         self.register_refreshable(totals)
         card.add(totals)
         self.unknown_button = create_button(tr("I don’t know: assume a typical setup"), "link", name="usual-programs")
