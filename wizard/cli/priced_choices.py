@@ -9,7 +9,7 @@ from decimal import Decimal
 from wizard.flow.results.outcome import describe_misses
 from wizard.flow.results.verdict import UpgradeOption
 from wizard.flow.sizing import Sizer
-from wizard.model.results.change_pricing import ChangePricer
+from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.text import Text
 
 
@@ -19,7 +19,7 @@ class PricedChoices:
 
     ways_out: Sequence[Text] = ()
     cheaper_ways: Sequence[Text] = ()
-    topologies: Mapping[str, Decimal | None] = field(default_factory=dict)
+    topologies: Mapping[str, PricedChange] = field(default_factory=dict)
     upgrades: Sequence[tuple[UpgradeOption, Decimal | None]] = ()
 
 
@@ -43,6 +43,6 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
     from wizard.flow.scenarios.topology_prices import topology_prices
     from wizard.flow.today.upgrade_prices import price_upgrade_options
 
-    topologies = {change.key: change.total_net for change in topology_prices(pricer, sizer)}
+    topologies = {change.key: change for change in topology_prices(pricer, sizer)}
     upgrades = [(option, change.total_net) for option, change in price_upgrade_options(pricer)]
     return replace(choices, topologies=topologies, upgrades=upgrades)

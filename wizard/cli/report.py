@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from wizard.cli.priced_choices import PricedChoices
@@ -17,6 +15,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS, POOL_LABELS, ROLE_LABELS, VERDICT_LABELS, join_texts
 from wizard.model.results.assessment import Assessment, JudgedTopology
 from wizard.model.results.bill import DesignPrice
+from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment
 from wizard.model.results.findings import Finding
@@ -163,9 +162,7 @@ def _recommendation_lines(assessment: Assessment, language: Language) -> Iterato
 def _topology_lines(assessment: Assessment, choices: PricedChoices, language: Language) -> Iterator[str]:
     yield Text("All topologies:").render(language)
     for judged in assessment.topologies:
-        total = choices.topologies.get(judged.id)
-        priced = replace(judged, verdict=topology_verdict(judged, assessment, total))
-        yield f"  {_topology_line(priced, total, assessment.currency, language)}"
+        yield f"  {_topology_line(judged, choices.topologies.get(judged.id), assessment, language)}"
     yield ""
 
 
@@ -276,17 +273,21 @@ def finding_line(finding: Finding, language: Language) -> str:
     return f"{LEVEL_LABELS[finding.level].render(language)}: {finding.text.render(language)}"
 
 
-def _topology_line(judged: JudgedTopology, total_net: Decimal | None, currency: str, language: Language) -> str:
-    is_closest = judged.design is not None and judged.design.missed_requirements
-    verdict = (Text("closest match") if is_closest else VERDICT_LABELS[judged.verdict]).render(language)
+def _topology_line(
+    judged: JudgedTopology, priced: PricedChange | None, assessment: Assessment, language: Language
+) -> str:
+    verdict = VERDICT_LABELS[topology_verdict(judged, assessment, priced)]
+    if judged.design is not None and judged.design.missed_requirements:
+        verdict = Text("closest match")
+    cells = []
     if judged.design is None:
-        reasons = " ".join(reason.text.render(language) for reason in judged.reasons)
-        return f"{judged.id:<20} {verdict:<14} {reasons}"
-    total = "–" if total_net is None else f"{language.estimate(total_net)} {currency}"
-    line = "  ".join((f"{judged.id:<20} {verdict:<14} {total}", *_licence_lines(judged.design, language)))
-    if judged.rank != 1 and judged.ranking is not None:
-        return f"{line}  {judged.ranking.render(language)}"
-    return line
+        cells.append(" ".join(reason.text.render(language) for reason in judged.reasons))
+    if priced is not None and priced.design is not None and priced.total_net is not None:
+        cells.append(f"{language.estimate(priced.total_net)} {assessment.currency}")
+        cells.extend(_licence_lines(priced.design, language))
+    if priced is not None and priced.details is not None:
+        cells.append(priced.details.render(language))
+    return f"{judged.id:<20} {verdict.render(language):<14} {'  '.join(cells) or '–'}"
 
 
 def inventory_lines(inventory: Inventory, stored: StoredInventory, language: Language) -> Iterator[str]:

@@ -73,7 +73,6 @@ def with_side_answers(budgeted: BudgetedProposal, proposer: Proposer) -> Budgete
     if budgeted.cheapest is None:
         return BudgetedProposal(_with_relaxation_named(proposal, relaxation), relaxation)
     guests = _affordable_guests(budgeted.cheapest, proposer)
-    proposal = proposal._replace(recommendation=_describe_affordable(guests, proposal))
     return BudgetedProposal(proposal, replace(relaxation, affordable_guests=guests))
 
 
@@ -207,15 +206,6 @@ def _relaxation_of(offered: Design, lowered: LoweredRules, standard_design: Desi
         to_standard = tuple(rule for rule in to_standard if rule in missed)
     rules = tuple(rule for rule in STANDARD_RULES if rule in (*lowered.to_economy, *to_standard))
     return BudgetRelaxation(rules, standard_design, to_standard=to_standard, allows_data_loss=lowered.allows_data_loss)
-
-
-def _describe_affordable(guests: int, economy: Proposal) -> Text:
-    values = {"why": economy.recommendation, "n": guests, "all": economy.sized.demand.guests}
-    if not guests:
-        return Text("{why} The budget does not cover even the smallest design.", **values)
-    if economy.answers.ha:
-        return Text("{why} With HA, the budget covers about {n} of {all:VM|VMs}.", **values)
-    return Text("{why} The budget covers about {n} of {all:VM|VMs}.", **values)
 
 
 def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:

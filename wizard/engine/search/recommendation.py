@@ -8,8 +8,7 @@ from dataclasses import replace
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
-from wizard.model.inputs.standard import STANDARD_RULE_LABELS, STANDARD_RULES
-from wizard.model.labels.names import TOPOLOGY_LABELS, join_labels, join_texts
+from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.design import Design
@@ -73,7 +72,7 @@ def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple
             continue
         ranking: Text | None
         if topology.rank != 1:
-            ranking = _compare_with_first(design, first)
+            ranking = describe_drawback(design, first)
         elif topology is best:
             ranking = design.explanation
         else:
@@ -84,23 +83,16 @@ def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple
     return tuple(explained)
 
 
-def _compare_with_first(design: Design, first: Design) -> Text:
-    """Say why a design is not the first. No amount is stated: each view shows the offer's own totals beside it."""
-    if design.comparison_net >= first.comparison_net:
-        return Text("Costs more than the first choice.")
+def describe_drawback(design: Design, first: Design) -> Text | None:
+    """Name what a design lacks beside another. Nothing is said about its price, which stands beside it."""
     if design.recovery.shortfall is not None and first.recovery.shortfall is None:
-        return Text("Costs less, but not every VM can restart after a failure.")
-    if missed := unexplained_deviations(design) - unexplained_deviations(first):
-        labels = join_labels(STANDARD_RULE_LABELS, *(rule for rule in STANDARD_RULES if rule in missed))
-        return Text("Costs less, but is outside the design standard: {rules}.", rules=labels)
-    if design.ranking_net >= first.ranking_net and design.ups_net < first.ups_net:
-        return Text("Costs less, but not if the UPS is left out of the comparison.")
-    if design.ranking_net >= first.ranking_net and design.unbilled_needs:
-        return Text("Costs less, but more with {what}.", what=join_texts(design.unbilled_needs))
-    further = design.node_count - first.node_count
-    if further > 0:
-        return Text("Costs less, but has {n:more node|more nodes} to power and maintain.", n=further)
-    return Text("Costs less than the first choice.")  # prices were edited manually
+        return Text("Not every VM can restart after a failure.")
+    missed = unexplained_deviations(design) - unexplained_deviations(first)
+    if missed:
+        return next(deviation.text for deviation in design.deviations if deviation.rule in missed)
+    if design.unbilled_needs and not first.unbilled_needs:
+        return Text("Also needs {what}.", what=join_texts(design.unbilled_needs))
+    return None
 
 
 def explain_unused_storage(
@@ -113,20 +105,14 @@ def explain_unused_storage(
     if answers.pinned not in (None, Topology.FLEET):
         return Text("The specified topology does not use the existing storage.")
     designs = [topology.design for topology in judged if topology.design is not None]
-    if with_owned := [design for design in designs if design.uses_owned_storage]:
-        extra = min(design.comparison_net for design in with_owned) - best.design.comparison_net
-        if extra > 0 and not any(map(_reveals_purchase_price, with_owned)):
-            text = Text("The existing storage is not used: a design with it costs {amount:number} {currency} more.")
-            return text.filled(amount=round(extra), currency=best.design.price.currency)
+    totals = [design.price.total_net for design in designs if design.uses_owned_storage]
+    if totals and min(totals) > best.design.price.total_net:
+        return Text("The existing storage is not used: it does not make this design cheaper.")
     for warning in best.design.warnings:
         for cause in warning.causes:
             if cause.key == UNUSED_STORAGE_KEY:
                 return cause.text
     shared = next((other for other in judged if other.id is Topology.CLUSTER_SHARED and other.reasons), None)
     if shared is None or best.design.is_fleet:
-        return Text("The existing storage is not used: it does not make this design cheaper.")
+        return Text("The existing storage is not used.")
     return Text("The existing storage is not used. {why}", why=shared.reasons[0].text)
-
-
-def _reveals_purchase_price(design: Design) -> bool:
-    return any(line.at_cost for line in design.bill)

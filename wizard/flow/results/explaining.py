@@ -181,5 +181,5 @@ def _summary_sentence(assessment: Assessment, design: Design, figure: str) -> Te
     if figure == "nodes" and assessment.configured is not None:
         return describe_choice(assessment)
     if figure == "nodes" and assessment.offers_recommendation and assessment.best is not None:
-        return Text("The lowest-cost design that fits all VMs; candidates checked: {n}.", n=assessment.best.candidates)
+        return design.explanation
     return design.compute.placement_after_failure if figure == "cores" and not design.blockers else None

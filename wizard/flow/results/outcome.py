@@ -17,6 +17,7 @@ from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
     from wizard.model.results.assessment import Assessment
+    from wizard.model.results.change_pricing import PricedChange
     from wizard.model.results.design import Design
 
 
@@ -81,11 +82,14 @@ def describe_topology_size(design: Design) -> Text:
     return Text("{topology}, {n:node|nodes}", topology=label, n=design.node_count)
 
 
-def topology_verdict(judged: JudgedTopology, assessment: Assessment, total_net: Decimal | None) -> Verdict:
-    """Return a topology's verdict by the total that the offer has once it is chosen, if that is known."""
-    if judged.verdict is Verdict.EXCLUDED or total_net is None or assessment.budget_net is None:
+def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> Verdict:
+    """Return a topology's verdict by the offer that choosing it gives, if that is known."""
+    if judged.verdict is Verdict.EXCLUDED or priced is None:
         return judged.verdict
-    return Verdict.FITS if total_net <= assessment.budget_net else Verdict.OVER_BUDGET
+    if priced.design is None or priced.total_net is None:
+        return Verdict.EXCLUDED
+    is_over_budget = assessment.budget_net is not None and priced.total_net > assessment.budget_net
+    return Verdict.OVER_BUDGET if is_over_budget else Verdict.FITS
 
 
 def describe_budget_effect(assessment: Assessment) -> Text | None:

@@ -20,13 +20,13 @@ from wizard.flow.scenarios.site_choices import layout_change
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import STANDARD_RULE_LABELS
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_labels, join_texts
-from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import Scenario, ScenarioRunner, design_sizer
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
 
+NO_WAY: Final = Text("We found no design within this budget.")
 _MAX_WAYS: Final = 3
 _WAY_TITLES: Final = {
     "preferences": Text("Let the search choose the fixed parts"),
@@ -194,20 +194,11 @@ def describe_way(way: PricedChange, currency: str) -> Text:
     return text.filled(title=way.title, total=way.total_net, currency=currency, details=way.details)
 
 
-def describe_no_way(assessment: Assessment) -> Text:
-    """Say that nothing meets the budget, and how much of the workload it covers."""
-    relaxation = assessment.budget_relaxation
-    if relaxation is None or not relaxation.affordable_guests:
-        return Text("No change of the answers meets the budget.")
-    text = Text("No change of the answers meets the budget; it covers about {n} of {all:VM|VMs}.")
-    return text.filled(n=relaxation.affordable_guests, all=assessment.demand.guests)
-
-
 def describe_ways_out(pricer: ChangePricer) -> list[Text]:
     """Return a line for each way out, or why there is none."""
     assessment = pricer.assessment
     lines = [describe_way(way, assessment.currency) for way in find_ways_out(pricer)]
     design = feasible_design(assessment)
     if not lines and design is not None and not design.missed_requirements and budget_shortfall(assessment):
-        return [describe_no_way(assessment)]
+        return [NO_WAY]
     return lines

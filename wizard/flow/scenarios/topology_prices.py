@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 
+from wizard.engine.search.recommendation import describe_drawback
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.tabs import keeping_own_design
@@ -29,8 +31,12 @@ def topology_prices(pricer: ChangePricer, sizer: Sizer) -> Iterator[PricedChange
 
 
 def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> PricedChange:
-    """Return the total that the offer has once a topology is chosen."""
-    return pricer.price(topology_change(topology, pricer.assessment.chosen, sizer, pricer.on))
+    """Return the total that the offer has once a topology is chosen, with the drawback of that very design."""
+    offered = pricer.assessment.chosen
+    priced = pricer.price(topology_change(topology, offered, sizer, pricer.on))
+    if priced.design is None:
+        return replace(priced, details=priced.obstacle)
+    return replace(priced, details=describe_drawback(priced.design, offered or priced.design))
 
 
 def topology_change(topology: Topology, design: Design | None, sizer: Sizer, on: date) -> Change:

@@ -122,9 +122,6 @@ def _describe_budget_effect(assessment: Assessment) -> Text | None:
     relaxation = assessment.budget_relaxation
     if relaxation is None or assessment.configured is not None:
         return None
-    if relaxation.affordable_guests:
-        text = Text("With the same protection, the budget covers about {n} of your {all:server|servers}.")
-        return text.filled(n=relaxation.affordable_guests, all=assessment.demand.guests)
     if relaxation.allows_data_loss:
         return Text("You did not say how much work may be lost, so this choice is the one within your budget.")
     if not relaxation.rules:

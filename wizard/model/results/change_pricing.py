@@ -95,6 +95,15 @@ class PricedChange:
         return None if self.assessment is None else feasible_design(self.assessment)
 
     @property
+    def obstacle(self) -> Text | None:
+        """Why the change gives no design that can be offered, if that is so."""
+        if self.assessment is None:
+            return None if self.fault is None else self.fault.faults[0]
+        if self.assessment.chosen is None:
+            return self.assessment.recommendation
+        return next((blocker.text for blocker in self.assessment.chosen.blockers), None)
+
+    @property
     def total_net(self) -> Decimal | None:
         """The offer's total after the change, also if its design has a blocker."""
         return None if self.assessment is None else self.assessment.offer_total_net

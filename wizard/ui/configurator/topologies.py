@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from decimal import Decimal
+from functools import partial
 from typing import NamedTuple
 
 from PySide6.QtCore import Qt, Signal
@@ -17,6 +17,7 @@ from wizard.model.results.assessment import Assessment, JudgedTopology
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.values.judgement import Verdict
+from wizard.model.values.money import ZERO
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import (
@@ -67,9 +68,13 @@ class TopologyComparison(QWidget):
         if assessment is None:
             return
         for topology, row in self._rows.items():
-            total = prices[topology].total_net if topology in prices else None
-            row.price.setText("…" if total is None else format_amount(total, assessment))
-            _show_verdict(row.verdict, assessment.judged(topology), assessment, total)
+            priced = prices.get(topology)
+            row.price.setText("…")
+            if priced is not None:
+                can_be_built = priced.design is not None and priced.total_net is not None
+                row.price.setText(format_amount(priced.total_net or ZERO, assessment) if can_be_built else "")
+                row.reasons.setText(_describe_priced(priced, assessment))
+            _show_verdict(row.verdict, assessment.judged(topology), assessment, priced)
             row.reasons.setAccessibleName(f"{row.name}, {row.verdict.text()}, {row.price.text()}: {row.reasons.text()}")
 
     def refresh_in_steps(
@@ -89,16 +94,14 @@ class TopologyComparison(QWidget):
             for number, judged in enumerate(ranked):
                 if number:
                     self._grid.addWidget(create_separator(), 2 * number - 1, 0, 1, 3)
-                self._add_topology_row(2 * number, judged, assessment, formatter, is_offered=judged.id is offered)
+                self._add_topology_row(2 * number, judged, assessment, is_offered=judged.id is offered)
                 if number % _ROWS_PER_STEP == 0:
                     yield
             # The last rows added become visible in the next step.
             yield
         self._cache_key = key
 
-    def _add_topology_row(
-        self, row: int, judged: JudgedTopology, assessment: Assessment, formatter: Formatter, *, is_offered: bool
-    ) -> None:
+    def _add_topology_row(self, row: int, judged: JudgedTopology, assessment: Assessment, *, is_offered: bool) -> None:
         top = Qt.AlignmentFlag.AlignTop
         name_column = QVBoxLayout()
         name_column.setSpacing(0)
@@ -106,9 +109,7 @@ class TopologyComparison(QWidget):
         title_row.setSpacing(4)
         heading = create_label(localise(TOPOLOGY_LABELS[judged.id]), "label", wrap=True)
         title_row.addWidget(heading, 1)
-        glossary_button = GlossaryButton(
-            TOPOLOGY_LABELS[judged.id], judged.ranking, *(reason.text for reason in judged.reasons)
-        )
+        glossary_button = GlossaryButton(TOPOLOGY_LABELS[judged.id], *(reason.text for reason in judged.reasons))
         glossary_button.setAccessibleDescription(heading.text())
         title_row.addWidget(glossary_button, 0, top)
         name_column.addLayout(title_row)
@@ -117,7 +118,7 @@ class TopologyComparison(QWidget):
         name_column.addWidget(verdict_label)
         name_column.addStretch(1)
         self._grid.addLayout(name_column, row, 0)
-        reasons_label = create_label(_format_reasons(judged, formatter), "quiet", wrap=True)
+        reasons_label = create_label("\n".join(localise(reason.text) for reason in judged.reasons), "quiet", wrap=True)
         self._grid.addWidget(reasons_label, row, 1, top)
         # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
         reasons_label.setAccessibleName(f"{heading.text()}, {verdict_label.text()}: {reasons_label.text()}")
@@ -152,8 +153,8 @@ class TopologyComparison(QWidget):
             self.topology_chosen.emit(Topology(sender.property("topology")))
 
 
-def _show_verdict(label: QLabel, judged: JudgedTopology, assessment: Assessment, total: Decimal | None) -> None:
-    verdict = topology_verdict(judged, assessment, total)
+def _show_verdict(label: QLabel, judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> None:
+    verdict = topology_verdict(judged, assessment, priced)
     text = localise(VERDICT_LABELS[verdict])
     if judged.design is not None and judged.design.missed_requirements:
         text = tr("closest match")
@@ -163,11 +164,9 @@ def _show_verdict(label: QLabel, judged: JudgedTopology, assessment: Assessment,
     set_style_property(label, "level", _VERDICT_LEVELS[verdict])
 
 
-def _format_reasons(judged: JudgedTopology, formatter: Formatter) -> str:
-    if judged.design is None:
-        return "\n".join(localise(reason.text) for reason in judged.reasons)
-    lines = [
-        localise(text) for text in (judged.ranking, separate_licence_note(judged.design, formatter.estimate)) if text
-    ]
-    lines += [localise(reason.text) for reason in judged.reasons]
-    return "\n".join(lines)
+def _describe_priced(priced: PricedChange, assessment: Assessment) -> str:
+    texts = [priced.details]
+    if priced.design is not None:
+        texts.append(separate_licence_note(priced.design, partial(format_amount, assessment=assessment)))
+        texts.extend(priced.design.missed_requirements)
+    return "\n".join(localise(text) for text in texts if text is not None)

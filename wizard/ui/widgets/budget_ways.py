@@ -9,11 +9,10 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
 from wizard.flow.results.outcome import budget_shortfall, describe_budget_effect
-from wizard.flow.scenarios.budget_ways import describe_no_way, ways_to_budget
+from wizard.flow.scenarios.budget_ways import NO_WAY, ways_to_budget
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.money import ZERO
-from wizard.model.values.text import Text
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -25,7 +24,6 @@ from wizard.ui.widgets.results.price import format_amount
 class _Ways(NamedTuple):
     found: tuple[PricedChange, ...] = ()
     is_complete: bool = False
-    no_way: Text | None = None
 
 
 class BudgetWays(QWidget):
@@ -81,7 +79,7 @@ class BudgetWays(QWidget):
         if not ways.is_complete:
             self.status.setText(tr("Looking for ways to meet the budget …"))
         elif not ways.found:
-            self.status.setText(localise(ways.no_way))
+            self.status.setText(localise(NO_WAY))
         self.status.setVisible(not (ways.is_complete and ways.found))
         if ways.found != self._shown:
             self._list_ways(ways.found, assessment)
@@ -114,7 +112,4 @@ def _price_ways(pricer: ChangePricer) -> Iterator[_Ways]:
     for way in ways_to_budget(pricer):
         found = (*found, way)
         yield _Ways(found)
-    no_way = None
-    if not found and budget_shortfall(pricer.assessment) is not None:
-        no_way = describe_no_way(pricer.completed().assessment)
-    yield _Ways(found, is_complete=True, no_way=no_way)
+    yield _Ways(found, is_complete=True)
