@@ -20,7 +20,7 @@ from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.today.hardware_ways import reusable_clusters
 from wizard.flow.today.upgrade_prices import price_upgrade_options
 from wizard.flow.today.way_prices import price_way
-from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.results.change_pricing import ChangePricer
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
@@ -52,6 +52,14 @@ def test_removable_disks_in_a_file_raise_the_price_and_keep_the_restore_time(vms
     with_disks = deal_of(vms, "off-site", backup__removable=True)
     assert with_disks.total > without.total
     assert with_disks.design.backup.restore_all_minutes <= without.design.backup.restore_all_minutes
+
+
+@pytest.mark.parametrize("vms", [45, *(pytest.param(vms, marks=pytest.mark.slow) for vms in (8, 100))])
+def test_a_tick_only_stores_its_answer(vms):
+    deal = deal_of(vms)
+    ticks = {change.key: change.project for change in price_row(OFFLINE_ROW, deal.pricer)}
+    for medium in ("removable", "tape"):
+        assert ticks[f"offline-{medium}"] == with_answers(deal.project, {f"backup.{medium}": True})
 
 
 @pytest.mark.slow

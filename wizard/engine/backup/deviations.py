@@ -10,7 +10,6 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits
 from wizard.engine.storage.bays_and_boot_drives import missed_drive_sizes
 from wizard.model.inputs.standard import StandardRule
-from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.configuration import BackupConfiguration, Configuration
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.backup import BackupDesign
@@ -40,10 +39,8 @@ def _missed_server_limits(
     offsite = backup.offsite_servers
     cache = backup.object_store.cache_bytes if backup.object_store else 0
     room = backup.usable_bytes - cache
-    removable = hardware.removable[0].part if hardware.removable else None
-    reserved = backup.removable.per_set if backup.removable else 0
     yield from _missed_headroom(stored, room, limits)
-    yield from _missed_bays(hardware.servers, limits, removable, reserved)
+    yield from _missed_bays(hardware.servers, limits)
     if offsite is not None and hardware.offsite is not None:
         for rule, text in (
             *_missed_headroom(offsite.stored_bytes, offsite.usable_bytes, limits),
@@ -61,16 +58,13 @@ def _missed_headroom(stored: int, room: int, limits: Limits) -> Iterator[tuple[S
         yield "capacity", text.filled(room=room, stored=stored, least=least)
 
 
-def _missed_bays(
-    servers: NodeGroup, limits: Limits, removable: Drive | None = None, reserved: int = 0
-) -> Iterator[tuple[StandardRule, Text]]:
-    """Check drive size and free bays; ``reserved`` bays take a set of ``removable`` disks."""
+def _missed_bays(servers: NodeGroup, limits: Limits) -> Iterator[tuple[StandardRule, Text]]:
+    """Check drive size and free bays. Removable disks may use the free bays."""
     for text in missed_drive_sizes(servers, limits):
         yield "bays", Text("Backup: {text}", text=text)
     drive = servers.pools[0].drives[-1].part
     if limits.free_bays and servers.chassis is not None:
-        taken = reserved if removable is not None and removable.form == drive.form else 0
-        free = max(0, free_bays(servers.chassis.part, servers, drive, taken + limits.free_bays) - taken)
+        free = free_bays(servers.chassis.part, servers, drive, limits.free_bays)
         if free < limits.free_bays:
             text = Text("A backup server has {n:free bay|free bays}; the standard asks for {least}.")
             yield "bays", text.filled(n=free, least=limits.free_bays)

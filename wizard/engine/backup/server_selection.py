@@ -265,7 +265,7 @@ class _PoolsOfDrive:
         """Yield the datastores that fit a platform and cost less than ``max_cents``."""
         drive = self._drive
         context = self._context
-        reserved = self._need.media.occupied_bays(drive) + self._need.limits.free_bays
+        reserved = max(self._need.media.occupied_bays(drive), self._need.limits.free_bays)
         bays = variant.bays_for(drive) - reserved
         if self.min_cents >= max_cents or self.min_drives > bays:
             return

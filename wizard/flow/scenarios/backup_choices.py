@@ -9,7 +9,8 @@ from typing import Final, Literal
 
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY
 from wizard.engine.hardware_changes.additions import with_requested_backup
-from wizard.flow.scenarios.purchases import Purchase, price_purchase, replaces_hardware
+from wizard.flow.project.stored_hardware import relaxed_rules
+from wizard.flow.scenarios.purchases import Purchase, price_purchase
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.pins import BACKUP_PINS
 from wizard.model.inputs.project import Backup, Project
@@ -43,24 +44,9 @@ def _is_complete(_before: Design, after: Design) -> bool:
 
 
 def _keeps_cluster(before: Design, after: Design) -> bool:
-    return _is_complete(before, after) and _nodes(before) == _nodes(after)
-
-
-def _only_adds(before: Design, after: Design) -> bool:
-    """Return whether a design has the same nodes as before, and no smaller or slower datastore."""
-    if not _keeps_cluster(before, after):
-        return False
-    old = before.backup
-    new = after.backup
-    if old is None or new is None:
-        return True
-    is_as_large = new.usable_bytes * new.side_by_side >= old.usable_bytes * old.side_by_side
-    return is_as_large and new.restore_all_minutes <= old.restore_all_minutes and not replaces_hardware(before, after)
-
-
-def _only_removes(before: Design, after: Design) -> bool:
-    """Return whether a design has no server, processor, memory or drive that it did not have before."""
-    return _is_complete(before, after) and not replaces_hardware(after, before)
+    """Return whether a copy leaves the rest alone. A budget would otherwise pay for it with a weaker cluster."""
+    is_same_class = relaxed_rules(before) == relaxed_rules(after)
+    return _is_complete(before, after) and is_same_class and _nodes(before) == _nodes(after)
 
 
 def _nodes(design: Design) -> list[object]:
@@ -111,11 +97,11 @@ def _target(target: str) -> Purchase:
 
 
 def _copy(key: str, title: Text, effect: Text, answers: Callable[[Project, Design], AnswerChanges | None]) -> Purchase:
-    return Purchase(key, title, effect, answers, with_requested_backup, _only_adds)
+    return Purchase(key, title, effect, answers, with_requested_backup, _keeps_cluster)
 
 
 def _removal(item: BackupItem, title: Text, answers: AnswerChanges) -> Purchase:
-    accepts = _is_complete if item == "backup" else _only_removes
+    accepts = _is_complete if item == "backup" else _keeps_cluster
     return Purchase(f"no-{item}", title, title, lambda *_: answers, with_requested_backup, accepts)
 
 
