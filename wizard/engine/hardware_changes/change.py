@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any, NamedTuple, TypeVar
 
 from pydantic import ValidationError
@@ -13,7 +14,13 @@ from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.hardware_changes.gpus import set_gpu
 from wizard.engine.hardware_changes.network import has_new_network, set_network
 from wizard.engine.hardware_changes.quoted_nodes import is_quoted
-from wizard.engine.hardware_changes.topology import set_node_count, set_topology
+from wizard.engine.hardware_changes.topology import (
+    ChosenValues,
+    searched_cluster,
+    set_node_count,
+    set_topology,
+    with_searched_cluster,
+)
 from wizard.engine.requirements.context import Context
 from wizard.engine.violations.cluster import hardware_violations
 from wizard.model.inputs.pins import BACKUP_PINS, PORT_PINS
@@ -26,6 +33,19 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 _PartT = TypeVar("_PartT", bound=Part)
+_AMOUNTS = ("nodes_per_site", "memory_per_node", "drives_per_node")
+_CAUSES_FIRST = (
+    "nodes_per_site",
+    "memory_per_node",
+    "drive",
+    "drives_per_node",
+    "gpu",
+    "cpu",
+    "sockets",
+    *PORT_PINS,
+    "platform",
+)
+"""The values that a user can set; a change of one may bring changes of the later ones."""
 
 
 class ChangedHardware(NamedTuple):
@@ -167,11 +187,34 @@ def changed_cluster(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
     return changed
 
 
+def values_set_by_hand(edit: ClusterEdit) -> ChosenValues:
+    """Return the values of a cluster that are not the search's, without those that only followed from another.
+
+    No file records which row was changed. So the differences are applied to the search's cluster one by one.
+    """
+    automatic = searched_cluster(edit, edit.cluster.topology, {})
+    if automatic is None or is_quoted(edit.nodes):
+        return ChosenValues({pin: edit.values[pin] for pin in _CAUSES_FIRST if pin in edit.values})
+    replayed = with_searched_cluster(edit, automatic)
+    raised = frozenset(pin for pin in _AMOUNTS if edit.values.get(pin, 0) > replayed.values.get(pin, 0))
+    chosen = {}
+    for pin in _CAUSES_FIRST:
+        value = edit.values.get(pin)
+        if value in (None, replayed.values.get(pin)):
+            continue
+        chosen[pin] = value
+        with suppress(InputFault):
+            replayed = changed_cluster(replayed, pin, value)
+    return ChosenValues(chosen, raised)
+
+
 def _dispatch(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
     context = edit.context
     cpus = edit.nodes.cpus
     if pin in PORT_PINS:
         return set_network(edit, pin, _part(value, Part, context).id if pin == "switch" else value)
+    if pin == "topology":
+        return set_topology(edit, value, values_set_by_hand(edit))
     if pin == "platform":
         return machines.set_platform(edit, _part(value, Platform, context))
     if pin == "gpu":
@@ -187,7 +230,6 @@ def _dispatch(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
 
 
 _SETTERS: Mapping[str, Callable[[ClusterEdit, Any], ClusterEdit]] = {
-    "topology": set_topology,
     "nodes_per_site": set_node_count,
     "vendor": machines.set_vendor,
     "memory_per_node": machines.set_memory,

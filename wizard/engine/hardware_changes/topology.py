@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from typing import Any, NamedTuple
 
 from wizard.engine.bill_edits.nodes import topology_for, with_node_counts, with_third_vote
 from wizard.engine.bill_edits.wiring import connect_cluster
@@ -14,6 +15,7 @@ from wizard.engine.hardware_changes.machines import first_fault, fit_nodes, is_b
 from wizard.engine.hardware_changes.network import has_new_network, rewired, with_backup_ports
 from wizard.engine.hardware_changes.quoted_nodes import is_quoted, with_quoted_nodes
 from wizard.engine.hardware_changes.switches import switched_networks, with_planned_switches
+from wizard.engine.part_search.pin_validation import PART_PINS
 from wizard.engine.search.closest_cluster import closest_cluster
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY, erasure
@@ -28,8 +30,13 @@ from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
-_KEPT_FIRST = ("platform", "cpu", "sockets", "memory_per_node", "gpu", "drive", "drives_per_node", *PORT_PINS)
-"""What another topology keeps of the nodes, the most important first."""
+
+class ChosenValues(NamedTuple):
+    """The values of a cluster that the user set, by the name of their pin."""
+
+    values: dict[str, Any]
+    raised: frozenset[str] = frozenset()
+    """The amounts among them that are larger than the search's."""
 
 
 def set_node_count(edit: ClusterEdit, per_site: int) -> ClusterEdit:
@@ -225,40 +232,39 @@ def _not_possible(topology: Topology) -> Text:
     return Text("{topology} is not possible at this site.", topology=TOPOLOGY_LABELS[topology])
 
 
-def set_topology(edit: ClusterEdit, topology: Topology) -> ClusterEdit:
-    """Return the cluster in another topology, with as much of its nodes as still suffices there."""
+def set_topology(edit: ClusterEdit, topology: Topology, chosen: ChosenValues) -> ClusterEdit:
+    """Return the search's cluster of another topology, with those of the chosen values that still suffice there."""
     if topology not in edit.request.topologies:
         raise InputFault(_not_possible(topology))
     reason = Text("needed for {asked}", asked=TOPOLOGY_LABELS[topology])
     if is_quoted(edit.nodes):
         changed = with_quoted_nodes(edit, edit.nodes.changed(count=edit.cluster.nodes), topology)
         return replace(changed, required=dict.fromkeys(NODE_PINS, reason))
-    wanted = _values_to_keep(edit, topology)
-    found = searched_cluster(edit, topology, wanted)
-    if found is None and (found := searched_cluster(edit, topology, {})) is not None:
-        kept: dict[str, object] = {}
-        for pin, value in wanted.items():
-            if (closer := searched_cluster(edit, topology, {**kept, pin: value})) is not None:
-                found = closer
-                kept[pin] = value
-    changed = with_searched_cluster(edit, found or _closest(edit, topology, wanted))
+    wanted = _values_that_apply(edit, topology, chosen.values)
+    found = searched_cluster(edit, topology, {})
+    if found is None:
+        changed = with_searched_cluster(edit, _closest(edit, topology, wanted))
+        return replace(changed, required=dict.fromkeys(NODE_PINS, reason))
+    changed = with_searched_cluster(edit, found)
+    kept: dict[str, object] = {}
+    for pin, value in wanted.items():
+        # Whoever adds memory, drives or nodes does not ask for less of them in a topology that needs more.
+        if pin in chosen.raised and changed.values.get(pin, 0) >= value:
+            continue
+        if (closer := searched_cluster(edit, topology, {**kept, pin: value})) is not None:
+            changed = with_searched_cluster(edit, closer)
+            kept[pin] = value
     return replace(changed, required=dict.fromkeys(NODE_PINS, reason))
 
 
-def _values_to_keep(edit: ClusterEdit, topology: Topology) -> dict[str, object]:
-    """Return the nodes' values that apply to a topology, with the nearest node count that it allows."""
-    kind = SPEC_BY_TOPOLOGY[topology]
+def _values_that_apply(edit: ClusterEdit, topology: Topology, chosen: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values without the parts that are not on sale, and without drives if an array has them."""
     context = edit.context
-    values = edit.values
-    counts = sorted(kind.nodes_per_site(context), key=lambda count: abs(count - values["nodes_per_site"]))
-    storage = kind.build_shape(context, topology, 2).storage
-    dropped = {
-        pin for pin in ("platform", "cpu", "gpu", "drive", "switch") if values.get(pin) not in context.catalogue.parts
-    }
+    storage = SPEC_BY_TOPOLOGY[topology].build_shape(context, topology, 2).storage
+    dropped = {pin for pin in PART_PINS if chosen.get(pin) not in context.catalogue.parts}
     if StorageKind.EXTERNAL in (storage, edit.resolved.shape.storage):
         dropped |= {"drive", "drives_per_node"}
-    kept = {pin: values[pin] for pin in _KEPT_FIRST if pin in values and pin not in dropped}
-    return {"nodes_per_site": counts[0], **kept} if counts else kept
+    return {pin: value for pin, value in chosen.items() if pin not in dropped}
 
 
 def with_searched_cluster(edit: ClusterEdit, found: ClusterConfiguration) -> ClusterEdit:

@@ -68,14 +68,12 @@ def saving_hints(pricer: ChangePricer, rules: Rulebook) -> Iterator[PricedChange
 
 def _saves_enough(change: PricedChange, before: Design, rules: Rulebook) -> bool:
     design = change.design
-    if design is None or change.difference_net is None or change.reveals_cost:
+    if design is None or change.reveals_cost:
         return False
     newly_missed = unexplained_deviations(design) - unexplained_deviations(before)
     if newly_missed:
         return False
-    share = rules("ceph.erasure.saving" if change.key == ERASURE_KEY else "choice.decisive_share")
-    saving = Fraction(-change.difference_net)
-    return saving > 0 and saving >= share * Fraction(change.total_before or 0)
+    return change.saves(rules("ceph.erasure.saving" if change.key == ERASURE_KEY else "choice.decisive_share"))
 
 
 def _availability_changes(project: Project, answers: Answers, rules: Rulebook) -> Iterator[Change]:

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from fractions import Fraction
 from itertools import chain, islice
 from typing import Final
 
 from wizard.engine.bill_edits.quantity import with_backup
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, unwanted_items, without_items
 from wizard.engine.evaluation.omissions import IDLE_SERVERS_KEY
-from wizard.engine.hardware_changes.change import changeable_pins
+from wizard.engine.hardware_changes.change import changeable_pins, values_set_by_hand
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.fixes import find_fixes, find_other_topologies
 from wizard.engine.hardware_changes.topology import searched_cluster, with_searched_cluster
@@ -19,10 +18,8 @@ from wizard.engine.requirements.cluster_requests import requests_of
 from wizard.engine.requirements.context import Context
 from wizard.flow.configurator.keeping import with_hardware
 from wizard.flow.configurator.pin_scope import PinScope
-from wizard.flow.configurator.rows import design_values
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
 from wizard.model.inputs.design_parts import DesignPart, cluster_parts
-from wizard.model.inputs.pins import SIZE_PINS
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import LoweredRules
 from wizard.model.labels.names import PART_LABELS, join_texts
@@ -45,8 +42,6 @@ class OwnDesign:
     recommended: Design | None
     scope: PinScope
     context: Context
-    required: Container[str] = ()
-    """The values that the last change had to change as well."""
 
     @property
     def project(self) -> Project:
@@ -91,7 +86,7 @@ class OwnDesign:
             if not parts:
                 continue
             names = join_texts(dict.fromkeys(PART_LABELS[part.kind] for part in parts))
-            title = Text("Release: {parts}", parts=names)
+            title = Text("Reset: {parts}", parts=names)
             details = Text("An alternative: the search chooses these parts again.")
             change = Change.to(release_parts(self.project, parts), "release", title, details)
             yield from self._priced(change, self.design.blockers[:1])
@@ -121,15 +116,12 @@ class OwnDesign:
         """Return the search's cluster with the values that the user changed, if it costs clearly less."""
         own = self.design.configuration
         scope = self.scope
-        if not own.clusters or self.recommended is None or self.design.blockers or self.design.unedited:
+        if not own.clusters or self.design.blockers or self.design.unedited:
             return None
         if "topology" not in changeable_pins(own, scope.index_in(own)):
             return None
         edit = ClusterEdit.of(own, scope.index_in(own), self.context)
-        usual = design_values(self.recommended, scope)
-        chosen = {pin: edit.values[pin] for pin in SIZE_PINS if edit.values.get(pin) not in (None, usual.get(pin))}
-        # Values that only followed from a change are no choice of the user's.
-        chosen = {pin: value for pin, value in chosen.items() if pin not in self.required}
+        chosen = values_set_by_hand(edit).values
         if not chosen or (found := searched_cluster(edit, edit.cluster.topology, _with_totals(chosen, edit))) is None:
             return None
         other = with_searched_cluster(edit, found)
@@ -142,10 +134,7 @@ class OwnDesign:
         )
         details = Text("An alternative with your changes costs less: {parts}.", parts=join_texts(differences))
         priced = self.pricer.price(Change.to(project, "cheaper", Text("Use this"), details))
-        if priced.design is None or priced.difference_net is None:
-            return None
-        least_saving = self.context.rules("choice.suggestion_saving") * Fraction(priced.total_before or 0)
-        return priced if Fraction(-priced.difference_net) > least_saving else None
+        return priced if priced.saves(self.context.rules("choice.suggestion_saving")) else None
 
 
 def _with_totals(chosen: dict[str, object], edit: ClusterEdit) -> dict[str, object]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain
@@ -42,13 +42,9 @@ def further_prices(
     pricer: ChangePricer,
     sizer: Callable[[], Sizer],
     scope: PinScope = WHOLE_PROJECT,
-    required: Container[str] = (),
     language: Language = ENGLISH,
 ) -> Iterator[FurtherPrices]:
-    """Yield ever more prices, the most urgent first. Invalid variants are left out.
-
-    ``required`` names the values that only followed from the last change.
-    """
+    """Yield ever more prices, the most urgent first. Invalid variants are left out."""
     project = pricer.project
     design = pricer.assessment.chosen
     prices = FurtherPrices()
@@ -70,14 +66,14 @@ def further_prices(
     yield (prices := replace(prices, hints=tuple(saving_hints(pricer, project_rules(project)))))
     if own is not None and project.has_fixed_servers:
         with suppress(InputFault):
-            yield replace(prices, suggestion=replace(own, required=required).cheaper_design())
+            yield replace(prices, suggestion=own.cheaper_design())
 
 
 def _own_design(pricer: ChangePricer, load_sizer: Callable[[], Sizer], scope: PinScope) -> OwnDesign | None:
     """Return the user's design beside the recommended one, if the project has one."""
     project = pricer.project
     design = pricer.assessment.chosen
-    if design is None or not is_own_design(project, pricer.assessment):
+    if design is None or not (is_own_design(project) or pricer.assessment.configured):
         return None
     automatic = pricer.price(Change("automatic", Text("Our recommendation"), with_automatic_design))
     recommended = automatic.assessment.chosen if automatic.assessment else None
@@ -92,4 +88,6 @@ def _remedies(pricer: ChangePricer) -> Iterator[PricedChange]:
         return
     rules = [rule for rule in REMEDY_RULES if not rule.is_chosen_on_availability(design)]
     for trial in find_remedies(pricer.project, solution, pricer.size, pricer.on, rules):
-        yield replace(trial.change, key=trial.remedy.key, total_before=pricer.assessment.offer_total_net)
+        yield replace(
+            trial.change, key=trial.remedy.key, total_before=pricer.assessment.offer_total_net, basis=pricer.assessment
+        )

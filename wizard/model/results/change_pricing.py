@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
+from fractions import Fraction
 from functools import partial
 from typing import Any, Protocol
 
@@ -88,6 +89,8 @@ class PricedChange:
     total_before: Decimal | None = None
     mends: tuple[Finding, ...] = ()
     """The findings beside which it is offered."""
+    basis: Assessment | None = field(default=None, compare=False, repr=False)
+    """The assessment of the project that was changed. For any other project, the change would undo edits."""
 
     @property
     def design(self) -> Design | None:
@@ -114,6 +117,12 @@ class PricedChange:
         if self.total_net is None or self.total_before is None:
             return None
         return self.total_net - self.total_before
+
+    def saves(self, share: Fraction) -> bool:
+        """Return whether the change gives a design, and lowers the total by at least a share."""
+        if self.design is None or self.difference_net is None or self.difference_net >= 0:
+            return False
+        return Fraction(-self.difference_net) >= share * Fraction(self.total_before or 0)
 
     @property
     def reveals_cost(self) -> bool:
@@ -143,7 +152,7 @@ class ChangePricer:
     def price(self, change: Change) -> PricedChange:
         """Return the changed project with its design, its total, and the difference from today's total."""
         priced = price_change(self.project, change, self._size)
-        return replace(priced, total_before=self.assessment.offer_total_net)
+        return replace(priced, total_before=self.assessment.offer_total_net, basis=self.assessment)
 
     def completed(self) -> ChangePricer:
         """Return the pricer whose assessment also has the topologies that lose and the other side answers."""
