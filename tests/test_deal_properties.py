@@ -35,8 +35,10 @@ def typed_project(dice):
     return with_answers(project, dice.choice(ANSWERS))
 
 
-def keep_somehow(deal, dice):
-    action = dice.choice(["price", "send", "fit"])
+def keep_somehow(deal, dice, actions=("price", "send", "fit")):
+    action = dice.choice(actions)
+    if action == "markup":
+        return deal.terms(markup_percent=Decimal(12))
     if action == "price":
         return deal.type_server_price(20_000)
     if action == "send":
@@ -66,7 +68,7 @@ def test_storing_a_design_as_kept_changes_nothing(seed):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_after_a_change_of_the_vms_automatic_servers_are_those_of_a_fresh_project(seed):
     dice = random.Random(200 + seed)
-    deal = keep_somehow(Deal(typed_project(dice)), dice)
+    deal = keep_somehow(Deal(typed_project(dice)), dice, ("markup", "send", "fit"))  # a priced server keeps its model
     count = deal.project.workload.groups[1].count
     deal.answer({"workload.groups.1.count": dice.choice([count // 2, count + 1, 3 * count])})
     stored = dict.fromkeys(("kept_for", "automatic", "configuration", "revisions"))

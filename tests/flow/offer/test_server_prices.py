@@ -113,12 +113,49 @@ def test_a_kept_price_holds_for_the_same_build_and_changes_no_design():
     assert small.use_prices(sizer).total == total
 
 
-def test_a_price_that_no_longer_applies_is_named():
-    deal = deal_of(60)
-    enter(deal, "unit_net", 30_000)
-    deal.answer({"workload.groups.0.count": 4})
-    assert not nodes(deal).line.is_whole_server
-    assert any("your price for the earlier one is not used" in str(remark.text) for remark in deal.offer.remarks)
+def model_of(deal):
+    return deal.hardware.clusters[0].groups[0].chassis_id
+
+
+@pytest.mark.parametrize(("before", "after"), [(28, 34), (45, 10)])
+def test_a_priced_server_keeps_its_model_and_a_cheaper_one_is_offered(before, after):
+    deal = deal_of(before).type_server_price(30_000)
+    priced = model_of(deal)
+    deal.answer({"workload.groups.0.count": after})
+    assert model_of(deal) == priced != model_of(deal_of(after))
+    assert nodes(deal).line.is_whole_server
+    assert not deal.design.blockers
+    redesign = deal.redesign()
+    assert str(redesign.details).endswith("The price that you typed would no longer apply.")
+    assert deal.apply(redesign.project).total == redesign.total_net == deal_of(after).total
+    assert any("no longer applies" in str(remark.text) for remark in deal.offer.remarks)
+    assert not any("no longer applies" in str(remark.text) for remark in deal.type_server_price(9_000).offer.remarks)
+
+
+def test_a_budget_leaves_a_priced_server_alone():
+    deal = deal_of(45).type_server_price(34_300)
+    before = deal.hardware
+    assert deal.answer({"budget.net": 90_000}).hardware == before
+
+
+def test_a_price_of_0_5_keeps_its_model_without_stored_hardware():
+    deal = Deal(read_project(KEPT_BY_0_4.parents[1] / "a4f85c43/priced-server.rackwright"))
+    priced = model_of(deal)
+    assert model_of(deal.answer({"workload.groups.0.count": 10})) == priced
+
+
+@pytest.mark.slow
+def test_only_the_priced_cluster_of_a_fleet_keeps_its_model():
+    deal = deal_of(45, "branch").type_server_price(30_000)
+    priced = model_of(deal)
+    deal.answer({"workload.groups.0.count": 10, "workload.groups.1.count": 3})
+    assert [cluster.groups[0].chassis_id == priced for cluster in deal.hardware.clusters] == [True, False]
+
+
+def test_a_model_that_cannot_carry_the_vms_gives_way():
+    deal = deal_of(6).type_server_price(9_000).answer({"workload.groups.0.memory": "400 GiB"})
+    assert not (nodes(deal).line.is_whole_server or deal.design.blockers)
+    assert any("no longer applies" in str(remark.text) for remark in deal.offer.remarks)
 
 
 def test_a_copy_for_another_customer_takes_the_price_for_the_same_build_only():

@@ -8,6 +8,7 @@ One mechanism keeps hardware, whether a change by hand, a button or a sent revis
   ``project.kept_for`` stores it; a revision's is derived from its project. ``persistence/earlier_digests.py`` completes
   the digests of 0.4.0.
 - ``sources.py`` gives each part its hardware: fixed, else kept or sent while the digest is the same.
+- A server with a typed price that is sized again keeps its model, if that suffices.
 - ``design.py`` puts given servers into their ``ClusterRequest``, and sizes the rest with the usual loop.
 - ``flow/project/stored_hardware.py`` alone stores and releases parts. A supplier's servers are stored as fixed ones.
 - ``flow/scenarios/redesign.py`` prices a new search for the parts that are not fixed.

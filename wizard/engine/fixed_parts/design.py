@@ -21,6 +21,7 @@ from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.standby_replication import size_layout
 from wizard.engine.topologies.quorum import has_qdevice_vote
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
+from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
@@ -109,13 +110,19 @@ def _with_given_cluster(request: ClusterRequest, given: GivenParts, around: Surr
         if request.site is None:
             cluster = cluster.unplaced()
         return replace(request, given=cluster, topologies=(cluster.topology,), needs_servers=True)
+    model = given.priced_models.get(servers.at(given.main_cluster))
+    if model is not None and not request.answers.pins.pinned(("platform",)):
+        request = replace(request, priced_model=model)
     if request.site is not None:
         return request
     # The only cluster is the recommended one, whose ranking has also weighed prices, rates and the budget.
     proposed = around.proposed()
     if proposed is None or proposed.per_site:
         return request
-    return replace(request, given=next(iter(proposed.configuration.clusters), None))
+    cluster = next(iter(proposed.configuration.clusters), None)
+    if cluster is not None and request.priced_model not in (None, main_nodes(cluster).chassis_id):
+        return request
+    return replace(request, given=cluster)
 
 
 def _joined(hardware: Configuration, given: GivenParts, search: ProjectSearch) -> Configuration:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from wizard.model.inputs.design_parts import DesignPart, PartState, parts_of
+from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, PartState, parts_of
 from wizard.model.inputs.part_requirements import requirement_digests
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import revision_to_start_from
+from wizard.model.inputs.site_settings import further_clusters
 from wizard.model.inputs.standard import LoweredRules
+from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.renaming import rename_configuration
 
@@ -30,9 +32,11 @@ class GivenParts:
     main_cluster: str
     relaxed: LoweredRules | None = None
     """The rules that the budget had lowered when the hardware was kept; None if that no longer applies."""
+    priced_models: Mapping[DesignPart, str] = field(default_factory=dict)
+    """The server models with a typed price. A part that is searched again keeps its model if that suffices."""
 
     def __bool__(self) -> bool:
-        return bool(self.sources)
+        return bool(self.sources or self.priced_models)
 
     def state(self, part: DesignPart) -> PartState:
         """Return where a part's hardware comes from."""
@@ -59,7 +63,7 @@ class GivenParts:
     @property
     def fixed(self) -> GivenParts:
         """The parts that the user fixed."""
-        return self.only(lambda _, state: state == "fixed")
+        return replace(self.only(lambda _, state: state == "fixed"), priced_models={})
 
 
 def given_parts(project: Project) -> GivenParts:
@@ -72,8 +76,11 @@ def given_parts(project: Project) -> GivenParts:
         sources = {part: Source("fixed", stored) for part in project.fixed_parts}
         kept_for = project.kept_for
     revision = revision_to_start_from(project)
+    priced_models = {}
+    if project.offer.server_prices:
+        priced_models = _priced_models(project, stored or (revision.configuration if revision else None))
     if kept_for is None and revision is None:
-        return GivenParts(sources, main)
+        return GivenParts(sources, main, priced_models=priced_models)
 
     digests = requirement_digests(project)
     sent = dict(_sent_parts(project, revision, digests)) if revision else {}
@@ -88,7 +95,27 @@ def given_parts(project: Project) -> GivenParts:
     for part, source in sent.items():
         sources.setdefault(part, source)
     relaxed = None if kept_for is None else kept_for.relaxed
-    return _without_dependent_parts(GivenParts(sources, main, relaxed))
+    return _without_dependent_parts(GivenParts(sources, main, relaxed, priced_models))
+
+
+def _priced_models(project: Project, earlier: Configuration | None) -> dict[DesignPart, str]:
+    """Return the model of each part whose servers have a typed price. The earlier hardware says which part that is."""
+    priced = {(price.group, price.model) for price in project.offer.server_prices if price.rows}
+    main = project.main_cluster
+    if earlier is None:
+        parts = {"backup": BACKUP_PART}
+        if len(project.sites) <= 1 and not further_clusters(project):
+            parts["nodes"] = DesignPart("servers", main)
+        return {parts[heading]: model for heading, model in sorted(priced) if heading in parts}
+    models = {}
+    for cluster in earlier.clusters:
+        model = main_nodes(cluster).chassis_id
+        if model is not None and ("nodes", model) in priced:
+            models[DesignPart("servers", cluster.key).at(main)] = model
+    model = None if earlier.backup is None else earlier.backup.servers.chassis_id
+    if model is not None and ("backup", model) in priced:
+        models[BACKUP_PART] = model
+    return models
 
 
 def _is_same_in(part: DesignPart, first: Configuration, second: Configuration, main_cluster: str) -> bool:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from wizard.engine.backup.planning import plan_backup
 from wizard.engine.bill_edits.quantity import with_subscription_level
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.compute.fitting_products import with_products
 from wizard.engine.evaluation.backup_requests import with_backup_requests_checked
 from wizard.engine.evaluation.evaluate import evaluate
@@ -109,9 +110,9 @@ class PartsDesigner:
         tried = []
         fixed_and_servers = given.only(lambda part, state: state == "fixed" or part.kind == "servers")
         for parts in (given, fixed_and_servers, given.fixed):
-            if parts.sources.keys() in tried:
+            if parts in tried:
                 continue
-            tried.append(parts.sources.keys())
+            tried.append(parts)
             if not parts:
                 # With no part left, the design is the proposal. None tells the caller to offer that.
                 return None if _has_fewer_blockers(self._proposed(), best) else best
@@ -161,10 +162,12 @@ class PartsDesigner:
         project = with_possible_pins(self.project, proposer.catalogue)
         answers = resolve_answers(project, proposer.rules, relaxed)
         all_lists = frozenset(proposer.catalogue.groups)
-        parts = searched_parts(project, proposer.catalogue, proposer.rules, proposer.unpriced, all_lists)
+        parts = searched_parts(
+            project, proposer.catalogue, proposer.rules, proposer.unpriced, all_lists, given.priced_models.values()
+        )
         cache = SearchCache(build_context(answers, parts, Ledger(proposer.rules), proposer.on))
         has_backup = given.state(BACKUP_PART) in ("kept", "sent")
-        backup = None if has_backup else plan_backup(cache)
+        backup = None if has_backup else _plan_backup(cache, given.priced_models.get(BACKUP_PART))
         context = replace(cache.context, catalogue=proposer.catalogue)
         layouts = [Layout.of(answers, proposer.rules, is_fleet=False)]
         if answers.may_form_fleet:
@@ -190,6 +193,17 @@ class PartsDesigner:
             return given.layout.has_owned_nodes
         proposed = self._proposed()
         return proposed is not None and proposed.keeps_servers
+
+
+def _plan_backup(cache: SearchCache, priced_model: str | None) -> BackupPlan | None:
+    """Plan the backup, on the server model that has a typed price if that holds the backups."""
+    context = cache.context
+    if priced_model is not None and context.answers.backup_platform is None:
+        with_model = replace(context, answers=replace(context.answers, backup_platform=priced_model))
+        plan = plan_backup(SearchCache(with_model))
+        if plan is not None and plan.server is not None and plan.server.usable_bytes >= plan.bytes_per_server:
+            return plan
+    return plan_backup(cache)
 
 
 def _has_fewer_blockers(design: Design | None, best: PartlyGiven | None) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
@@ -105,9 +105,10 @@ def searched_parts(
     rules: Rulebook,
     unpriced: frozenset[str],
     kept_lists: frozenset[str] = frozenset(),
+    priced_models: Iterable[str] = (),
 ) -> Catalogue:
     """Return the parts that a search needs. The unpriced ones stay only in ``kept_lists``, as a last resort."""
-    pinned: frozenset[str] = frozenset()
+    pinned = frozenset(priced_models)
     for pins in project.pins_by_path.values():
         pinned |= parts_required_by_pins(pins, priced)
     if any(group.gpu for group in project.workload.groups):

@@ -75,6 +75,8 @@ class ClusterRequest:
     owned: OwnedServers | None = None
     given: ClusterConfiguration | None = None
     """The whole cluster, if it is fixed or kept."""
+    priced_model: str | None = None
+    """The server model that has a typed price, and therefore stays if it suffices."""
     further: FurtherCluster | None = None
     """Its name and settings, if it stands beside the main cluster of its site."""
 

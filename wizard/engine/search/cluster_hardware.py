@@ -55,6 +55,12 @@ def propose_cluster(request: ClusterRequest, search: ProjectSearch) -> ClusterPr
         return ClusterProposal(request.given)
     if request.owned is not None:
         return _propose_extension(request, search)
+    if request.priced_model is not None:
+        with_model = replace(request, answers=request.answers.with_pins(platform=request.priced_model))
+        proposal = _propose_new(with_model, replace(search, accepts_closest=False))
+        if proposal.cluster is not None:
+            # The search's reasons, such as the lowest price, hold only within this model.
+            return ClusterProposal(proposal.cluster)
     return _propose_new(request, search)
 
 

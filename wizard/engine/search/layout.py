@@ -86,7 +86,7 @@ def size_clusters(
             report_progress(number / len(needed))
         key: object = request.key
         if not (request.owned or request.given):
-            key = (request.workload_key, request.topologies, request.preferred)
+            key = (request.workload_key, request.topologies, request.preferred, request.priced_model)
         if key not in known:
             known[key] = propose_cluster(request, search)
         proposal = known[key]

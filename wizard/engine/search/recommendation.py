@@ -8,6 +8,7 @@ from dataclasses import replace
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
+from wizard.model.inputs.standard import STANDARD_RULES
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology
@@ -89,7 +90,8 @@ def describe_drawback(design: Design, first: Design) -> Text | None:
         return Text("Not every VM can restart after a failure.")
     missed = unexplained_deviations(design) - unexplained_deviations(first)
     if missed:
-        return next(deviation.text for deviation in design.deviations if deviation.rule in missed)
+        most_important = max(missed, key=STANDARD_RULES.index)
+        return next(deviation.text for deviation in design.deviations if deviation.rule == most_important)
     if design.unbilled_needs and not first.unbilled_needs:
         return Text("Also needs {what}.", what=join_texts(design.unbilled_needs))
     return None

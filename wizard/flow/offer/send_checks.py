@@ -19,7 +19,7 @@ from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.bill import BillLine
 from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, line_keys, share_key, without_server_number
 from wizard.model.sales.offer import Costing, Offer, Remark, RemarkLevel
-from wizard.model.sales.priced_servers import PriceOrigin
+from wizard.model.sales.priced_servers import PriceOrigin, describe_unused_price
 from wizard.model.values.text import Text
 
 _MAX_LISTED_POSITIONS = 8
@@ -162,11 +162,8 @@ def check_edits_against_sizing(
 ) -> Iterator[Remark]:
     """Yield a note for each edit that no longer matches the sizing."""
     yield from _check_unused_and_removed(terms, bill)
-    models = {priced.server.source.contents[0].part for priced in lines if priced.server is not None}
-    if any(price.rows and price.contents[0].part not in models for price in terms.server_prices):
-        yield Remark(
-            "note", Text("The design now has another server model, so your price for the earlier one is not used.")
-        )
+    if (unused := describe_unused_price(terms, bill)) is not None:
+        yield Remark("note", unused)
     by_key = {priced.line.key: priced for priced in lines}
     bases = {*by_key, *map(base_key, by_key), *map(without_server_number, by_key)}
     for position in terms.positions:

@@ -63,7 +63,13 @@ def enter_server_value(
 
 def _replacing(project: Project, old: ServerPrice | None, new: ServerPrice, builds: Sequence[ServerBuild]) -> Project:
     """Store a price in place of another. That one stays for the servers that still have its contents."""
-    prices = [price for price in project.offer.server_prices if price != old]
+    models = {build.contents[0].part for build in builds}
+    prices = []
+    for price in project.offer.server_prices:
+        # The price of an earlier model stays, but no row waits for it any longer.
+        is_replaced = price.group == new.group and price.model not in models
+        if price != old:
+            prices.append(price.model_copy(update={"rows": 0}) if is_replaced else price)
     if old is not None and old.counts != new.counts:
         still_priced = [build for build in builds if build.is_priced_by(old)]
         if still_priced:

@@ -225,7 +225,7 @@ def _without_old_prices(project: Project, hardware: Configuration) -> Project:
         return part.startswith(ID_PREFIX) and part not in parts
 
     edits = tuple(edit for edit in project.offer.edits if not is_replaced(edit))
-    typed = tuple(price for price in project.offer.server_prices if not price.contents[0].part.startswith(ID_PREFIX))
+    typed = tuple(price for price in project.offer.server_prices if not price.model.startswith(ID_PREFIX))
     return replace_offer_lists(project, edits=edits, server_prices=typed)
 
 

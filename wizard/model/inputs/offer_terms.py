@@ -225,6 +225,11 @@ class ServerPrice(Pricing):
     """
 
     @property
+    def model(self) -> str:
+        """The catalogue id of the chassis."""
+        return self.contents[0].part
+
+    @property
     def counts(self) -> dict[str, int]:
         """The quantity of each part in one server."""
         return {content.part: content.count for content in self.contents}

@@ -283,6 +283,11 @@ class NodeGroup(InputModel):
         return self.chassis.part if self.chassis else self.server
 
     @property
+    def chassis_id(self) -> str | None:
+        """The catalogue id of the server model, if it has one."""
+        return self.chassis.part.id if self.chassis else None
+
+    @property
     def sockets(self) -> int | None:
         """Number of processors, if known."""
         if self.server:

@@ -13,6 +13,7 @@ from wizard.model.results.bill import BillLine
 from wizard.model.results.line_keys import line_keys
 from wizard.model.sales.selling_price import NO_EDIT, SellingPrice, line_edits, selling_price, sold_quantity
 from wizard.model.values.money import ZERO
+from wizard.model.values.text import Text
 
 PriceOrigin = Literal["typed", "kept", "shares", "changed"]
 """Typed in this offer, kept in the catalogue, summed from the shares of release 0.4.0, or typed for other contents."""
@@ -198,8 +199,7 @@ def _changed_servers(
 ) -> Iterator[PricedServer]:
     """Yield the servers that a price was typed for before their contents changed: the closest of the same model."""
     missing_rows = price.rows - sum(build.is_priced_by(price) for build in builds)
-    model = price.contents[0].part
-    candidates = [build for build in unpriced if build.heading == price.group and build.contents[0].part == model]
+    candidates = [build for build in unpriced if build.heading == price.group and build.contents[0].part == price.model]
     candidates.sort(key=lambda build: _distance(build.counts, price.counts))
     closest = [build.counts for build in candidates[: max(missing_rows, 0)]]
     for build in candidates:
@@ -272,3 +272,11 @@ def with_server_price(key: str, edit: SizedEdit, server: PricedServer) -> SizedE
     if key != server.build.key:
         changes = dict.fromkeys(names) | {"unit_net": ZERO, "purchase_net": ZERO, "valid_until": None}
     return edit.model_copy(update=changes | {"list_net": None, "discount_percent": None})
+
+
+def describe_unused_price(terms: OfferTerms, bill: Sequence[BillLine]) -> Text | None:
+    """Say that a server's typed price is not used, if the bill no longer has its model."""
+    sold = {(line.group, line.part) for line in bill}
+    if all((price.group, price.model) in sold for price in terms.server_prices if price.rows):
+        return None
+    return Text("The server model has changed, so the price that you typed no longer applies.")
