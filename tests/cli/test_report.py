@@ -12,6 +12,7 @@ from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.report import assessment_lines, inventory_lines
 from wizard.flow.inventory.importing import store_inventory
 from wizard.flow.results.exploring import exploration_lines
+from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.location import MAIN_SITE, OFF_SITE
 from wizard.model.values.text import ENGLISH, Text
 
@@ -20,7 +21,12 @@ EXCLUSION_REASON = "One node may fail without loss, and this arrangement loses u
 
 def test_assessment_output() -> None:
     totals = {"hci-ceph": Decimal(149_000), "hci-ceph-mesh": Decimal(151_000)}
-    choices = PricedChoices(topologies=totals)
+    sized = sample.assessment(sample.design())
+    priced = {
+        key: PricedChange(key, Text(""), None, sample.project(), replace(sized, offer_total_net=total))
+        for key, total in totals.items()
+    }
+    choices = PricedChoices(topologies=priced)
     lines = list(assessment_lines(sample.project(), sample.assessment(sample.design()), ENGLISH, choices))
     assert lines[0] == "VMware replacement 2027"
     assert "Price:     155,837 EUR net over 3 years" in lines

@@ -18,20 +18,28 @@ class PricedChoices:
     """Every amount is the total that the offer has once the choice is made."""
 
     ways_out: Sequence[Text] = ()
+    new_design: Sequence[Text] = ()
     cheaper_ways: Sequence[Text] = ()
     topologies: Mapping[str, PricedChange] = field(default_factory=dict)
     upgrades: Sequence[tuple[UpgradeOption, Decimal | None]] = ()
+
+
+NO_CHOICES = PricedChoices()
 
 
 def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) -> PricedChoices:
     """Price what the summary names and, unless ``brief``, what the details list. Each part is imported on demand."""
     project = pricer.project
     assessment = pricer.assessment
-    choices = PricedChoices()
+    choices = NO_CHOICES
     if any(describe_misses(assessment)):
         from wizard.flow.scenarios.budget_ways import describe_ways_out
 
         choices = replace(choices, ways_out=describe_ways_out(pricer))
+    if assessment.configured is not None or project.offer.server_prices:
+        from wizard.flow.scenarios.budget_ways import describe_new_design
+
+        choices = replace(choices, new_design=describe_new_design(pricer))
     if project.existing.servers or project.existing.datastores or project.existing.storage:
         from wizard.flow.today.way_prices import describe_cheaper_ways
 

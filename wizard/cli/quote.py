@@ -244,15 +244,20 @@ def _open_questions(project: Project, offer: Offer, size: SizeFunction, options:
 
 
 def _misses(project: Project, assessment: Assessment, size: SizeFunction) -> Iterator[Text]:
-    """Yield what the offered design misses, and the cheapest way to meet it."""
+    """Yield what the offered design misses with the cheapest way to meet it, and a new design that is worth taking."""
     from wizard.flow.results.outcome import describe_misses
 
-    if misses := list(describe_misses(assessment)):
-        from wizard.flow.scenarios.budget_ways import describe_ways_out
-        from wizard.model.results.change_pricing import ChangePricer
+    misses = list(describe_misses(assessment))
+    if not (misses or assessment.configured or project.offer.server_prices):
+        return
 
-        yield from misses
-        yield from describe_ways_out(ChangePricer(project, assessment, size, assessment.priced_on))
+    from wizard.flow.scenarios.budget_ways import describe_new_design, describe_ways_out
+    from wizard.model.results.change_pricing import ChangePricer
+
+    pricer = ChangePricer(project, assessment, size, assessment.priced_on)
+    yield from misses
+    yield from describe_ways_out(pricer)
+    yield from describe_new_design(pricer)
 
 
 def _read_input(options: argparse.Namespace) -> tuple[Project, bool]:

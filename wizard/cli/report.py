@@ -40,7 +40,7 @@ def assessment_lines(
     brief: bool = False,
 ) -> Iterator[str]:
     """Yield the summary and, unless ``brief``, the details that it does not state."""
-    summary = build_summary(project, assessment, language, choices.ways_out, choices.cheaper_ways)
+    summary = build_summary(project, assessment, language, choices)
     yield from summary.lines
     if not brief:
         stated = {finding_line(finding, language) for finding in summary.findings}

@@ -11,6 +11,7 @@ from decimal import Decimal
 from fractions import Fraction
 from textwrap import wrap
 
+from wizard.cli.priced_choices import NO_CHOICES, PricedChoices
 from wizard.flow.offer.validity import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
@@ -60,14 +61,13 @@ def build_summary(
     project: Project,
     assessment: Assessment,
     language: Language,
-    ways_out: Sequence[Text] = (),
-    cheaper: Sequence[Text] = (),
+    choices: PricedChoices = NO_CHOICES,
 ) -> Summary:
     """Return the summary. Warnings are shortened to fit the screen; figures and blockers never are."""
     design = assessment.chosen
     lines = wrap(project.title, SCREEN_COLUMNS, max_lines=1, placeholder=" …")
     previous = None
-    for label, text in _summary_rows(project, assessment, language, ways_out, cheaper):
+    for label, text in _summary_rows(project, assessment, language, choices):
         lines += _wrap_row("" if label == previous else label.render(language), text.render(language))
         previous = label
     if design is None:
@@ -123,12 +123,12 @@ def _remainder_lines(findings: Sequence[Finding], language: Language) -> list[st
 
 
 def _summary_rows(
-    project: Project, assessment: Assessment, language: Language, ways_out: Sequence[Text], cheaper: Sequence[Text]
+    project: Project, assessment: Assessment, language: Language, choices: PricedChoices
 ) -> Iterator[_LabelledText]:
     design = assessment.chosen
     existing = assessment.existing
     yield from ((Text("Not met:"), text) for text in describe_misses(assessment))
-    yield from ((Text("Way out:"), way) for way in ways_out)
+    yield from ((Text("Way out:"), way) for way in choices.ways_out)
     if (relaxation := assessment.budget_relaxation) is not None and relaxation.changes_design:
         yield Text("Budget:"), relaxation.describe()
     if existing is not None:
@@ -157,7 +157,8 @@ def _summary_rows(
     yield from ((Text("Price:"), text) for text in _describe_price(design, assessment, language))
     yield from ((Text("Price:"), text) for text in _describe_price_age(project, assessment, design))
     yield from ((Text("Offer:"), text) for text in _describe_total(project, assessment, design))
-    yield from ((Text("Saving:"), text) for text in (cheaper or main_savings(assessment))[:1])
+    yield from ((Text("Note:"), text) for text in choices.new_design)
+    yield from ((Text("Saving:"), text) for text in (choices.cheaper_ways or main_savings(assessment))[:1])
 
 
 def _main_reasons(project: Project, assessment: Assessment) -> Iterator[Text]:

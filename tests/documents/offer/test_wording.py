@@ -237,7 +237,7 @@ def test_requested_topology_is_not_called_the_cheapest() -> None:
     )
     texts = document_texts(offer_document(make_offer(project, assessment, topology=other, on=DAY), ENGLISH))
     first = next(text for text in texts if text.startswith("Chosen on request; our recommendation is: "))
-    assert "more than the first choice" in first or "but is outside the design standard" in first
+    assert "Costs" not in first
     assert not [text for text in texts if text.startswith("The cheapest") and text != str(assessment.choice)]
     assert "cheapest" not in first
 

@@ -140,26 +140,19 @@ def test_a_further_node_must_save_three_percent(total, expected):
     assert rank_offers(*offers)[1] is expected
 
 
-def test_ranking_says_why_each_offer_is_not_the_first():
+def test_ranking_names_drawbacks_and_never_a_price():
     offers = (make_offer(MESH, 200), make_offer(CEPH, 100), with_nodes(make_offer(SAN, 99), 9))
     judged, _, _ = rank_offers(*offers, make_offer(Topology.TWO_NODE_SHARED, 80, cause=None))
-    further = 9 - offers[1].design.node_count
-    assert [(offer.rank, str(offer.ranking)) for offer in judged] == [
-        (3, "Costs more than the first choice."),
-        (1, "Its reason."),
-        (2, f"Costs less, but has {further} more nodes to power and maintain."),
-        (4, "Costs less, but is outside the design standard: Cluster size."),
-    ]
+    drawbacks = [(offer.rank, offer.ranking and str(offer.ranking)) for offer in judged]
+    assert drawbacks == [(3, None), (1, "Its reason."), (2, None), (4, "Deviation")]
     (_, mesh), _, _ = rank_offers(make_offer(CEPH, 100), WITHOUT_SWITCHES)
-    assert str(mesh.ranking) == "Costs less, but more with switches for the VMs."
-    (_, mesh), _, _ = rank_offers(*LARGER_UPS)
-    assert str(mesh.ranking) == "Costs less, but not if the UPS is left out of the comparison."
+    assert str(mesh.ranking) == "Also needs switches for the VMs."
     (_, ceph), _, _ = rank_offers(*TWO_OFFERS, pinned=MESH)
     assert str(ceph.ranking) == "Our choice if no topology is specified."
 
 
 def test_every_recommendation_text_has_a_test_case():
-    tested_above = ("Costs ", "Our choice")
+    tested_above = ("Also needs", "Not every VM", "Our choice")
     about_storage = ("The existing storage", "The specified topology does")  # test_what_yields.py
     templates = [
         text for text in sentence_templates(recommendation) if not text.startswith(tested_above + about_storage)

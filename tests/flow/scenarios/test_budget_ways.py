@@ -2,8 +2,10 @@
 
 import pytest
 
-from tests.support.deals import deal_of
+from tests.support.deals import Deal, deal_of
+from tests.support.paths import DEALS
 from wizard.flow.scenarios.budget_ways import describe_ways_out, find_ways_out, ways_to_budget
+from wizard.persistence.projects import read_project
 
 
 @pytest.mark.slow
@@ -42,3 +44,12 @@ def test_the_way_out_of_a_missed_requirement_is_the_missing_witness():
     (way,) = find_ways_out(deal.pricer)
     assert str(way.title) == "A witness at a third site"
     assert (deal.apply(way.project).total, deal.design.missed_requirements) == (way.total_net, ())
+
+
+@pytest.mark.slow
+def test_keeping_the_servers_is_a_way_with_its_condition():
+    deal = Deal(read_project(DEALS / "vmware-replacement.json")).answer({"budget.net": 90_000})
+    way = next(ways_to_budget(deal.pricer))
+    assert (str(way.title), way.design.retained_nodes) == ("Keep your servers", 6)
+    assert "The price has no storage" in str(way.details)
+    assert deal.apply(way.project).total == way.total_net <= 90_000

@@ -6,9 +6,11 @@ from tests.support.deals import deal_of, machines
 from wizard.flow.scenarios.failure_levels import (
     LEVEL_TITLES,
     achieved_failure_level,
+    describe_card,
     describe_failure,
     price_failure_levels,
 )
+from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.parts.topology import Topology
 
 
@@ -18,18 +20,40 @@ def test_each_card_is_another_design_that_does_what_its_title_says(vms):
     cards = [choices.cards[level] for level in LEVEL_TITLES if level in choices.cards]
     totals = [card.total_net for card in cards]
     assert totals == sorted(set(totals))
-    assert len(cards) + len(choices.remarks) == len(LEVEL_TITLES)
     for level, card in choices.cards.items():
         assert achieved_failure_level(card.design) == level
         assert ("No data is lost." in str(describe_failure(card.design))) == (card.design.recovery.rpo_minutes == 0)
 
 
-def test_fixed_servers_give_one_card_and_the_reason():
-    choices = price_failure_levels(deal_of(30).plus("memory_per_node").pricer)
-    assert list(choices.cards) == ["lossless"]
-    assert [str(remark) for remark in choices.remarks] == [
-        "The servers are fixed, so less protection would save nothing."
-    ]
+def test_after_a_change_by_hand_the_cheaper_cards_stay_and_reset_the_servers():
+    automatic = price_failure_levels(deal_of(10).pricer).cards
+    cards = price_failure_levels(deal_of(10).plus("memory_per_node").pricer).cards
+    for level in ("takeover", "basic"):
+        assert cards[level].total_net == automatic[level].total_net
+        assert str(describe_card(cards[level])).endswith("This resets your choice of servers.")
+        assert "resets" not in str(describe_card(automatic[level]))
+
+
+@pytest.mark.slow
+def test_replication_across_two_sites_is_offered_outside_the_standard():
+    deal = deal_of(30, "rooms")
+    card = price_failure_levels(deal.pricer).cards["takeover"]
+    assert card.total_net < deal.total * 97 / 100
+    assert str(describe_card(card)).endswith("This is outside our standard.")
+    lossless = deal.total
+    assert price_failure_levels(deal.apply(card.project).pricer).cards["lossless"].total_net == lossless
+
+
+@pytest.mark.parametrize("pin", ["memory_per_node", pytest.param("drives_per_node", marks=pytest.mark.slow)])
+def test_more_hardware_makes_no_topology_cheaper_or_slower(pin):
+    def rows(deal):
+        return {row.key: row for row in topology_prices(deal.pricer.completed(), deal.sizer)}
+
+    before, after = rows(deal_of(10)), rows(deal_of(10).plus(pin))
+    assert len(before) == 4
+    for key, row in before.items():
+        assert after[key].total_net >= row.total_net
+        assert [net.gbps for net in after[key].design.networks] == [net.gbps for net in row.design.networks]
 
 
 def choose(deal, topology, site=None):

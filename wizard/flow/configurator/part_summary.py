@@ -9,7 +9,7 @@ from typing import Any, Final
 from wizard.engine.evaluation.backup_requests import describe_items, items_in
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import brief_part_name, design_values
-from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, DesignPartKind, PartState, parts_of
+from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, DesignPartKind, parts_of
 from wizard.model.inputs.pins import BACKUP_PINS
 from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names
 from wizard.model.labels.pin_table import backup_values, main_nodes
@@ -20,18 +20,6 @@ from wizard.model.results.design import Design
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
-STATE_LABELS: Final[Mapping[PartState, Text]] = {
-    "automatic": Text("automatic"),
-    "kept": Text("kept"),
-    "sent": Text("as sent"),
-    "fixed": Text("fixed"),
-}
-STATE_HINTS: Final[Mapping[PartState, Text]] = {
-    "automatic": Text("Follows your answers."),
-    "kept": Text("Stays as it is until its own requirements change, such as the VMs."),
-    "sent": Text("Keeps the hardware of the last revision until its own requirements change."),
-    "fixed": Text("Stays as you set it, and is checked against your answers."),
-}
 _CHANGED_VALUES: Final = {
     "topology": Text("Topology"),
     "nodes_per_site": Text("Nodes"),

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from wizard.flow.project.site_layout import main_site_name
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.design_parts import part_of_pin
+from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, DesignPartKind, part_of_pin
 from wizard.model.inputs.pins import CLUSTER_PINS, NO_PINS, Pins, with_contradicted_released
 from wizard.model.inputs.project import Preferences, Project
 from wizard.model.inputs.site_settings import default_site_name, further_clusters, with_cluster_settings
@@ -94,6 +94,28 @@ def with_pins(project: Project, pins: Mapping[str, object], scope: PinScope = WH
             changes = {cluster_field: value}
         project = with_answers(project, changes)
     return project
+
+
+def chosen_pins(project: Project, kind: DesignPartKind, scope: PinScope) -> tuple[str, ...]:
+    """Return the pins of one part of a cluster. A manufacturer is a preference that outlasts any design."""
+    pins = scope.pins(project).pinned()
+    return tuple(pin for pin in pins if pin != "vendor" and part_of_pin(pin, None).kind == kind)
+
+
+def is_users_choice(project: Project, kind: DesignPartKind, scope: PinScope) -> bool:
+    """Return whether a part is fixed or has pins."""
+    return _part_in(project, kind, scope) in project.fixed_parts or bool(chosen_pins(project, kind, scope))
+
+
+def with_part_reset(project: Project, kind: DesignPartKind, scope: PinScope) -> Project:
+    """Return the project in which a part follows the answers again."""
+    released = release_parts(project, [_part_in(project, kind, scope)])
+    pins = chosen_pins(project, kind, scope)
+    return with_pins(released, dict.fromkeys(pins), scope) if pins else released
+
+
+def _part_in(project: Project, kind: DesignPartKind, scope: PinScope) -> DesignPart:
+    return BACKUP_PART if kind == "backup" else DesignPart(kind, scope.cluster).at(project.main_cluster)
 
 
 def _handed_down(project: Project, name: str, scope: PinScope) -> dict[str, object]:

@@ -42,10 +42,9 @@ class DesignTab:
         return Change(self.key, self.title, self.select, self.hint)
 
 
-def is_own_design(project: Project, assessment: Assessment | None) -> bool:
-    """Return whether stored hardware, pins or a sent revision take the place of the search's design."""
-    is_kept = assessment is not None and assessment.configured_by_revision
-    return bool(project.fixed_parts) or is_kept or not project.pinned <= {"vendor"}
+def is_own_design(project: Project) -> bool:
+    """Return whether the user has chosen any hardware; a manufacturer alone does not count."""
+    return bool(project.fixed_parts) or not project.pinned <= {"vendor"}
 
 
 def with_automatic_design(project: Project) -> Project:
@@ -85,7 +84,7 @@ def _other_tabs(project: Project, assessment: Assessment) -> Iterator[DesignTab]
             # No standard's tab would lead back to today's sites.
             select = partial(_in_turn, partial(keep_unnamed, design=assessment.chosen), select)
         yield DesignTab(f"option-{n}", title, None, select, kept is option, is_option=True)
-    is_alone = len(project.unnamed_designs) == 1 and (option is not None or not is_own_design(project, assessment))
+    is_alone = len(project.unnamed_designs) == 1 and (option is not None or not is_own_design(project))
     for n, design in enumerate(project.unnamed_designs):
         title = OWN_DESIGN if is_alone else Text("Earlier design {n}", n=n + 1)
         yield DesignTab(f"unnamed-{n}", title, None, partial(select_unnamed, design=design), False)
@@ -95,7 +94,7 @@ def _standard_tabs(project: Project, assessment: Assessment, can_be_offered: boo
     """Yield the automatic design of each standard. Which servers are kept stays as it is."""
     if not project.workload.groups:
         return
-    is_automatic = project.pinned <= {"vendor"} and assessment.configured is None
+    is_automatic = not is_own_design(project)
     for standard in DESIGN_STANDARDS:
         is_offered = can_be_offered and is_automatic and standard == assessment.standard
         select = partial(with_automatic_standard, standard)

@@ -18,11 +18,8 @@ from wizard.model.values.money import ZERO, round_to_whole
 from wizard.model.values.text import Text
 
 
-def figure_changes(before: Assessment, after: Assessment, price_delta: Decimal | None = None) -> dict[str, Text]:
-    """Return the differences between two chosen designs by panel figure; empty if either is missing.
-
-    ``price_delta`` is the increase in the total; it defaults to the difference of the designs' prices.
-    """
+def figure_changes(before: Assessment, after: Assessment) -> dict[str, Text]:
+    """Return the differences between two chosen designs by panel figure; empty if either is missing."""
     old = before.chosen
     new = after.chosen
     if old is None or new is None:
@@ -30,8 +27,7 @@ def figure_changes(before: Assessment, after: Assessment, price_delta: Decimal |
     differences = _design_differences(old, new) if old.has_nodes and new.has_nodes else {}
     if old.topology is not None and str(design_label(old)) != str(design_label(new)):
         differences["topology"] = Text("previously: {topology}", topology=design_label(old))
-    if price_delta is None:
-        price_delta = new.price.total_net - old.price.total_net
+    price_delta = (after.offer_total_net or ZERO) - (before.offer_total_net or ZERO)
     if price_delta and before.currency == after.currency:
         differences["price"] = signed_money(price_delta, after.currency)
     return differences

@@ -35,19 +35,12 @@ def offered_solution_name(assessment: Assessment) -> Text | None:
 def describe_choice(assessment: Assessment) -> Text | None:
     """Return how the chosen design was selected: by the user, by the existing servers or by the search."""
     if assessment.configured is not None:
-        return SPECIFIED_NOTICE if assessment.is_specified else describe_kept_hardware(assessment)
+        return SPECIFIED_NOTICE if assessment.is_specified else None
     if (extension := assessment.extension) is None:
         return assessment.recommendation
     if extension.topology is None:
         return None
     return Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[extension.topology])
-
-
-def describe_kept_hardware(assessment: Assessment) -> Text:
-    """Return why a design without fixed parts is not the search's."""
-    if set(assessment.part_states.values()) <= {"sent"}:
-        return Text("This is the hardware of the last sent revision.")
-    return Text("Each part keeps its hardware until its own requirements change.")
 
 
 def describe_standard(assessment: Assessment) -> Iterator[Text]:

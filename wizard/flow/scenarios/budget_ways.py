@@ -15,21 +15,26 @@ from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.outcome import budget_shortfall, describe_topology_size
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, is_fully_included
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, describe_outage
-from wizard.flow.scenarios.redesign import find_redesign, meets_budget, needs_new_search
+from wizard.flow.scenarios.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.flow.scenarios.site_choices import layout_change
+from wizard.flow.today.hardware_ways import reusable_clusters, with_way
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import STANDARD_RULE_LABELS
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_labels, join_texts
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import Scenario, ScenarioRunner, design_sizer
+from wizard.model.sales.priced_servers import describe_unused_price
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
 
 NO_WAY: Final = Text("We found no design within this budget.")
 _MAX_WAYS: Final = 3
+_RESET: Final = Text("Reset your choice of hardware")
+_KEEP_KEY: Final = "existing.keep_nodes"
 _WAY_TITLES: Final = {
-    "preferences": Text("Let the search choose the fixed parts"),
+    "preferences": _RESET,
+    _KEEP_KEY: Text("Keep your servers"),
     "availability.rto_minutes": Text("Accept a longer outage"),
     "workload.years": Text("Plan for less growth"),
     "backup.keep": Text("Keep half as many backups"),
@@ -71,7 +76,7 @@ def _fitting_changes(pricer: ChangePricer) -> Iterator[PricedChange]:
     if (fitted := find_redesign(pricer)) is not None:
         yield replace(fitted, details=None)
     if pricer.project.fixed_parts:
-        release = Change("release", Text("Release the fixed parts"), _released)
+        release = Change("release", _RESET, _released)
         if _fits(released := _price_fitted(release, pricer), pricer):
             yield released
     step_lists = [
@@ -79,6 +84,7 @@ def _fitting_changes(pricer: ChangePricer) -> Iterator[PricedChange]:
         for steps in relaxation_steps(_baseline(pricer))
         if steps[0].key in _WAY_TITLES
     ]
+    step_lists[:0] = _keeping_servers(pricer.project)
     has_way = False
     for steps in step_lists:
         if (way := _smallest_fitting_step(steps, pricer)) is not None:
@@ -86,6 +92,17 @@ def _fitting_changes(pricer: ChangePricer) -> Iterator[PricedChange]:
             yield way
     if not has_way and fitted is None:
         yield from _combined_steps([steps[-1] for steps in step_lists], pricer)
+
+
+def _keeping_servers(project: Project) -> Iterator[list[Scenario]]:
+    """Yield the step that keeps today's servers in every cluster that has some, as the Today step would."""
+    kept = project
+    for cluster in reusable_clusters(project):
+        if "keep" in cluster.ways and cluster.way != "keep":
+            kept = with_way(kept, cluster.place, "keep")
+    if kept is not project:
+        changes = {name: getattr(kept, name) for name in ("existing", "configuration", "automatic", "kept_for")}
+        yield [Scenario(_KEEP_KEY, Text("today’s servers stay"), changes)]
 
 
 def _as_on_its_card(step: Scenario, project: Project) -> Scenario:
@@ -160,6 +177,9 @@ def _consequences(way: PricedChange, before: Design) -> Iterator[Text]:
         yield Text("If a server fails: {effect}", effect=describe_outage(design))
     elif losses := [*filter(None, [way.details]), *describe_side_effects(way.key, before, design)]:
         yield Text("Trade-off: {losses}.", losses=join_texts(losses, "; "))
+    if design.keeps_servers and not before.keeps_servers and not design.storage.specified:
+        yield Text("The price has no storage: today’s must suffice.")
+    yield from describe_lost_price(way, before)
     if lowered := dict.fromkeys(deviation.rule for deviation in design.deviations if deviation.cause == "budget"):
         yield Text("Below the standard: {rules}.", rules=join_labels(STANDARD_RULE_LABELS, *lowered))
 
@@ -201,4 +221,16 @@ def describe_ways_out(pricer: ChangePricer) -> list[Text]:
     design = feasible_design(assessment)
     if not lines and design is not None and not design.missed_requirements and budget_shortfall(assessment):
         return [NO_WAY]
+    return lines
+
+
+def describe_new_design(pricer: ChangePricer) -> list[Text]:
+    """Return the window's notice as lines: that a typed price is unused, and the new design that is worth taking."""
+    assessment = pricer.assessment
+    if assessment.chosen is None:
+        return []
+    lines = list(filter(None, [describe_unused_price(pricer.project.offer, assessment.chosen.bill)]))
+    # Above the budget, the new design is the first way out.
+    if budget_shortfall(assessment) is None and (redesign := find_redesign(pricer)) is not None:
+        lines.append(describe_way(redesign, assessment.currency))
     return lines

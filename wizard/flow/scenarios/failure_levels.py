@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from fractions import Fraction
 from math import ceil
 from typing import Final, Literal
 
 from wizard.documents.offer.plain_language import approximate_duration
 from wizard.engine.hardware_changes.additions import with_failover_nodes
+from wizard.engine.search.ranking import unexplained_deviations
+from wizard.flow.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
 from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.scenarios.purchases import Purchase
-from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy
+from wizard.flow.scenarios.purchases import Purchase, price_purchase
+from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy, with_answers
 from wizard.model.inputs.project import Availability, Project
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.configuration import allows_node_count
@@ -94,11 +97,51 @@ LEVEL_PURCHASES: Final[Mapping[FailureLevel, Purchase]] = {
 }
 
 
-def level_change(level: FailureLevel, pricer: ChangePricer) -> Change:
-    """Return the change that asks for a level. Fixed servers get the further nodes that it needs."""
+def price_level(level: FailureLevel, pricer: ChangePricer) -> PricedChange:
+    """Price the change that asks for a level.
+
+    Servers that the user chose get the further nodes that a higher level needs. A lower one resets them, since it
+    would otherwise save nothing.
+    """
+    project = pricer.project
     design = pricer.assessment.chosen
-    change = None if design is None else LEVEL_PURCHASES[level].change(pricer, design)
-    return change or Change.of_answers(level, LEVEL_TITLES[level], LEVEL_ANSWERS[level](pricer.project, None))
+    title = LEVEL_TITLES[level]
+    if design is None:
+        return pricer.price(Change.of_answers(level, title, LEVEL_ANSWERS[level](project, None)))
+    if not design.has_nodes or _rank(level) >= _rank(achieved_failure_level(design)):
+        priced = replace(price_purchase(LEVEL_PURCHASES[level], pricer), details=None)
+    else:
+        priced = _price_lower_level(level, design, pricer)
+    if level == "takeover" and priced.design is not None and _provided_level(level, priced) == "lossless":
+        return _price_replication(priced, pricer)
+    return priced
+
+
+def _price_lower_level(level: FailureLevel, design: Design, pricer: ChangePricer) -> PricedChange:
+    project = pricer.project
+    scope = PinScope.of(design)
+    remark = None
+    if is_users_choice(project, "servers", scope):
+        project = with_part_reset(project, "servers", scope)
+        remark = Text("This resets your choice of servers.")
+    asked = with_answers(project, LEVEL_ANSWERS[level](project, None))
+    return pricer.price(Change.to(asked, level, LEVEL_TITLES[level], remark))
+
+
+def _price_replication(lossless: PricedChange, pricer: ChangePricer) -> PricedChange:
+    """Return the cheapest replicating design, for which the standard's recommendation has to be overruled."""
+    options = []
+    for topology in REPLICATED_TOPOLOGIES:
+        pinned = with_answers(lossless.project, {"preferences.topology": topology})
+        priced = pricer.price(Change.to(pinned, lossless.key, lossless.title, lossless.details))
+        is_replicated = _provided_level("lossless", priced) == "takeover"
+        if priced.design is not None and is_replicated and not priced.design.missed_requirements:
+            options.append(priced)
+    return min(options, key=lambda option: option.total_net or 0, default=lossless)
+
+
+def _rank(level: FailureLevel) -> int:
+    return list(LEVEL_TITLES).index(level)
 
 
 def main_site_design(design: Design) -> Design:
@@ -134,37 +177,25 @@ class FailureChoices:
     current: FailureLevel
     """The card of the offered design."""
     remarks: tuple[Text, ...] = ()
-    """Why the other levels have no card."""
 
 
 def price_failure_levels(pricer: ChangePricer) -> FailureChoices:
-    """Price each level. One that is no cheaper than a safer one becomes a remark instead of a card."""
+    """Price each level. One that saves too little beside a safer one has no card, unless it is the offered one."""
     offered = pricer.assessment.chosen
     asked, is_assumed = asked_failure_level(pricer.project, offered)
-    priced = {level: pricer.price(level_change(level, pricer)) for level in LEVEL_TITLES if level != asked}
-    priced[asked] = pricer.price(Change.to(pricer.project, asked, LEVEL_TITLES[asked]))
-    provided = {level: _provided_level(level, change) for level, change in priced.items()}
-    cards = {provided[asked]: priced[asked]}
-    remarks = []
-    if provided[asked] != asked and not is_assumed:
-        remarks.append(Text("The design protects better than you ask for, at no extra cost."))
+    unchanged = pricer.price(Change.to(pricer.project, asked, LEVEL_TITLES[asked]))
+    current = _provided_level(asked, unchanged)
+    cards = {current: replace(unchanged, key=current, title=LEVEL_TITLES[current])}
     for level in reversed(list(LEVEL_TITLES)):
-        if level == asked:
+        if level == current:
             continue
-        change = priced[level]
-        if provided[level] == level and level not in cards and not _is_outdone(level, change, cards):
+        change = price_level(level, pricer)
+        if _provided_level(level, change) == level and not _is_outdone(level, change, cards):
             cards[level] = change
-        elif level in _NO_SAVING and provided[asked] != level:
-            remarks.append(_NO_SAVING[level])
-    if len(remarks) > 1 and pricer.project.has_fixed_servers:
-        remarks = [Text("The servers are fixed, so less protection would save nothing.")]
-    return FailureChoices(cards, provided[asked], tuple(remarks))
-
-
-_NO_SAVING: Final[Mapping[FailureLevel, Text]] = {
-    "basic": Text("Doing without the automatic restart would save nothing here."),
-    "takeover": Text("Accepting a little data loss would save nothing here."),
-}
+    remarks = []
+    if current != asked and not is_assumed:
+        remarks.append(Text("The design protects better than you ask for."))
+    return FailureChoices(cards, current, tuple(remarks))
 
 
 def _provided_level(asked: FailureLevel, change: PricedChange) -> FailureLevel:
@@ -173,12 +204,12 @@ def _provided_level(asked: FailureLevel, change: PricedChange) -> FailureLevel:
 
 
 def _is_outdone(level: FailureLevel, change: PricedChange, cards: Mapping[FailureLevel, PricedChange]) -> bool:
-    """Return whether a safer card costs no more."""
-    if change.design is None or change.total_net is None:
+    """Return whether a safer card costs no more, or so little more that it is not worth the loss of data."""
+    if change.design is None:
         return False
-    order = list(LEVEL_TITLES)
-    safer = [card for other, card in cards.items() if order.index(other) > order.index(level) and card.design]
-    return any((card.total_net or 0) <= change.total_net for card in safer)
+    least = project_rules(change.project)("choice.suggestion_saving") if level == "takeover" else Fraction(0)
+    safer = [card for other, card in cards.items() if _rank(other) > _rank(level) and card.design]
+    return not all(replace(change, total_before=card.total_net).saves(least) for card in safer)
 
 
 def describe_failure(design: Design) -> Text:
@@ -188,6 +219,17 @@ def describe_failure(design: Design) -> Text:
     if main.topology in REPLICATED_TOPOLOGIES:
         nodes = Text("{n:node|nodes} with replication")
     return Text("{nodes}. {outage}", nodes=nodes.filled(n=main.node_count), outage=describe_outage(design))
+
+
+def describe_card(change: PricedChange) -> Text | None:
+    """Return what a level's design does in a failure, and what else choosing it changes."""
+    design = change.design
+    if design is None or not design.has_nodes:
+        return change.obstacle
+    sentences = [describe_failure(design), change.details]
+    if change.key == "takeover" and unexplained_deviations(design):
+        sentences.append(Text("This is outside our standard."))
+    return join_texts(filter(None, sentences), " ")
 
 
 def describe_outage(design: Design) -> Text:

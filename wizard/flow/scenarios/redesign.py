@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 from typing import Final
 
 from wizard.flow.configurator.keeping import searched_again
 from wizard.flow.configurator.part_summary import describe_hardware_changes
+from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.results.outcome import budget_shortfall
-from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
+from wizard.model.sales.priced_servers import describe_unused_price
 from wizard.model.values.text import Text
 
 FIT_TO_BUDGET: Final = Text("Fit to budget")
@@ -22,55 +24,62 @@ _MAX_NAMED_CHANGES: Final = 3
 
 
 def find_redesign(pricer: ChangePricer) -> PricedChange | None:
-    """Return the design that the parts which are not fixed would get today, if it differs and meets the budget."""
+    """Return what a new search gives, if that fits the budget, meets a missed rule or costs clearly less."""
     project = pricer.project
     assessment = pricer.assessment
     offered = assessment.chosen
-    if offered is None or not project.workload.groups:
+    if offered is None or not project.workload.groups or not needs_new_search(assessment):
         return None
     is_over_budget = budget_shortfall(assessment) is not None
-    if not needs_new_search(assessment) or (not is_over_budget and not is_kept(assessment)):
-        return None
-    if not is_over_budget and is_unchanged_since_sent(project):
+    if not is_over_budget and (assessment.configured is None or is_unchanged_since_sent(project)):
         return None
     search = partial(searched_again, size=pricer.size, on=pricer.on)
-    priced = pricer.price(Change("fit-budget" if is_over_budget else "size-again", FIT_TO_BUDGET, search))
+    priced = pricer.price(Change("fit-budget", FIT_TO_BUDGET, search))
     design = priced.design
     if design is None or design.configuration == offered.configuration or not meets_budget(priced):
         return None
-    changes = summarise_changes(offered, design)
+    sentences = [summarise_changes(offered, design), *describe_lost_price(priced, offered)]
     if is_over_budget:
-        return replace(priced, details=changes)
-    if _was_cut_for_budget(project) and _missed_rules(design) < _missed_rules(offered):
-        title = Text("Raise the standard") if _missed_rules(design) else Text("Restore the full standard")
-        details = Text("This hardware was chosen for a smaller budget. {changes}", changes=changes)
-    else:
-        title = Text("Size again")
-        details = Text("Today’s VMs and prices would give other hardware. {changes}", changes=changes)
-    return replace(priced, title=title, details=details)
+        return replace(priced, details=join_texts(sentences, " "))
+    gain = _describe_gain(priced, offered)
+    if gain is None:
+        return None
+    return replace(priced, key="size-again", title=Text("Size again"), details=join_texts((gain, *sentences), " "))
 
 
-def is_kept(assessment: Assessment) -> bool:
-    """Return whether some automatic part keeps its hardware."""
-    return not {"kept", "sent"}.isdisjoint(assessment.part_states.values())
+def _describe_gain(change: PricedChange, offered: Design) -> Text | None:
+    assert change.design is not None
+    still_missed = _missed_rules(change.design)
+    if not still_missed <= _missed_rules(offered):
+        return None
+    met = next((deviation for deviation in offered.deviations if deviation.rule not in still_missed), None)
+    if met is not None:
+        return Text("{deviation} A new design meets this.", deviation=met.text)
+    if change.saves(project_rules(change.project)("choice.suggestion_saving")):
+        return Text("A new design costs less.")
+    return None
+
+
+def describe_lost_price(change: PricedChange, offered: Design) -> Iterator[Text]:
+    """Warn if a change replaces a server model that has a typed price."""
+    terms = change.project.offer
+    if change.design is None or describe_unused_price(terms, offered.bill):
+        return
+    if describe_unused_price(terms, change.design.bill):
+        yield Text("The price that you typed would no longer apply.")
 
 
 def needs_new_search(assessment: Assessment) -> bool:
-    """Return whether the budget does not steer the whole total, because parts are kept or the offer has more items."""
+    """Return whether the budget does not steer the whole total, because parts stay or the offer has more items."""
     design = assessment.chosen
     has_other_total = design is not None and assessment.offer_total_net != design.price.total_net
-    return is_kept(assessment) or has_other_total or "fixed" in assessment.part_states.values()
+    has_given_parts = any(state != "automatic" for state in assessment.part_states.values())
+    return has_given_parts or has_other_total or assessment.configured_by_revision
 
 
 def meets_budget(change: PricedChange) -> bool:
     """Return whether a change gives a design whose offer is within the budget, if there is one."""
     return change.design is not None and change.assessment is not None and budget_shortfall(change.assessment) is None
-
-
-def _was_cut_for_budget(project: Project) -> bool:
-    if project.kept_for is not None:
-        return bool(project.kept_for.waived or project.kept_for.reduced)
-    return bool(project.revisions) and project.revisions[-1].asked.budget.net is not None
 
 
 def _missed_rules(design: Design) -> set[str]:
