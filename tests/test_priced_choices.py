@@ -1,6 +1,7 @@
 """Each priced choice gives its stated total, has one price in every view, and drops nothing that was requested."""
 
 from collections import defaultdict
+from decimal import Decimal
 from functools import partial
 
 import pytest
@@ -13,7 +14,10 @@ from tests.support.importers.imported_projects import draft_project
 from tests.support.paths import ROOT
 from wizard.engine.evaluation.backup_requests import items_in
 from wizard.flow.configurator.keeping import after_commercial_edit
+from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.offers import make_offer
+from wizard.flow.scenarios.failure_levels import describe_card, price_failure_levels
+from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.inputs.project import Project
 from wizard.persistence.projects import project_text, read_project
 
@@ -67,3 +71,32 @@ def test_every_priced_choice_gives_its_total(name):
             design = after.sized
             assert had - {"offsite"} <= items_in(design.configuration.backup) or design.blockers, choice[:2]
     assert {name: prices for name, prices in totals.items() if len(prices) > 1} == {}
+
+
+ACTIONS = {
+    "untouched": lambda deal: deal,
+    "plus": lambda deal: deal.plus("memory_per_node"),
+    "typed price": lambda deal: deal.type_server_price(25_000).answer({"workload.groups.0.count": 14}),
+    "sent": lambda deal: deal.send().terms(discount_percent=Decimal(2)),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("action", ACTIONS)
+def test_the_claims_beside_the_prices_are_true(action):
+    deal = ACTIONS[action](deal_of(28))
+    for row in topology_prices(deal.pricer.completed(), deal.sizer):
+        assert row.design is not None
+        assert row.details is None or row.details in [missed.text for missed in row.design.deviations]
+    cards = price_failure_levels(deal.pricer).cards
+    assert cards["basic"].total_net < cards["takeover"].total_net <= deal.total * Decimal("0.97")
+    for level in ("basic", "takeover"):
+        assert ("resets" in str(describe_card(cards[level]))) == (action == "plus")
+        assert not cards[level].project.fixed_parts
+    redesign = deal.redesign()
+    assert (redesign is not None) == (action == "typed price")
+    if redesign is not None:
+        assert str(redesign.details).startswith("A new design costs less.")
+        assert redesign.total_net <= deal.total * Decimal("0.97")
+    offered = [tab.key for tab in design_tabs(deal.project, deal.assessment) if tab.is_offered]
+    assert offered == ["current" if action == "plus" else "standard"]

@@ -10,6 +10,7 @@ from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.site_layout import with_site_ha
+from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 
 GROUP = {"name": "servers", "count": 5, "vcpus": 4, "memory": "12 GiB", "disk": "150 GiB"}
@@ -127,3 +128,36 @@ def test_typing_below_a_table_without_an_empty_row_adds_one(open_window):
         person.press("Return")
         person.wait()
     assert [site.name for site in person.session.project.sites] == ["Head office", "Kiosk", "Outlet"]
+
+
+@pytest.mark.slow
+def test_quick_clicks_all_take_effect_in_their_order(open_window):
+    person, page = open_project(open_window, StepId.AVAILABILITY)
+    wait_for(person, page.pricer)
+    # The prices on the page are those of the project before the first click.
+    page.failures.cards["takeover"].click()
+    page.backups.rows["offsite"].box.click()
+    page.backups.rows["offline"].box.click()
+    person.wait()
+    session = person.session
+    backup = session.project.backup
+    assert (session.project.availability.rpo_minutes, backup.offsite, backup.removable) == (15, "hosted", True)
+    shown = person.window.view.panel.figures["price"].change.text()
+    total = session.offer_total()
+    session.undo()
+    person.wait()
+    assert (session.project.backup.offsite, session.project.backup.removable) == ("hosted", False)
+    assert shown == f"{total - session.offer_total():+,.0f} EUR"
+
+
+@pytest.mark.slow
+def test_the_price_of_an_earlier_project_is_never_applied(open_window):
+    person, page = open_project(open_window, StepId.AVAILABILITY)
+    wait_for(person, page.pricer)
+    outdated = page.pricer.prices.levels.cards["basic"]
+    edited = with_answers(person.session.project, {"workload.groups.0.count": 6})
+    person.session.apply_change(edited, outdated.title)
+    for _ in range(2):  # before and after the edit has been sized
+        person.session.apply_priced(outdated)
+        person.wait()
+        assert person.session.project is edited

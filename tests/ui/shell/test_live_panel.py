@@ -26,7 +26,6 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import resource_loads
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
-from wizard.ui.shell import change_summary
 from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 from wizard.ui.widgets.results.figure_button import FigureButton
 
@@ -205,10 +204,7 @@ def test_the_popup_fits_inside_a_small_window(open_window: OpenWindow) -> None:
 
 
 @pytest.mark.slow
-def test_a_change_is_shown_briefly_with_its_difference(
-    open_window: OpenWindow, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(change_summary, "CHANGE_DISPLAY_MS", 2500)
+def test_the_last_edit_alone_is_shown_with_its_difference(open_window: OpenWindow) -> None:
     person = open_with_real_engine(open_window, standard="economy")
     panel = person.window.view.panel
     assert [figure.change.text() for figure in panel.figures.values()] == [""] * len(panel.figures)
@@ -228,8 +224,13 @@ def test_a_change_is_shown_briefly_with_its_difference(
     assert panel.figures["price"].change.text() == f"+{difference:,.0f} EUR"
     assert panel.previous_topology.text() == f"previously: {TOPOLOGY_LABELS[before.best.id]}"
     assert f"+{difference:,.0f}" in panel.figures["price"].accessibleName()
-    person.qtbot.waitUntil(lambda: not panel.figures["price"].change.text(), timeout=5_000)
-    assert not panel.previous_topology.isVisible()
+    person.fill("workload.years", "2")
+    person.wait()
+    difference = current_assessment(person).offer_total_net - after.offer_total_net
+    assert panel.figures["price"].change.text() == f"\N{MINUS SIGN}{-difference:,.0f} EUR"
+    person.session.undo()
+    person.wait()
+    assert not panel.figures["price"].change.text()
 
 
 @pytest.mark.slow

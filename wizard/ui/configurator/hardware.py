@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.engine.topologies.erasure import standard_profiles
 from wizard.flow.configurator.part_summary import part_subtotals, shown_part
-from wizard.flow.configurator.pin_scope import with_pins
+from wizard.flow.configurator.pin_scope import is_users_choice, with_part_reset, with_pins
 from wizard.flow.configurator.rows import (
     HARDWARE_ROWS,
     HardwareRow,
@@ -24,10 +24,7 @@ from wizard.flow.configurator.rows import (
     shown_cluster,
     site_choices,
 )
-from wizard.flow.configurator.tabs import is_own_design, with_automatic_design
-from wizard.flow.project.stored_hardware import release_parts
 from wizard.model.inputs.design_parts import DesignPartKind
-from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.names import PART_LABELS, TOPOLOGY_LABELS
 from wizard.model.labels.pin_table import DRIVE_KIND_LABELS, SINGLE_DRIVE_LABELS
 from wizard.model.parts.catalogue import Drive, Part
@@ -144,7 +141,7 @@ class HardwareCard(Card):
         self.labels = {row.key: create_label(localise(row.label), "quiet") for row in HARDWARE_ROWS}
         self.marks = {row.key: create_label("", "caption") for row in HARDWARE_ROWS}
         self.release_buttons = {
-            row.key: create_button(f"{tr('fixed')} ✕", "link", name=f"release-{row.key}") for row in HARDWARE_ROWS
+            row.key: create_button(tr("Reset"), "link", name=f"release-{row.key}") for row in HARDWARE_ROWS
         }
         self._array_label = create_label(tr("Storage system"), "quiet")
         self.array = create_label("", widget=ElidedLabel())
@@ -164,18 +161,11 @@ class HardwareCard(Card):
                 if row.part == kind:
                     self._add_row(grid, number, row)
         self.body.addLayout(grid)
-        last_line = QHBoxLayout()
-        last_line.addWidget(self.more_button)
-        last_line.addStretch(1)
-        last_line.addWidget(self.automatic_button)
-        self.body.addLayout(last_line)
+        self.body.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignLeft)
         self.body.setSpacing(2)
         self.body.addStretch(1)
 
     def _build_header(self) -> None:
-        self.automatic_button = create_button(tr("All automatic"), "link", name="automatic")
-        self.automatic_button.setToolTip(tr("Discard your changes and return to the recommendation"))
-        self.automatic_button.clicked.connect(self._on_automatic)
         self.site_combo = ComboBox()
         self.site_combo.setObjectName("shown-site")
         self.site_combo.setAccessibleName(tr("Site to configure"))
@@ -206,7 +196,7 @@ class HardwareCard(Card):
             )
         controls.addWidget(release)
         release.setProperty("row", number)
-        release.setAccessibleName(tr("Release: {name}", name=row.label))
+        release.setAccessibleName(tr("Reset: {name}", name=row.label))
         release.clicked.connect(self._on_release)
         mark.setFixedWidth(_MARK_WIDTH)
         mark.setProperty("level", "warning")
@@ -239,7 +229,6 @@ class HardwareCard(Card):
         )
         rows = {row.key for row in HARDWARE_ROWS if self._shows_all or row.key in _MAIN_ROWS or pins.pinned(row.pins)}
         self._show_rows(rows | {"gpu"} if has_gpu else rows - {"gpu"}, details.get("array"))
-        self.automatic_button.setVisible(is_own_design(session.project, session.assessment))
         self._show_parts(design)
         self._show_message()
 
@@ -276,25 +265,13 @@ class HardwareCard(Card):
         assessment = session.assessment
         subtotals = part_subtotals(design) if design else {}
         for kind, header in self.headers.items():
-            if (
-                design is None
-                or assessment is None
-                or (part := shown_part(kind, design, session.pin_scope)) not in subtotals
-            ):
-                header.show_part(None, "")
-                continue
-            # The project knows at once what is fixed; the assessment follows.
-            state = assessment.part_states.get(part.name, "automatic")
-            if is_unchanged_since_sent(project):
-                state = "sent"
-            if part.at(project.main_cluster) in project.fixed_parts:
-                state = "fixed"
-            elif state == "fixed":
-                state = "automatic"
-            amount = format_amount(subtotals[part], assessment)
-            if project.offer.discount_percent:
-                amount = tr("{amount} before discount", amount=amount)
-            header.show_part(state, amount)
+            amount = ""
+            part = None if design is None else shown_part(kind, design, session.pin_scope)
+            if assessment is not None and part in subtotals:
+                amount = format_amount(subtotals[part], assessment)
+                if project.offer.discount_percent:
+                    amount = tr("{amount} before discount", amount=amount)
+            header.show_part(amount, is_chosen=is_users_choice(project, kind, session.pin_scope))
 
     def _show_values(self, design: Design | None) -> None:
         scope = self._session.pin_scope
@@ -373,16 +350,9 @@ class HardwareCard(Card):
 
     def _on_release_part(self, kind: DesignPartKind) -> None:
         session = self._session
-        if (design := self.editing.design) is None:
-            return
         # The button disappears, so the focus must stay in its group.
         first = next(row for row in HARDWARE_ROWS if row.part == kind)
         self.fields[first.pins[0]].setFocus(Qt.FocusReason.OtherFocusReason)
         self._drop_drafts()
-        released = release_parts(session.project, [shown_part(kind, design, session.pin_scope)])
-        session.apply_change(released, Text("Release: {parts}", parts=PART_LABELS[kind]))
-
-    def _on_automatic(self) -> None:
-        self.fields["nodes_per_site"].setFocus(Qt.FocusReason.OtherFocusReason)
-        self._drop_drafts()
-        self._session.apply_change(with_automatic_design(self._session.project), Text("Automatic"))
+        released = with_part_reset(session.project, kind, session.pin_scope)
+        session.apply_change(released, Text("Reset: {parts}", parts=PART_LABELS[kind]))

@@ -30,8 +30,8 @@ class LastActionLine(QFrame):
         self.setMinimumHeight(_MIN_HEIGHT)
         self.setProperty("level", "advice")
         self.text = create_label("", wrap=True)
-        self._edit: tuple[Project, object] | None = None
-        """The result of the last edit on this step, and the sizer that priced it."""
+        self._edit: Project | None = None
+        """The result of the last edit on this step."""
         self.undo_button = create_button(tr("Undo"), "link", name="undo-last-action")
         self.undo_button.clicked.connect(self._on_undo)
         self.row = QHBoxLayout(self)
@@ -41,7 +41,7 @@ class LastActionLine(QFrame):
 
     def note_change(self, *, is_edit_here: bool) -> None:
         """Remember whether the current project comes from an edit on this step."""
-        self._edit = (self._session.project, self._session.services.sizer()) if is_edit_here else None
+        self._edit = self._session.project if is_edit_here else None
 
     def show_state(self, remark: str, limit: str) -> None:
         """Show the limit that refused a change, or else the last edit with its ``remark``."""
@@ -53,8 +53,7 @@ class LastActionLine(QFrame):
 
     def _describe_last_action(self) -> str:
         session = self._session
-        # Other prices would count as a part of the edit.
-        if self._edit is None or self._edit[0] is not session.project or self._edit[1] is not session.services.sizer():
+        if self._edit is not session.project:
             return ""
         before = session.result_before_last_action()
         assessment = session.assessment

@@ -36,7 +36,6 @@ class NoticeRow(QFrame):
         self._session = session
         self.finding: Finding | None = None
         self._changes: list[PricedChange] = []
-        self._priced_project = session.project
         self.setProperty("role", "notice")
         self.setMinimumHeight(_MIN_HEIGHT)
         self.text = create_label("", wrap=True)
@@ -72,7 +71,7 @@ class NoticeRow(QFrame):
 
     def show_changes(self, changes: Sequence[PricedChange]) -> None:
         """Show a button for each change, with what it adds to the total; without a design, with the whole total."""
-        self._changes, self._priced_project = list(changes[:_MAX_REMEDIES]), self._session.project
+        self._changes = list(changes[:_MAX_REMEDIES])
         for number, button in enumerate(self.fix_buttons):
             button.setVisible(number < len(self._changes))
         for button, change in zip(self.fix_buttons, self._changes, strict=False):
@@ -84,9 +83,7 @@ class NoticeRow(QFrame):
     def _on_fix(self) -> None:
         pairs = zip(self.fix_buttons, self._changes, strict=False)
         change = next(change for button, change in pairs if button is self.sender())
-        # Edits made since the change was priced would be lost.
-        if self._priced_project is self._session.project:
-            self._session.apply_priced(change)
+        self._session.apply_priced(change)
 
     def _on_open_availability(self) -> None:
         self._session.step_requested.emit(StepId.AVAILABILITY)

@@ -1,12 +1,11 @@
-"""The heading of one part of the design: whether it is fixed, and what it costs."""
+"""The heading of one part of the design: whether it is the user's choice, and what it costs."""
 
 from __future__ import annotations
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.configurator.part_summary import STATE_HINTS, STATE_LABELS
-from wizard.model.inputs.design_parts import DesignPartKind, PartState
+from wizard.model.inputs.design_parts import DesignPartKind
 from wizard.model.labels.names import PART_LABELS
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
@@ -16,7 +15,7 @@ CONTROL_HEIGHT = 30
 
 
 class PartHeader(QWidget):
-    """Its height is that of the release button, so that no row moves when the part becomes fixed."""
+    """Its height is that of the Reset button, so that no row moves when that appears."""
 
     release_requested = Signal(str)
 
@@ -27,8 +26,8 @@ class PartHeader(QWidget):
         name = tr("Switches and cables") if kind == "switches" else localise(PART_LABELS[kind])
         self.state = create_label("", "caption")
         self.state.setMargin(4)
-        self.release_button = create_button(tr("Release"), "link", name=f"release-part-{kind}")
-        self.release_button.setAccessibleName(tr("Release: {parts}", parts=name))
+        self.release_button = create_button(tr("Reset"), "link", name=f"release-part-{kind}")
+        self.release_button.setAccessibleName(tr("Reset: {parts}", parts=name))
         self.release_button.setToolTip(tr("Let this part follow the answers again"))
         self.release_button.clicked.connect(self._on_release)
         self.subtotal = create_label("", "amount")
@@ -40,12 +39,12 @@ class PartHeader(QWidget):
         self.row.addWidget(self.subtotal)
         self.setFixedHeight(CONTROL_HEIGHT if kind == "servers" else _HEIGHT)  # only that one holds the list of sites
 
-    def show_part(self, state: PartState | None, subtotal: str) -> None:
-        """Show a part's state and price; no state means that there is no design."""
-        self.state.setText(localise(STATE_LABELS[state]) if state else "")
-        self.state.setToolTip(localise(STATE_HINTS[state]) if state else "")
-        set_style_property(self.state, "fixed", state == "fixed")
-        self.release_button.setVisible(state == "fixed")
+    def show_part(self, subtotal: str, *, is_chosen: bool) -> None:
+        """Show a part's price, and whether the user has chosen it."""
+        state = tr("automatic") if subtotal else ""
+        self.state.setText(tr("Your choice") if is_chosen else state)
+        set_style_property(self.state, "fixed", is_chosen)
+        self.release_button.setVisible(is_chosen)
         self.subtotal.setText(subtotal)
 
     def _on_release(self) -> None:

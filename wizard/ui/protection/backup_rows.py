@@ -134,10 +134,10 @@ class BackupRows(QWidget):
         row = controls.row
         if not is_checked:
             self._choose(row.removal)
-        elif all(kind.key in self._prices for kind in row.kinds) and (usual := usual_kind(row, self._prices.values())):
-            self._session.apply_priced(usual)
         else:
-            self._session.apply_when_priced(partial(price_tick, row))
+            is_priced = all(kind.key in self._prices for kind in row.kinds)
+            known = usual_kind(row, self._prices.values()) if is_priced else None
+            self._session.choose(partial(price_tick, row), known)
 
     def _on_kind_chosen(self) -> None:
         controls = next(controls for controls in self.rows.values() if controls.kinds is self.sender())
@@ -147,7 +147,4 @@ class BackupRows(QWidget):
             self._choose(next(kind for kind in controls.row.kinds if kind.key == key))
 
     def _choose(self, purchase: Purchase) -> None:
-        if purchase.key in self._prices:
-            self._session.apply_priced(self._prices[purchase.key])
-        else:
-            self._session.apply_when_priced(partial(price_purchase, purchase))
+        self._session.choose(partial(price_purchase, purchase), self._prices.get(purchase.key))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Final
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
@@ -15,8 +16,8 @@ from wizard.flow.scenarios.failure_levels import (
     FailureChoices,
     FailureLevel,
     asked_failure_level,
-    describe_failure,
-    level_change,
+    describe_card,
+    price_level,
 )
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.change_pricing import PricedChange
@@ -40,11 +41,8 @@ class FailureCard(PricedTile):
         """Describe the level's design; ``change`` is None until that is known."""
         if change is None:
             self.set_description("…")
-        elif change.design is not None and change.design.has_nodes:
-            self.set_description(localise(describe_failure(change.design)))
         elif change.assessment is not None and change.assessment.chosen is not None:
-            blockers = change.assessment.chosen.blockers
-            self.set_description(localise(blockers[0].text) if blockers else "")
+            self.set_description(localise(describe_card(change)))
         else:
             self.set_description(tr("No design meets this together with the other answers."))
 
@@ -99,12 +97,11 @@ class FailureCards(QWidget):
         is_current = choices is not None and card.level == choices.current
         if is_current and not is_assumed:
             set_checked_silently(card, True)
-        elif choices is not None and card.level in choices.cards and not is_current:
-            session.apply_priced(choices.cards[card.level])
-        elif session.assessment is None or not session.project.has_fixed_servers:
+        elif session.assessment is None or is_current:
             answers = LEVEL_ANSWERS[card.level](session.project, None)
             session.end_edit()
             session.apply_change(with_answers(session.project, answers), LEVEL_TITLES[card.level])
             self.show_choices(None)
         else:
-            session.apply_when_priced(lambda pricer: pricer.price(level_change(card.level, pricer)))
+            known = None if choices is None else choices.cards.get(card.level)
+            session.choose(partial(price_level, card.level), known)

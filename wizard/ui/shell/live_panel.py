@@ -30,9 +30,9 @@ from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.results.loads import used_share
 from wizard.model.results.pools import stated_pools
 from wizard.model.sales.offer import blocker_notice
+from wizard.model.sales.priced_servers import describe_unused_price
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.ui.shell.change_summary import ChangeMonitor
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
@@ -75,10 +75,9 @@ class SizingPanel(ScrollArea):
 
     findings_requested = Signal()
 
-    def __init__(self, session: Session, change_monitor: ChangeMonitor) -> None:
+    def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._change_monitor = change_monitor
         self.explainer = FigureExplainer(session, self)
         self.setObjectName("panel")
         self.setFixedWidth(_WIDTH)
@@ -99,7 +98,6 @@ class SizingPanel(ScrollArea):
         self.setWidget(inner)
         self._build_card()
         self._dimmer = Dimmer(session, self.card)
-        change_monitor.change_expired.connect(self._show_changes)
         session.assessed.connect(self.refresh)
         session.result_outdated.connect(self._show_heading)
         session.project_changed.connect(self._on_project_changed)
@@ -289,6 +287,7 @@ class SizingPanel(ScrollArea):
         self.price_remark.setText(describe_budget_gap(total, assessment))
         notes = [
             Text("At example prices.") if has_example_prices(assessment) else None,
+            describe_unused_price(self._session.project.offer, solution.bill),
             blocker_notice(solution),
             unpriced_items_note(solution.bill),
             separate_licence_note(solution, partial(format_amount, assessment=assessment)),
@@ -326,12 +325,10 @@ class SizingPanel(ScrollArea):
     # --- changes ----------------------------------------------------------------------------------------------------
 
     def _show_changes(self) -> None:
-        """Show the differences from the state before the current run of edits."""
-        baseline = self._change_monitor.baseline
-        latest = self._change_monitor.latest
-        differences = {}
-        if baseline is not None and latest is not None:
-            differences = figure_changes(baseline[0], latest[0], latest[1] - baseline[1])
+        """Show what the last edit has changed."""
+        before = self._session.result_before_last_edit()
+        after = self._session.assessment
+        differences = {} if before is None or after is None else figure_changes(before, after)
         for key, figure in self.figures.items():
             figure.show_change(localise(differences.get(key)))
         self.previous_topology.setText(localise(differences.get("topology")))

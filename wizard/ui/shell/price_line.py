@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import Qt, QTimer
+from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
 
 from wizard.flow.results.outcome import estimate_price, offered_solution
 from wizard.flow.self_assessment.result import running_estimate
-from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.shell.change_summary import CHANGE_DISPLAY_MS
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise
 from wizard.ui.text.screen_reader import announce
@@ -20,7 +18,7 @@ from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, 
 
 
 class EstimateLabel(ElidedLabel):
-    """Shows the latest estimate, and briefly whether the last answer raised or lowered it."""
+    """Shows the latest estimate, and whether the last answer raised or lowered it."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -28,42 +26,29 @@ class EstimateLabel(ElidedLabel):
         self.setObjectName("so-far")
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self._session = session
-        self._assessment = session.assessment
-        self._estimate = self._current_estimate()
         self._dimmer = Dimmer(session, self)
-        self._expiry_timer = QTimer(self, singleShot=True, interval=CHANGE_DISPLAY_MS)
-        self._expiry_timer.timeout.connect(self._update_text)
         session.assessed.connect(self._on_assessed)
-        session.project_changed.connect(self._on_project_changed)
+        session.replaced.connect(self._update_text)
         self._update_text()
 
-    def _current_estimate(self) -> PriceEstimate | None:
-        session = self._session
-        return None if session.assessment is None else estimate_price(session.assessment)
-
-    def _update_text(self, before: PriceEstimate | None = None) -> None:
+    def _update_text(self) -> None:
+        assessment = self._session.assessment
+        estimate = None if assessment is None else estimate_price(assessment)
         without_change = text = ""
-        if self._assessment is not None and self._estimate is not None:
-            without_change = localise(running_estimate(self._assessment, self._estimate))
-            text = localise(running_estimate(self._assessment, self._estimate, before))
+        if assessment is not None and estimate is not None:
+            before = self._session.result_before_last_edit()
+            without_change = localise(running_estimate(assessment, estimate))
+            text = localise(running_estimate(assessment, estimate, None if before is None else estimate_price(before)))
         self.setText(text)
         self._dimmer.refresh()
         set_style_property(self, "level", "good" if text != without_change else "")
 
     def _on_assessed(self) -> None:
-        before, self._assessment, self._estimate = self._estimate, self._session.assessment, self._current_estimate()
         previous = self.text()
-        self._update_text(before)
-        self._expiry_timer.start()
+        self._update_text()
         if self.isVisible() and self.text() not in ("", previous):
             # The focus stays on the answer, so announce the new text to screen readers.
             announce(self.text(), topic="sizing")
-
-    def _on_project_changed(self) -> None:
-        if self._session.assessment is None:
-            # A different project: do not compare it with the previous one.
-            self._assessment = self._estimate = None
-            self._update_text()
 
 
 class OfferTotalLabel(ElidedLabel):

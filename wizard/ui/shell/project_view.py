@@ -26,10 +26,10 @@ from wizard.ui.pages.today import TodayPage
 from wizard.ui.pages.workload import WorkloadPage
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.shell.actions import WindowActions
-from wizard.ui.shell.change_summary import ChangeMonitor
 from wizard.ui.shell.live_panel import SizingPanel
 from wizard.ui.shell.price_line import EstimateLabel, OfferTotalLabel
 from wizard.ui.shell.rail import StepRail
+from wizard.ui.shell.result_announcer import ResultAnnouncer
 from wizard.ui.state.session import Session
 from wizard.ui.state.step_status import step_problems
 from wizard.ui.text.i18n import escape_tooltip, localise
@@ -80,7 +80,7 @@ class ProjectView(QWidget):
         self.scheduler = StepScheduler(self)
         self._window_width = 0
         self._panel: SizingPanel | None = None
-        self._change_monitor = ChangeMonitor(session, self)
+        self._announcer = ResultAnnouncer(session, self)
         self.rail = StepRail(session)
         self.pages: dict[StepId, Page] = {}
         self.stack = PageStack()
@@ -107,12 +107,12 @@ class ProjectView(QWidget):
     @property
     def panel(self) -> SizingPanel:
         """The sizing panel, created when first needed."""
-        return self._panel or self._insert_panel(SizingPanel(self._session, self._change_monitor))
+        return self._panel or self._insert_panel(SizingPanel(self._session))
 
     def build_side_panel(self, width: int) -> WorkSteps:
         """Build the sizing panel if a window of this width has room for it."""
         if self._panel is None and self._shows_panel(width):
-            panel = SizingPanel(self._session, self._change_monitor)
+            panel = SizingPanel(self._session)
             yield
             if self._panel is None:
                 self._insert_panel(panel)

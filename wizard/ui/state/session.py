@@ -51,6 +51,7 @@ _OUTDATED_DELAY_MS: Final = 200
 """A result that arrives sooner replaces the last one without dimming it, which would only flicker."""
 _PROGRESS_DELAY_SECONDS: Final = 0.5
 _RECENT_RESULTS: Final = 6
+_Click = Callable[[ChangePricer], PricedChange]
 
 
 @dataclass(frozen=True)
@@ -148,6 +149,8 @@ class Session(Undoable[Project, str], QObject):
         self.ways_worker = Worker(services.faults, self)
         self.layouts_worker = Worker(services.faults, self)
         self.extensions_worker = Worker(services.faults, self)
+        self._clicks: deque[_Click] = deque()
+        """The clicks that wait for their price."""
         self._change_worker = Worker(services.faults, self)
         self._change_worker.result_ready.connect(self._on_change_priced)
         self._change_worker.busy_changed.connect(self.busy_changed)
@@ -182,12 +185,25 @@ class Session(Undoable[Project, str], QObject):
             self._after_change(affects_figures=not is_text_edit(before, project))
 
     def apply_priced(self, change: PricedChange) -> None:
-        """Make the result of a change that was priced for the current project the current one, as one undo step."""
-        self.end_edit()
-        self.apply_change(change.project, change.title)
+        """Make the result of a priced change the current project, as one undo step; ignore an outdated one."""
+        if self._is_current(change):
+            self.end_edit()
+            self.apply_change(change.project, change.title)
 
-    def apply_when_priced(self, price: Callable[[ChangePricer], PricedChange]) -> None:
-        """Price a change in the background and apply it, for a click that came before its price."""
+    def _is_current(self, change: PricedChange) -> bool:
+        return change.basis is self.assessment and self.assessed_project is self.project
+
+    def choose(self, price: _Click, known: PricedChange | None = None) -> None:
+        """Apply a click after all earlier ones. It is priced in the background, unless its ``known`` price holds."""
+        if known is not None and self._is_current(known) and not self._clicks:
+            self.apply_priced(known)
+            return
+        self._clicks.append(price)
+        if len(self._clicks) == 1:
+            self._price_first_click()
+
+    def _price_first_click(self) -> None:
+        price = self._clicks[0]
         project = self.project
         size = self.services.size
         today = self.services.today()
@@ -200,10 +216,17 @@ class Session(Undoable[Project, str], QObject):
     def _on_change_priced(self, result: WorkResult) -> None:
         if result.bug_trace is not None:
             self.bug_found.emit(result.bug_trace)
-        # Edits made meanwhile would be lost.
-        if result.value is not None and result.value[0] is self.project:
-            self.apply_priced(result.value[1])
-        if not self._timer.isActive():  # nothing has changed, so the control must show the old state again
+        if result.value is None:
+            self._clicks.popleft()
+        elif result.value[0] is self.project:  # after an edit made meanwhile, the same click is priced again
+            self._clicks.popleft()
+            project, change = result.value
+            self._recent_results.append((project, change.basis))
+            self.end_edit()
+            self.apply_change(change.project, change.title)
+        if self._clicks:
+            self._price_first_click()
+        elif not self._timer.isActive():  # nothing has changed, so the control must show the old state again
             self.assessed.emit()
 
     def end_edit(self) -> None:
@@ -253,6 +276,12 @@ class Session(Undoable[Project, str], QObject):
 
     def undo(self) -> None:
         """Discard the last invalid input if there is one, otherwise undo the last change."""
+        if self._clicks:  # the last change has not been applied yet
+            self._clicks.pop()
+            if not self._clicks:
+                self._change_worker.cancel()
+                self.assessed.emit()
+            return
         last = next(reversed(self.drafts.values()), None)
         if last is not None and last.origin is None:
             self.drafts.popitem()
@@ -277,6 +306,8 @@ class Session(Undoable[Project, str], QObject):
 
     def open(self, project: Project, path: Path | None, *, version: str | None = None, saved: bool = True) -> None:
         """Open another project, with a new undo history."""
+        self._clicks.clear()
+        self._change_worker.cancel()
         self._history = UndoHistory(project)
         if not saved:
             self._history.mark_unsaved()
@@ -396,6 +427,7 @@ class Session(Undoable[Project, str], QObject):
 
     def request_sizing(self) -> None:
         """Size the project again, after parts or prices have changed."""
+        self._recent_results.clear()  # other prices would count as a part of the last edit
         if (old := self._catalogue_currency) and old != self.services.currency():
             self._history.rewrite(lambda project: with_entered_currency(project, entered_currency(project) or old))
             if self.project.catalogue_currency:
@@ -406,6 +438,13 @@ class Session(Undoable[Project, str], QObject):
         """Return what undoing would show, if it was shown recently."""
         before = self._history.value_before
         return next((result for result in self._recent_results if result[0] is before), None)
+
+    def result_before_last_edit(self) -> Assessment | None:
+        """Return what the last edit has changed; None after an undo, and until the edit has been sized."""
+        before = self.result_before_last_action()
+        if before is None or self.redo_name is not None or self.assessed_project is not self.project:
+            return None
+        return before[1]
 
     def make_offer(self, view: OfferView = "customer", *, renew: bool = False) -> Offer | None:
         """Return the offer for the current assessment, or None if there is no design.
@@ -528,7 +567,8 @@ class Session(Undoable[Project, str], QObject):
         if result.stopped:
             self.faults = (tr("Sizing was cancelled. It starts again with the next change."),)
         if result.value is not None:
-            self._recent_results.append(result.value)
+            # While a field is being typed, the result from before must outlast those of the keystrokes.
+            self._recent_results.extend(filter(None, (self.result_before_last_action(), result.value)))
         self.assessed.emit()
         self.state_changed.emit()
         # The same bug recurs on every keystroke: report it once.

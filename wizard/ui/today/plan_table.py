@@ -67,7 +67,7 @@ class PurchaseYear(ComboBox):
             followed = with_proposals_followed(dated, pricer.project, pricer.size, pricer.on)
             return pricer.price(Change.to(followed, "year", Text("Year of purchase")))
 
-        self._session.apply_when_priced(price)
+        self._session.choose(price)
 
 
 class _ClusterRow:

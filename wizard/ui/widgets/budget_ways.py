@@ -103,8 +103,7 @@ class BudgetWays(QWidget):
             self._grid.addWidget(button, row + 1, 2, 2, 1)
 
     def _on_apply(self) -> None:
-        if self.pricer.is_current:
-            self._session.apply_priced(self._shown[not_none(self.sender()).property("way")])
+        self._session.apply_priced(self._shown[not_none(self.sender()).property("way")])
 
 
 def _price_ways(pricer: ChangePricer) -> Iterator[_Ways]:

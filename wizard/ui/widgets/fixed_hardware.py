@@ -25,7 +25,7 @@ class FixedHardwareNotice(QFrame):
         row.setContentsMargins(14, 10, 14, 10)
         self.text = create_label("", wrap=True)
         row.addWidget(self.text, 1)
-        button = create_button(tr("Release"), name="release-hardware")
+        button = create_button(tr("Reset"), name="release-hardware")
         button.clicked.connect(self._on_release)
         row.addWidget(button)
         self.hide()
@@ -34,9 +34,9 @@ class FixedHardwareNotice(QFrame):
         """Name the fixed parts, if there are any."""
         kinds = {part.kind for part in self._session.project.fixed_parts}
         names = join_texts(label for kind, label in PART_LABELS.items() if kind in kinds)
-        self.text.setText(tr("Fixed, and only checked against the answers: {parts}.", parts=names))
+        self.text.setText(tr("Your choice stays, whatever you answer here: {parts}.", parts=names))
         self.setVisible(bool(kinds))
 
     def _on_release(self) -> None:
         project = self._session.project
-        self._session.apply_change(release_parts(project, project.fixed_parts), Text("Release"))
+        self._session.apply_change(release_parts(project, project.fixed_parts), Text("Reset"))

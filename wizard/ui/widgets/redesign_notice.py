@@ -10,6 +10,7 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.redesign import find_redesign
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
+from wizard.model.sales.priced_servers import describe_unused_price
 from wizard.model.values.money import ZERO
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
@@ -20,7 +21,7 @@ from wizard.ui.widgets.results.price import describe_budget_gap
 
 
 class RedesignNotice(QWidget):
-    """Empty unless the total exceeds the budget or a new search gives other hardware. Only its button changes any."""
+    """Empty unless the total exceeds the budget or a new design is worth offering. Only its button changes hardware."""
 
     def __init__(self, session: Session, *, shows_gap: bool = True) -> None:
         """Without ``shows_gap``, it is empty while the budget is exceeded."""
@@ -58,6 +59,11 @@ class RedesignNotice(QWidget):
         sentences = []
         if assessment is not None and is_over_budget:
             sentences.append(f"{describe_budget_gap(assessment.offer_total_net or ZERO, assessment)}.")
+        unused_price = None
+        if assessment is not None and assessment.chosen is not None:
+            unused_price = describe_unused_price(self._session.project.offer, assessment.chosen.bill)
+        if unused_price is not None:
+            sentences.append(localise(unused_price))
         if change is not None:
             sentences.append(localise(change.details))
             self.button.setText(f"{localise(change.title)} · {format_difference(change)}")
@@ -67,10 +73,10 @@ class RedesignNotice(QWidget):
         self.button.setVisible(change is not None)
         self.ways_button.setVisible(is_over_budget and change is None)
         set_style_property(self.frame, "level", "warning" if is_over_budget else "advice")
-        self.frame.setVisible(self._shows_gap if is_over_budget else change is not None)
+        self.frame.setVisible(self._shows_gap if is_over_budget else bool(sentences))
 
     def _on_apply(self) -> None:
-        if self.pricer.prices is not None and self.pricer.is_current:
+        if self.pricer.prices is not None:
             self._session.apply_priced(self.pricer.prices)
 
     def _on_show_ways(self) -> None:
