@@ -137,7 +137,8 @@ def test_a_budget_is_offered_with_its_price_when_it_falls_and_when_it_rises():
     assert deal.apply(fit.project).total == full + fit.difference_net <= deal.project.budget.net
     assert deal.redesign() is None
     restore = deal.answer({"budget.net": 2 * full}).redesign()
-    assert (str(restore.title), restore.difference_net) == ("Restore the full standard", -fit.difference_net)
+    assert (str(restore.title), restore.difference_net) == ("Size again", -fit.difference_net)
+    assert "A new design meets this." in str(restore.details)
     assert deal.apply(restore.project).total == full
 
 

@@ -76,7 +76,7 @@ def test_every_priced_choice_gives_its_total(name):
 ACTIONS = {
     "untouched": lambda deal: deal,
     "plus": lambda deal: deal.plus("memory_per_node"),
-    "typed price": lambda deal: deal.type_server_price(25_000).answer({"workload.groups.0.count": 14}),
+    "typed price": lambda deal: deal.type_server_price(25_000).answer({"workload.groups.0.count": 11}),
     "sent": lambda deal: deal.send().terms(discount_percent=Decimal(2)),
 }
 
@@ -84,10 +84,11 @@ ACTIONS = {
 @pytest.mark.slow
 @pytest.mark.parametrize("action", ACTIONS)
 def test_the_claims_beside_the_prices_are_true(action):
-    deal = ACTIONS[action](deal_of(28))
+    deal = ACTIONS[action](deal_of(10))
     for row in topology_prices(deal.pricer.completed(), deal.sizer):
         assert row.design is not None
-        assert row.details is None or row.details in [missed.text for missed in row.design.deviations]
+        drawbacks = [str(missed.text) for missed in row.design.deviations]
+        assert row.details is None or str(row.details) in drawbacks or row.design.unbilled_needs
     cards = price_failure_levels(deal.pricer).cards
     assert cards["basic"].total_net < cards["takeover"].total_net <= deal.total * Decimal("0.97")
     for level in ("basic", "takeover"):

@@ -49,7 +49,7 @@ def test_assessment_output() -> None:
     assert lines[10:13] == ["", "All topologies:", f"  single-disk          excluded       {EXCLUSION_REASON}"]
     assert lines[20:22] == [
         "  hci-ceph             suitable       149,000 EUR",
-        "  hci-ceph-mesh        over budget    151,000 EUR  dearer, and cannot grow",
+        "  hci-ceph-mesh        over budget    151,000 EUR",
     ]
     assert lines[24:] == [
         "",

@@ -73,7 +73,7 @@ LARGE_VMS = {"groups": [group(count=9, memory="96 GiB", disk="10 GiB")], "growth
 def test_another_topology_lasts_as_long_whether_it_is_requested_or_pinned():
     project = make_project(workload=LARGE_VMS)
     topology = Topology.CLUSTER_SHARED
-    assessment = SIZER.size(project, DAY, offered_only=True)
+    assessment = SIZER.size(project, DAY)
     pinned = full_offer(with_answer(project, "preferences.topology", topology))
     assert assessment.recommended is not topology
     assert first_limit(pinned.sized.runway).cause is not None

@@ -153,7 +153,7 @@ def shops(**shop):
 
 @pytest.mark.slow
 def test_a_branch_has_its_own_rpo_and_a_stored_one_names_the_saving():
-    stored = size(60, TILLS, **shops())
+    stored = SIZER.size(project(60, TILLS, **shops()), DAY)
     own = size(60, TILLS, **shops(rpo_minutes=15))
     assert (nodes_by_site(stored)["Shop"], nodes_by_site(own)["Shop"]) == (3, 2)
     assert own.chosen.configuration.clusters[0] == stored.chosen.configuration.clusters[0]
@@ -173,7 +173,7 @@ def test_the_rpo_of_the_only_site_overrides_that_of_the_project():
 def test_a_standby_site_enlarges_a_branch_only_for_a_stated_target():
     sites = [*shops(ha=False)["sites"], {"name": "Standby", "role": "standby"}]
     assert nodes_by_site(size(45, TILLS, sites=sites))["Shop"] == 1
-    strict = size(45, TILLS, sites=sites, availability={"site_rpo_minutes": 60})
+    strict = SIZER.size(project(45, TILLS, sites=sites, availability={"site_rpo_minutes": 60}), DAY)
     assert nodes_by_site(strict)["Shop"] == 3
     assert any(str(text).startswith("Replicating the branches to the standby") for text in main_savings(strict))
 

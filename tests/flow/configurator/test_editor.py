@@ -182,12 +182,14 @@ def test_a_change_releases_only_the_pin_that_it_contradicts():
     assert not [found for found in size(state.project).chosen.findings if found.rule == "choice.pins_missed"]
 
 
-def test_another_topology_keeps_the_fixed_nodes_that_suffice():
+def test_another_topology_keeps_only_what_the_user_set():
     fixed = editor(opened("vmware-replacement")[0]).step("memory_per_node", 1)
     state = editor(fixed.project).set("topology", Topology.CLUSTER_SHARED)
-    before = fixed.values
-    kept = ("nodes_per_site", "platform", "cpu", "memory_per_node")
-    assert [state.values[pin] for pin in kept] == [before[pin] for pin in kept]
+    automatic = editor(opened("vmware-replacement")[0]).set("topology", Topology.CLUSTER_SHARED)
+    assert state.values == automatic.values
+    assert state.values["memory_per_node"] > fixed.values["memory_per_node"]
+    other_cpu = editor(opened("vmware-replacement")[0]).set("cpu", "epyc-9655p")
+    assert editor(other_cpu.project).set("topology", Topology.CLUSTER_SHARED).values["cpu"] == "epyc-9655p"
     assert not size(state.project).chosen.blockers
 
 

@@ -40,9 +40,7 @@ SEEDS = range(example_count(1))
 def send(project):
     """Return the project as it is read again after sending, and the customer's offer that was sent."""
     offer = full_offer(project)
-    internal = with_additions_of(
-        make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal"), offer
-    )
+    internal = with_additions_of(make_offer(project, SIZER.size(project, DAY), on=DAY, view="internal"), offer)
     return Project.model_validate_json(project_text(freeze_revision(project, internal, ENGLISH))), offer
 
 
@@ -72,7 +70,7 @@ def test_no_rule_changes_a_figure_or_a_sentence(layout, seed, monkeypatch):
     later = offer_with_drill_results(full_offer(project, changed, LATER + timedelta(days=400)))
     assert (later.sized, later.groups, later.expansion) == (expected.sized, expected.groups, expected.expansion)
     assert offer_document(later, language("de")).blocks == offer_document(expected, language("de")).blocks
-    assert changed.size(project, LATER, offered_only=True).chosen.storage == original.sized.storage
+    assert changed.size(project, LATER).chosen.storage == original.sized.storage
 
 
 @pytest.mark.slow
@@ -81,10 +79,10 @@ def test_no_rule_changes_a_figure_or_a_sentence(layout, seed, monkeypatch):
 def test_repricing_and_discounts_change_no_item(layout, seed):
     project, original = sent(layout, seed)
     repriced = with_next_revision(project, "same-hardware")
-    same_prices = make_offer(repriced, SIZER.size(repriced, LATER, offered_only=True), on=LATER)
+    same_prices = make_offer(repriced, SIZER.size(repriced, LATER), on=LATER)
     assert (items_of(same_prices), same_prices.total_net) == (items_of(original), original.total_net)
     for changed in (repriced, change_terms(project, discount_percent=Decimal(3))):
-        offer = make_offer(changed, with_other_prices(seed).size(changed, LATER, offered_only=True), on=LATER)
+        offer = make_offer(changed, with_other_prices(seed).size(changed, LATER), on=LATER)
         assert (str(offer.revision_label), items_of(offer)) == ("Rev. B, draft", items_of(original))
 
 
@@ -127,9 +125,7 @@ def test_a_damaged_result_leaves_the_items_and_marks_the_offer_as_a_copy():
 @pytest.mark.slow
 def test_ten_revisions_of_two_hundred_sites_can_be_saved():
     project = with_answers(unequal_sites(21), {"offer.vendor": "Example Systems Ltd"})
-    frozen = freeze_revision(
-        project, make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal"), ENGLISH
-    )
+    frozen = freeze_revision(project, make_offer(project, SIZER.size(project, DAY), on=DAY, view="internal"), ENGLISH)
     assert len(project_text(frozen).encode()) * 10 * 10 < LARGEST_FILE
 
 

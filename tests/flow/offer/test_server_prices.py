@@ -154,7 +154,8 @@ def test_only_the_priced_cluster_of_a_fleet_keeps_its_model():
 
 def test_a_model_that_cannot_carry_the_vms_gives_way():
     deal = deal_of(6).type_server_price(9_000).answer({"workload.groups.0.memory": "400 GiB"})
-    assert not (nodes(deal).line.is_whole_server or deal.design.blockers)
+    assert not nodes(deal).line.is_whole_server
+    assert not deal.design.blockers
     assert any("no longer applies" in str(remark.text) for remark in deal.offer.remarks)
 
 

@@ -24,7 +24,7 @@ SHOP = Path("tests/data/deals/branch-shop.json")
 def offer():
     project = read_project(SHOP)
     sizer = bundled_sizer()
-    return build_full_offer(project, sizer.size(project, DAY, offered_only=True), sizer.size, on=DAY)
+    return build_full_offer(project, sizer.size(project, DAY), sizer.size, on=DAY)
 
 
 @pytest.fixture

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.deals import Deal, deal_of
-from tests.support.paths import DEALS
+from tests.support.paths import ROOT
 from wizard.flow.scenarios.budget_ways import describe_ways_out, find_ways_out, ways_to_budget
 from wizard.persistence.projects import read_project
 
@@ -29,7 +29,7 @@ def test_a_budget_that_is_met_has_no_ways():
 @pytest.mark.slow
 def test_a_hopeless_budget_says_so():
     (line,) = describe_ways_out(deal_of(5, budget__net=1_000).pricer)
-    assert str(line) == "No change of the answers meets the budget."
+    assert str(line) == "We found no design within this budget."
 
 
 @pytest.mark.slow
@@ -48,7 +48,7 @@ def test_the_way_out_of_a_missed_requirement_is_the_missing_witness():
 
 @pytest.mark.slow
 def test_keeping_the_servers_is_a_way_with_its_condition():
-    deal = Deal(read_project(DEALS / "vmware-replacement.json")).answer({"budget.net": 90_000})
+    deal = Deal(read_project(ROOT / "templates/examples/vmware-replacement.json")).answer({"budget.net": 90_000})
     way = next(ways_to_budget(deal.pricer))
     assert (str(way.title), way.design.retained_nodes) == ("Keep your servers", 6)
     assert "The price has no storage" in str(way.details)

@@ -17,7 +17,7 @@ from tests.support.ui.waiting import wait_while
 from wizard.flow.configurator.rows import design_values
 from wizard.flow.guided.steps import StepId
 from wizard.model.parts.topology import Topology
-from wizard.ui.shell import change_summary
+from wizard.ui.shell import result_announcer
 
 pytestmark = pytest.mark.slow
 
@@ -115,7 +115,7 @@ def test_the_journey_takes_at_most_30_keys(imported, tmp_path):
 
 def test_a_change_is_announced_priced_and_undone(person, monkeypatch):  # noqa: F811
     announcements = []
-    monkeypatch.setattr(change_summary, "announce", lambda text, topic: announcements.append(text))
+    monkeypatch.setattr(result_announcer, "announce", lambda text, topic: announcements.append(text))
     page = show(person, example())
     before = person.session.offer_total()
     nodes = shown(person, "nodes_per_site")
@@ -125,7 +125,7 @@ def test_a_change_is_announced_priced_and_undone(person, monkeypatch):  # noqa: 
     assert f"{nodes + 1}" in announcements[-1]
     assert f"{round(after):,}" in announcements[-1]
     assert f"Nodes: 5 instead of 4: +{round(after - before):,} EUR" in page.last_action.text.text()
-    person.click(person.found(QPushButton, "automatic"))
+    person.click(person.found(QPushButton, "release-part-servers"))
     person.wait()
     assert person.session.offer_total() == before
     person.session.undo()

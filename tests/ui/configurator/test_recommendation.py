@@ -24,6 +24,7 @@ from tests.support.ui.at_configurator import (
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.configurator.pin_scope import with_pins
+from wizard.flow.configurator.tabs import is_own_design
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.standard import DESIGN_STANDARDS, STANDARD_SUMMARIES
@@ -178,9 +179,9 @@ def test_a_row_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -
     person.choose("preferences.topology", "Hyper-converged Ceph, full mesh")
     person.wait()
     assert configurator(person).title.text().startswith("Hyper-converged Ceph, full mesh")
-    person.click(person.found(QPushButton, "automatic"))
+    person.click(person.found(QPushButton, "release-part-servers"))
     person.wait()
-    assert person.session.project.configuration is None
+    assert not is_own_design(person.session.project)
     assert person.price() == before
 
 

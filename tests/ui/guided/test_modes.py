@@ -234,12 +234,12 @@ def test_a_workload_is_created_from_totals_alone(open_window: OpenWindow) -> Non
     assert "workload.groups" in person.session.project.unknown
 
 
-def test_a_total_without_a_unit_shows_its_unit_and_is_questioned(open_window: OpenWindow) -> None:
+def test_an_implausible_total_shows_its_unit_and_is_questioned(open_window: OpenWindow) -> None:
     person = open_window()
     switch_to_plain_mode(person)
     person.go(StepId.WORKLOAD)
     guests, disk = (person.found(QLineEdit, f"sum-{key}") for key in ("guests", "disk"))
-    for edit, text in ((guests, "10"), (disk, "4")):
+    for edit, text in ((guests, "10"), (disk, "4 GB")):
         edit.setFocus()
         person.write(text)
     person.press("Tab")
@@ -247,7 +247,7 @@ def test_a_total_without_a_unit_shows_its_unit_and_is_questioned(open_window: Op
     assert "Did you mean 4 TiB?" in person.words()
     person.found(QPushButton, "sum-correct").click()
     assert sum(group.count * group.disk for group in person.session.project.workload.groups) == 4096 * GIB
-    assert "Data in total: 4 TiB" in person.words()
+    assert "Data in total (TB): 4 TiB" in person.words()
     assert "Did you mean" not in person.words()
 
 

@@ -77,24 +77,12 @@ def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     assert estimate_text(customer) == cheaper.removesuffix(", less than before")
     customer.press("Ctrl+Z")
     customer.press("Ctrl+Z")
-    assert estimate_text(customer) == f"{first}, more than before"
+    assert estimate_text(customer) == first
     # The estimate shows exactly the price of the result page.
     customer.go(StepId.DESIGN)
     customer.wait()
     assert customer.found(QLabel, "estimated-price").text() in first
     assert not [label for label in customer.window.findChildren(price_line.EstimateLabel) if label.isVisible()]
-
-
-def test_the_price_change_hint_expires(customer: Person) -> None:
-    customer.go(StepId.WORKLOAD)
-    choose_application_size(customer, "files", "about 2 TB")
-    customer.wait()
-    label = customer.found(price_line.EstimateLabel, "so-far")
-    label._expiry_timer.setInterval(200)
-    choose_application_size(customer, "files", "about 10 TB")
-    assert estimate_text(customer).endswith("more than before")
-    customer.qtbot.waitUntil(lambda: not label.text().endswith("more than before"), timeout=5_000)
-    assert label.text().startswith("So far: ")
 
 
 def test_a_new_project_is_not_compared_with_the_previous_one(customer: Person) -> None:
@@ -122,7 +110,8 @@ def test_status_and_estimate_fit_without_overlap_or_clipping(customer: Person, c
     choose_answer(customer, "downtime", "one or two days" if code == "en" else "ein bis zwei Tage")
     customer.wait()
     customer.press("Ctrl+Z")
-    assert estimate_text(customer).endswith("more than before" if code == "en" else "mehr als zuvor")
+    customer.window.session.redo()
+    assert estimate_text(customer).endswith("less than before" if code == "en" else "weniger als zuvor")
     view = customer.window.view
     estimate = customer.found(QLabel, "so-far")
     status = view.status
@@ -223,10 +212,10 @@ def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(custo
     assessment = customer.session.assessment
     assert (assessment.demand.guests, assessment.budget_net) == (12, None)
     data = f"assumed: {ENGLISH.size(workload_totals(customer.session.project)['disk'])}"
-    assert shown == {"Data in total": data, "Amount": "no limit", "How many servers in each?": "0"}
+    assert shown == {"Data in total (TB)": data, "Amount": "no limit", "How many servers in each?": "0"}
     customer.fill("sites.1.count", "6")
     customer.fill("sites.1.guests", "2")
-    assert placeholders() == {"Data in total": data, "Amount": "no limit"}
+    assert placeholders() == {"Data in total (TB)": data, "Amount": "no limit"}
     assert customer.session.assessment.demand.guests == 24
     assert [cluster.count for cluster in customer.session.assessment.chosen.clusters] == [1, 6]
     assert customer.found(QLineEdit, "sum-guests").text() == "12"

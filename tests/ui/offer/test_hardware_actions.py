@@ -39,13 +39,13 @@ def test_quantity_fixes_the_hardware_in_one_undo_step_until_it_is_sized_again(pe
 def test_the_rows_continue_from_a_quantity_in_the_bill(person: Person) -> None:
     edit_cell(person, MEMORY, "quantity", str(2 * int(cell_text(person, MEMORY, "quantity"))))
     person.go(StepId.BUDGET)
-    assert "Fixed, and only checked against the answers: Servers and storage." in person.words()
+    assert "Your choice stays, whatever you answer here: Servers and storage." in person.words()
     person.go(StepId.DESIGN)
     person.wait()
     memory = configurator(person).hardware.fields["memory_per_node"]
     doubled = memory.value()
     assert doubled == person.session.project.configuration.clusters[0].groups[0].memory_bytes
-    person.click(person.found(QPushButton, "automatic"))
+    person.click(person.found(QPushButton, "release-part-servers"))
     person.wait()
     assert memory.value() == doubled // 2
 

@@ -24,7 +24,7 @@ from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.values.text import Text
-from wizard.ui.shell import change_summary
+from wizard.ui.shell import result_announcer
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.state import session as session_module
 from wizard.ui.theme import ThemeMode, colour
@@ -183,7 +183,7 @@ def test_opening_another_project_ends_the_dimming(sizing):
 
 def test_screen_readers_hear_the_start_and_the_end_of_an_update(sizing, monkeypatch):
     heard = []
-    monkeypatch.setattr(change_summary, "announce", lambda text, topic: heard.append(text))
+    monkeypatch.setattr(result_announcer, "announce", lambda text, topic: heard.append(text))
     with sizing.outdated_by(project_of(300)):
         assert heard == ["Updating …"]
     assert " less; " in heard[-1]

@@ -97,5 +97,5 @@ def test_a_part_is_chosen_by_keyboard_and_reset_to_automatic(person: Person) -> 
     assert not picker.isVisible()
     (cluster,) = person.session.project.configuration.clusters
     assert cluster.groups[0].cpus.part.id == picker.model.all_records()[1].id
-    person.click(person.found(QPushButton, "automatic"))
-    assert person.session.project.configuration is None
+    person.click(person.found(QPushButton, "release-part-servers"))
+    assert not person.session.project.fixed_parts
