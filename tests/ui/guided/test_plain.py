@@ -110,7 +110,7 @@ def test_status_and_estimate_fit_without_overlap_or_clipping(customer: Person, c
     choose_answer(customer, "downtime", "one or two days" if code == "en" else "ein bis zwei Tage")
     customer.wait()
     customer.press("Ctrl+Z")
-    customer.window.session.redo()
+    customer.press("Ctrl+Shift+Z")
     assert estimate_text(customer).endswith("less than before" if code == "en" else "weniger als zuvor")
     view = customer.window.view
     estimate = customer.found(QLabel, "so-far")

@@ -109,7 +109,10 @@ def is_users_choice(project: Project, kind: DesignPartKind, scope: PinScope) -> 
 
 def with_part_reset(project: Project, kind: DesignPartKind, scope: PinScope) -> Project:
     """Return the project in which a part follows the answers again."""
-    released = release_parts(project, [_part_in(project, kind, scope)])
+    parts = [_part_in(project, kind, scope)]
+    if kind == "servers" and scope.role == "main" and BACKUP_PART not in project.fixed_parts:
+        parts.append(BACKUP_PART)  # its ports follow these servers' switches
+    released = release_parts(project, parts)
     pins = chosen_pins(project, kind, scope)
     return with_pins(released, dict.fromkeys(pins), scope) if pins else released
 
