@@ -89,8 +89,8 @@ class PricedChange:
     total_before: Decimal | None = None
     mends: tuple[Finding, ...] = ()
     """The findings beside which it is offered."""
-    basis: Assessment | None = field(default=None, compare=False, repr=False)
-    """The assessment of the project that was changed. For any other project, the change would undo edits."""
+    basis: ChangePricer | None = field(default=None, compare=False, repr=False)
+    """The project that was changed, with its assessment. For any other project, the change would undo edits."""
 
     @property
     def design(self) -> Design | None:
@@ -152,7 +152,7 @@ class ChangePricer:
     def price(self, change: Change) -> PricedChange:
         """Return the changed project with its design, its total, and the difference from today's total."""
         priced = price_change(self.project, change, self._size)
-        return replace(priced, total_before=self.assessment.offer_total_net, basis=self.assessment)
+        return replace(priced, total_before=self.assessment.offer_total_net, basis=self)
 
     def completed(self) -> ChangePricer:
         """Return the pricer whose assessment also has the topologies that lose and the other side answers."""

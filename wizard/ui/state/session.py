@@ -191,7 +191,11 @@ class Session(Undoable[Project, str], QObject):
             self.apply_change(change.project, change.title)
 
     def _is_current(self, change: PricedChange) -> bool:
-        return change.basis is self.assessment and self.assessed_project is self.project
+        if change.basis is None:
+            return True
+        # The window's pricer may hold the project in the form in which an edit stores it.
+        stored = pricer_of(self.project, change.basis.assessment, change.basis.size, change.basis.on).project
+        return change.basis.project in (self.project, stored)
 
     def choose(self, price: _Click, known: PricedChange | None = None) -> None:
         """Apply a click after all earlier ones. It is priced in the background, unless its ``known`` price holds."""
@@ -221,7 +225,7 @@ class Session(Undoable[Project, str], QObject):
         elif result.value[0] is self.project:  # after an edit made meanwhile, the same click is priced again
             self._clicks.popleft()
             project, change = result.value
-            self._recent_results.append((project, change.basis))
+            self._recent_results.append((project, change.basis.assessment))
             self.end_edit()
             self.apply_change(change.project, change.title)
         if self._clicks:
