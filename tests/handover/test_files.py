@@ -249,11 +249,8 @@ def test_stretch_mode_setup_matches_the_offer_and_ceph_requirements(name):
     assert "class" not in handover_files(name)["clusters/pve/crush-rules.txt"]
 
 
-def test_lun_snapshots_are_enabled_only_if_space_was_planned():
-    plan = cached_plan("san-reuse")
-    plan = replace(plan, rules=plan.rules.with_changes({"lvm.chain.snapshots": 1}))
-    assert "--snapshot-as-volume-chain 1" in handover_text_files(plan, language("en"))["runbook.md"]
-    assert "volume-chain" not in runbook_commands("san-reuse")
+def test_lun_snapshots_are_enabled():
+    assert "--snapshot-as-volume-chain 1" in runbook_commands("san-reuse")
 
 
 def test_replication_runs_within_the_rpo():

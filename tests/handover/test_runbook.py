@@ -116,7 +116,8 @@ def test_the_variables_include_mtu_and_portals():
 def test_the_runbook_states_the_versions_of_what_it_installs(name):
     (versions,) = re.findall(r"^Written for (.*?)\. Update", runbook(name), re.MULTILINE)
     plan = cached_plan(name)
-    assert versions.startswith("Proxmox VE 9.2")
+    assert versions.startswith("Proxmox VE 9.3")
+    assert "checked against the source of Proxmox VE 9.2" in runbook(name)
     assert ("Ceph Tentacle" in versions) == ("pveceph install" in runbook_commands(name))
     assert ("Backup Server 4.2" in versions) == bool(plan.having("backup"))
     assert ("Datacenter Manager 1.1" in versions) == bool(plan.having("manager"))

@@ -49,10 +49,11 @@ def catalogue_of(own: Path | None) -> Catalogue:
 
 
 def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:
-    """Add switch grades, edge servers and GPU limits to a copy of the catalogue that was made before these fields."""
+    """Add the bundled parts' values to a copy of the catalogue that was made before these fields."""
     bundled = bundled_catalogue().parts
     changed = dict[str, tuple[Part, ...]]()
-    for name, field in (("switches", "grade"), ("platforms", "edge"), ("platforms", "gpu_limits")):
+    fields = (("switches", "grade"), ("platforms", "edge"), ("platforms", "gpu_limits"), ("adapters", "one_speed"))
+    for name, field in fields:
         parts = tuple(
             part.model_copy(update={field: value})
             if not getattr(part, field) and (value := getattr(bundled.get(part.id), field, None))

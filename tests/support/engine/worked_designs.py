@@ -75,7 +75,7 @@ BILLS = {
                     "ssd-sata-ri-3.84tb": 4,
                     "hba-9500-16i": 1,
                     "nic-25g-4": 1,
-                    "nic-1g-4-ocp": 1,
+                    "nic-1g-4": 1,
                 },
             ),
             (1, {"sw-crs518": 2, "quorum-mini": 1}),
@@ -98,7 +98,7 @@ BILLS = {
                     "ssd-sata-ri-3.84tb": 4,
                     "hba-9500-16i": 1,
                     "nic-25g-4": 1,
-                    "nic-1g-4-ocp": 1,
+                    "nic-1g-4": 1,
                 },
             ),
             (1, {**NODE, "ram-rdimm-32": 4, "nic-10g-2-t": 1, "nic-1g-4": 1, "cable-cat6a-10g-3m": 3}),
@@ -210,8 +210,8 @@ FIGURES = {
         "recovery.rto_minutes": 4,  # 120 s, 60 s for a lost master, 30 s, and one start of 20 s: 3 guests on 3 nodes
         # 500 × 0.6 + 240 × 0.85 + 16 × 3.9 + 16 × 2.7 + 4 × 10 + 8 × 4.75 + 4 × (15 + 4) + 2 × 50 + 15 + 20 × 0.1
         "power.typical_watts": 947,  # 880.6 / 0.93
-        "power.maximum_watts": 1490,
-        "power.heat_btu_per_hour": 5084,
+        "power.maximum_watts": 1486,
+        "power.heat_btu_per_hour": 5071,
         "power.rack_units": 4 + 2 + 1,
         "quorum.votes": 5,
         "quorum.needed": 3,
@@ -231,7 +231,7 @@ FIGURES = {
         # Two copies on two hosts per site: limited by a host that lost a drive, 90 % × 92 % × 99 % of 3 drives.
         "storage.usable_bytes": 9_445_033_481_521,
         "power.typical_watts": 1250,
-        "power.maximum_watts": 1970,
+        "power.maximum_watts": 1966,
         "power.rack_units": 5 + 4,
         "quorum.votes": 5,
         "traffic.write_limit_bytes_per_second": 3_125_000_000,  # two ports of 25 Gbit/s carry each copy twice

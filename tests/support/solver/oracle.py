@@ -205,6 +205,7 @@ def _add_memory(program, shape, context, variants):
                     and platform.memory_type == module.type
                     and _fills_channels_evenly(platform, per_socket, share)
                     and per_socket >= platform.channels_per_socket * context.limits.min_channel_share
+                    and per_socket <= (context.limits.max_modules_of(platform, 1) or per_socket)
                 ]
                 if hosts:
                     number = per_socket * sockets

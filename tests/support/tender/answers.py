@@ -24,7 +24,7 @@ PROJECT = Project.model_validate(
         "preferences": {
             "topology": "hci-ceph",
             "nodes_per_site": 4,
-            "platform": "sp6-1u-10n",
+            "platform": "dl145-g11",
             "cpu": "epyc-8534p",
             "memory_per_node": "768 GiB",
             "drive": "ssd-sata-ri-7.68tb",

@@ -15,14 +15,15 @@ from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.results.promised_figures import RACK_UNITS_PATH
 from wizard.model.values.rulebook import Rulebook
+from wizard.model.values.units import parse_size
 
 _EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
 _WITHOUT_LATER_LIMITS = {
     "storage_fill_today": 1,
     "free_bays": 0,
     "large_drive": 0,
+    "mirror_only_below": 0,
     "hardware_raid": 1,
-    "preview_snapshots": 1,
     "edge_nodes": sys.maxsize,
     "ceph_nvme_above": sys.maxsize,
 }
@@ -48,6 +49,20 @@ _EARLIER_RULES = {
     "host.module_step": 1,
     "default.iops": 0,
 }
+
+
+_EARLIER_SERVER = "sp6-1u-10n"
+_EARLIER_SERVER_DATA = {"pcie_slots": 2, "ocp_slots": 1, "maximum_memory": parse_size("1152 GiB")}
+"""What the example catalogue said of that class of server, before it was narrowed to one model."""
+
+
+def with_earlier_catalogue(context: Context) -> Context:
+    """Return the context for a revision that stores no parts, and so depends on the catalogue's technical data."""
+    platforms = tuple(
+        platform.model_copy(update=_EARLIER_SERVER_DATA) if platform.id == _EARLIER_SERVER else platform
+        for platform in context.catalogue.platforms
+    )
+    return replace(context, catalogue=context.catalogue.replaced({"platforms": platforms}))
 
 
 def predates_memory_overhead(revision: Revision) -> bool:

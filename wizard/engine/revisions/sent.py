@@ -23,6 +23,7 @@ from wizard.engine.revisions.earlier_rules import (
     earlier_context,
     predates_locations,
     predates_memory_overhead,
+    with_earlier_catalogue,
 )
 from wizard.engine.revisions.fleet_positions import fleet_from_positions
 from wizard.engine.revisions.positions import (
@@ -78,6 +79,8 @@ def with_sent_hardware(
     """
     revision = project.revisions[-1]
     is_unchanged = is_unchanged_since_sent(project)
+    if revision.configuration is None:
+        context = with_earlier_catalogue(context)
     configuration = sent_configuration(revision, all_designs(assessment), context, resize)
     proposals = list(all_designs(assessment))
     assessment = with_sold_hardware(assessment, context, prices)

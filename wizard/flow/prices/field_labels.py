@@ -68,6 +68,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "mirrored": Text("Contains a mirror"),
     "slots": Text("Slots"),
     "lanes": Text("PCIe lanes"),
+    "one_speed": Text("One speed for all ports"),
     "mode": Text("Controller type"),
     "drives": Text("Drives"),
     "interfaces": Text("Interfaces"),

@@ -92,7 +92,8 @@ _EXISTING_INTRODUCTION = Text(
     "runbook.md. “read” prompts for values that only you know: this folder contains no passwords. free-drives selects "
     "only empty drives. Every step that erases existing data starts with a warning."
 )
-_PVE_VERSION = "9.2"
+_PVE_VERSION = "9.3"
+_CHECKED_PVE_VERSION = "9.2"
 _BACKUP_SERVER_VERSION = "4.2"
 _MANAGER_VERSION = "1.1"
 
@@ -223,6 +224,7 @@ def _introduction(plan: HandoverPlan) -> Iterator[Text]:
         "Written for {versions}. Update older installations first; for newer ones, read the release notes.",
         versions=", ".join(versions),
     )
+    yield Text("The commands were checked against the source of Proxmox VE {version}.", version=_CHECKED_PVE_VERSION)
     uses_existing = plan.offer.design.keeps_servers or any(machine.owned for machine in plan.machines)
     yield _EXISTING_INTRODUCTION if uses_existing else _INTRODUCTION
     if examples := example_files(plan):

@@ -88,7 +88,7 @@ def _pool_actions(pool: Pool, cluster: Installation, plan: HandoverPlan) -> Iter
     first = cluster.nodes[0]
     name = pool.name
     if pool.drives is None:
-        yield from _external_storage_actions(name, cluster, plan)
+        yield from _external_storage_actions(name, cluster)
     elif pool.held.kind == "single-disk":
         yield run_on(first, f"pvesm set {name} {_blocksize_option(plan)}")
     elif pool.held.kind == "single-lvm":
@@ -299,13 +299,12 @@ def multipath_step(cluster: Installation, nodes: Sequence[Machine]) -> RunbookSt
     return RunbookStep(Text("Set up multipath"), actions, expected, [run_on(nodes, "multipath -ll")])
 
 
-def _external_storage_actions(name: str, cluster: Installation, plan: HandoverPlan) -> Iterator[StepAction]:
+def _external_storage_actions(name: str, cluster: Installation) -> Iterator[StepAction]:
     first = cluster.nodes[0]
     kind = cluster.design.storage.layout
     add = f"pvesm add {kind} {name} {_CONTENT_OPTION}"
     if kind in BLOCK_PROTOCOLS:
         group = f'vgcreate {name} "/dev/disk/by-id/dm-uuid-mpath-$WWID_{name}"'
-        chain = " --snapshot-as-volume-chain 1" if plan.rules("lvm.chain.snapshots") else ""
         yield Text(
             "Check the WWID against that of the new volume on the storage system. If vgcreate finds partitions or "
             "offers to wipe a signature, stop: the volume contains data."
@@ -314,7 +313,7 @@ def _external_storage_actions(name: str, cluster: Installation, plan: HandoverPl
             first,
             prompt_command(f"WWID_{name}"),
             group,
-            f"pvesm add lvm {name} --vgname {name} --shared 1 {_CONTENT_OPTION}{chain}",
+            f"pvesm add lvm {name} --vgname {name} --shared 1 {_CONTENT_OPTION} --snapshot-as-volume-chain 1",
         )
     elif kind == "nfs":
         yield run_on(

@@ -32,6 +32,7 @@ _RESPONSE_TEXTS: Final = {
     "1 business day": Text("Support responds within one business day"),
     "4 h": Text("Support responds within 4 business hours"),
     "2 h (severity 1)": Text("Support responds to critical faults within 2 hours"),
+    "2 h (severity 1), 24/7": Text("Support responds to critical faults within 2 hours, 24/7 under Proxmox’s terms"),
 }
 
 

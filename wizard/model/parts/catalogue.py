@@ -518,6 +518,8 @@ class Adapter(Part):
     """Slot types that the card is available for."""
     lanes: int
     """Number of PCIe lanes that the card uses."""
+    one_speed: bool = False
+    """Whether all its ports must run at the same speed."""
     width: ClassVar[int] = 1
 
 
