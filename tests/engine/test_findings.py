@@ -1086,7 +1086,7 @@ CATALOGUE_CASES = [
     ),
     # Seven of eight slots are for data: 100 TiB are 110 TB and fill seven cartridges to 95 %, 110 TiB eight
     (
-        WARNING,
+        ADVICE,
         "A tape set has 8 cartridges, more than the device has slots: they must be changed manually.",
         keep_only("tape_drives", "tape-lto9-autoloader"),
         ("cluster-shared", static_data_project(11, tape=True)),

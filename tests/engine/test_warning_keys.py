@@ -22,7 +22,7 @@ WORDINGS = {
 }
 """The number of sentences of the warnings that have several. A different warning needs another key instead."""
 _LEVEL_FIRST = ("finding", "build_finding", "Finding")
-_KEY_POSITIONS = {"seller_warning": 0, "omission": 0, "_build_warning": 1}
+_KEY_POSITIONS = {"seller_warning": 0, "omission": 0, "_build_warning": 1, "advice": 1}
 
 
 def _key_and_text(node):
@@ -114,7 +114,13 @@ def test_a_key_is_written_where_its_warning_is_built(warnings):
 def test_the_keys_that_projects_store_still_exist(warnings):
     table = json.loads(Path("resources/earlier_keys.json").read_bytes())["warnings"]
     built = re.compile("|".join(re.sub(r"\\\{.*?\\\}", "[^/]+", re.escape(key)) for key in warnings))
-    retired = {"licence.assurance_share"}  # licence prices in another currency are converted
+    retired = {
+        "licence.assurance_share",  # licence prices in another currency are converted
+        "ceph.capacity.spare_hosts",  # its key is that of the rule, and it gets its role later
+        "cluster.mesh_nodes_recommended/growth",  # only an upgrade
+        "cluster.latency_supported_ms/unknown",  # part of the prerequisite for the links, like the next
+        "network.ceph_gbps_minimum/site-link-unknown",
+    }
     assert {key for keys in table.values() for key in keys if not built.fullmatch(key)} == retired
 
 

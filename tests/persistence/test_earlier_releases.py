@@ -86,7 +86,8 @@ def test_accepted_warnings_stay_accepted():
     project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
     findings = bundled_sizer().size(project, date(2026, 11, 22)).chosen.findings
     causes = [cause for entry in accepted_warnings(project.offer, findings) for cause in entry.finding.causes]
-    assert len(causes) == len(project.offer.set_aside) > 3
+    # One was for the growth of a mesh, which is no longer a warning.
+    assert len(causes) == len(project.offer.set_aside) - 1 > 3
 
 
 def test_a_revision_sized_without_memory_overhead_keeps_its_figures():

@@ -88,13 +88,13 @@ def test_initial_copy_matches_worked_example():
     assert offsite.daily_minutes == pytest.approx(67.4 / 100 * 8 * 60, abs=1)
 
 
-def test_unknown_bandwidth_gives_a_warning_and_no_durations(catalogue, rules):
+def test_unknown_bandwidth_gives_a_prerequisite_and_no_durations(catalogue, rules):
     offsite, _ = plan_offsite_copy()
     assert (offsite.mbps_stated, offsite.seed_hours, offsite.daily_minutes, offsite.restore_largest_minutes) == (
         None,
     ) * 4
     findings = findings_for_rule(design_with_backup(catalogue, rules, offsite="one-way"), "offsite.link_share")
-    assert findings[0][0] is Level.WARNING
+    assert findings[0][0] is Level.ADVICE
     assert "68 Mbit/s" in findings[0][1]
 
 
@@ -147,7 +147,7 @@ def test_two_way_sync_avoids_loops_and_roles_are_minimal(catalogue, rules):
     assert pull[0][0] is Level.ADVICE
     assert "DatastoreReader" in pull[0][1]
     push = findings_for_rule(design_with_backup(catalogue, rules, offsite="one-way", sync="push"), "offsite.accounts")
-    assert push[0][0] is Level.WARNING
+    assert push[0][0] is Level.ADVICE
     assert "DatastoreBackup" in push[0][1]
 
 

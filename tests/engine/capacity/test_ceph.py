@@ -304,7 +304,7 @@ def test_too_few_hosts_hold_nothing() -> None:
         ([[TB] * 4] * 4, {"min_size": 1}, "ceph.capacity.min_min_size", Level.BLOCKER),
         ([[TB] * 4] * 4, {"copies": 3, "min_size": 4}, "ceph.capacity.min_min_size", Level.BLOCKER),
         ([[TB] * 4] * 4, {"data": 2, "coding": 1}, "ceph.capacity.min_coding", Level.BLOCKER),
-        ([[TB] * 4] * 3, {}, "ceph.capacity.spare_hosts", Level.WARNING),
+        ([[TB] * 4] * 3, {}, "ceph.capacity.spare_hosts", Level.ADVICE),
         ([[TB] * 4] * 3 + [[TB] * 5], {}, "ceph.balance.unequal_hosts", Level.WARNING),
         ([[TB] * 3] * 4, {}, "ceph.capacity.osd_share_of_host", Level.WARNING),
         ([[TB] * 6 + [3 * TB]] * 4, {}, "ceph.capacity.osd_size_ratio", Level.WARNING),

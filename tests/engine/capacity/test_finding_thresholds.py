@@ -58,9 +58,8 @@ CASES = [
         lambda: ceph_findings(4, 4, 4),
     ),
     (
-        WARNING,
-        "A failed host’s replicas are not rebuilt until it is repaired or replaced. Rebuilding them on other hosts "
-        "would require 4 hosts; 3 are planned.",
+        ADVICE,
+        "With 3 nodes, Ceph does not rebuild a failed node’s copies until it is repaired; that needs 4.",
         lambda: ceph_findings(4, 4, 4),
         lambda: ceph_findings(4, 4, 4, 4),
     ),

@@ -127,9 +127,7 @@ def test_bond_links_use_different_cards_if_there_are_two(catalogue, rules):
         for network in ("ceph", "production"):
             ends = [run.start for run in design.cabling if run.start.device == "node-1" and run.network == network]
             assert len({end.card for end in ends}) == cards
-        assert any("all their ports on a single card" in str(finding.text) for finding in design.findings) == (
-            cards == 1
-        )
+        assert any("Both ports are on one card" in str(finding.text) for finding in design.findings) == (cards == 1)
 
 
 def test_a_site_has_its_own_switches(catalogue, rules):
@@ -180,14 +178,14 @@ def test_ports_at_the_existing_storage_are_counted(catalogue, rules):
     assert f"{2 * design.nodes[0].count} × 32 Gbit/s FC" in text
 
 
-def test_ports_faster_than_the_existing_network_are_a_warning(catalogue, rules):
+def test_ports_faster_than_the_existing_network_are_a_prerequisite(catalogue, rules):
     assessment = assess(make_project(existing={"switch_gbps": 1}, backup={"wanted": True}), catalogue, rules, DAY)
     warning = next(
         finding
         for finding in assessment.judged(Topology.HCI_CEPH).design.findings
         if "must be free" in str(finding.text)
     )
-    assert warning.level is Level.WARNING
+    assert warning.role == "prerequisite"
     assert "network is assumed to run at 1 Gbit/s" in str(warning.text)
 
 

@@ -17,7 +17,7 @@ from wizard.engine.storage.arrays import attach_external_storage
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.parts.catalogue import Ports
 from wizard.model.parts.topology import Topology
-from wizard.model.values.judgement import Level, Verdict
+from wizard.model.values.judgement import Verdict
 from wizard.model.values.units import TIB, ceil_exact
 
 SPECS_BY_TOPOLOGY = {spec.id: spec for spec in TOPOLOGY_SPECS}
@@ -235,7 +235,7 @@ def test_three_nodes_do_not_rebuild(catalogue, rules):
     assert judged.design.traffic.rebuild_minutes is None
     assert "not rebuilt" in str(judged.design.traffic.text)
     assert any(
-        finding.level is Level.WARNING and "not rebuilt" in str(finding.text) for finding in judged.design.findings
+        finding.role == "limit" and "does not rebuild" in str(finding.text) for finding in judged.design.findings
     )
 
 
@@ -248,7 +248,7 @@ def test_evacuation_counts_only_live_migratable_vms(catalogue, rules):
             assert judged.design.traffic.evacuation_bytes == ceil_exact(Fraction(6 * 16 * 2**30, nodes))
 
 
-@pytest.mark.parametrize(("gbps", "words"), [(None, "is unknown"), (1, "is not enough"), (25, None)])
+@pytest.mark.parametrize(("gbps", "words"), [(None, None), (1, "is not enough"), (25, None)])
 def test_inter_site_link_load_and_findings(catalogue, rules, gbps, words):
     links = [{"between": ["A", "B"], "rtt_ms": 1, "gbps": gbps}]
     workload = {"groups": [group(count=40, iops=300)], "years": 0}

@@ -47,14 +47,13 @@ def test_site_loss_breaks_quorum_without_the_tie_breaker(rules):
     assert quorum.reform_seconds == Fraction(22, 10) * (3 + 5 * Fraction(1, 8))
 
 
-def test_each_site_pair_with_unknown_latency_is_reported(catalogue, rules):
+def test_unknown_links_are_one_prerequisite(catalogue, rules):
     design = judge_stretch_cluster(
         catalogue, rules, [site_link("Wien", "Graz", 1), site_link("Graz", "Linz", 2)]
     ).design
-    texts = [str(finding.text) for finding in design.findings if finding.rule == "cluster.latency_supported_ms"]
-    assert [text for text in texts if "is unknown" in text] == [
-        "The round-trip time between Wien and Linz is unknown; it must be below 5 ms."
-    ]
+    (links,) = (finding for finding in design.findings if "round trip" in str(finding.text))
+    assert (links.level, links.role) == ("advice", "prerequisite")
+    assert str(links.text).endswith("10 Gbit/s and a round trip below 5 ms. The witness must be as close.")
 
 
 @pytest.mark.parametrize(("rtt", "words"), [(6, "6 ms apart"), (12, "12 ms apart")])

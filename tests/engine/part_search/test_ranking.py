@@ -78,11 +78,6 @@ def with_ups(judged, net):
 LARGER_UPS = (with_ups(make_offer(CEPH, 130), 30), with_ups(make_offer(MESH, 120), 10))
 
 
-def without_switches(judged):
-    return replace(judged, design=replace(judged.design, assumed_switches=judged.design.bill[:1]))
-
-
-WITHOUT_SWITCHES = without_switches(make_offer(MESH, 90))
 TWO_OFFERS = (make_offer(MESH, 200), make_offer(CEPH, 100))
 MANUAL_FAILOVER = (
     "No topology survives the loss of a site automatically. This one comes closest: the VMs are started manually "
@@ -97,8 +92,7 @@ CASES = [
     ((make_offer(MESH, 100, cause=None), make_offer(CEPH, 200)), {}, CEPH, "Its reason."),
     ((make_offer(MESH, 100, cause="waived"), make_offer(CEPH, 200)), {}, MESH, "Its reason."),
     ((make_offer(MESH, 100, cause=None), make_offer(CEPH, 200, cause=None)), {}, MESH, "Its reason."),
-    # --- unbilled switches count, the UPS does not
-    ((make_offer(CEPH, 100), WITHOUT_SWITCHES), {}, CEPH, "Its reason."),
+    # --- the UPS does not count
     (LARGER_UPS, {}, CEPH, "Its reason."),
     # --- budgets and pins
     (TWO_OFFERS, {"budget": "99.99"}, CEPH, "Its reason. It is 1 EUR over budget."),
@@ -145,8 +139,6 @@ def test_ranking_names_drawbacks_and_never_a_price():
     judged, _, _ = rank_offers(*offers, make_offer(Topology.TWO_NODE_SHARED, 80, cause=None))
     drawbacks = [(offer.rank, offer.ranking and str(offer.ranking)) for offer in judged]
     assert drawbacks == [(3, None), (1, "Its reason."), (2, None), (4, "Deviation")]
-    (_, mesh), _, _ = rank_offers(make_offer(CEPH, 100), WITHOUT_SWITCHES)
-    assert str(mesh.ranking) == "Also needs switches for the VMs."
     (_, ceph), _, _ = rank_offers(*TWO_OFFERS, pinned=MESH)
     assert str(ceph.ranking) == "Our choice if no topology is specified."
 

@@ -26,7 +26,7 @@ def limits_of(project):
         ("standard", 80, "min_ceph_nodes", 0, 4),
         ("standard", 220, "ceph_gbps", 25, 100),
         ("standard", 20, "data_centre_switches", False, True),
-        ("standard", 15, "two_mesh_cards", False, True),
+        ("standard", 15, "two_ceph_cards", False, True),
         ("standard", 80, "two_cards", False, True),
         ("standard", 50, "min_array_gbps", 0, 25),
         ("standard", 50, "subscription", "basic", "standard"),

@@ -70,7 +70,7 @@ def test_performance_is_never_below_standard(count):
     standard, performance = (
         standard_limits(context.answers, context.rules, name) for name in ("standard", "performance")
     )
-    at_least = ("nvme", "ceph_nvme", "data_centre_switches", "min_channel_share", "two_mesh_cards", "min_ceph_nodes")
+    at_least = ("nvme", "ceph_nvme", "data_centre_switches", "min_channel_share", "two_ceph_cards", "min_ceph_nodes")
     for name in (*at_least, "ceph_gbps", "vm_gbps", "node_saving"):
         assert getattr(performance, name) >= getattr(standard, name), name
     assert performance.max_mesh_nodes <= standard.max_mesh_nodes
@@ -120,12 +120,12 @@ def test_a_branch_has_its_own_level_unless_one_is_stated(stated, expected):
     assert (levels(works), levels(shop)) == ({"pve-standard-1"}, {expected})
 
 
-def test_a_server_at_its_memory_limit_gets_a_warning_with_a_priced_fix():
+def test_a_server_at_its_memory_limit_says_so_and_has_a_priced_fix():
     deal = deal_of(12)
-    assert "host.memory_limit_share" in {finding.rule for finding in deal.design.warnings}
+    assert "host.memory_limit_share" in {finding.rule for finding in deal.design.findings}
     memory = nodes_of(deal.design).memory_bytes
     deal.include("memory-limit")
-    assert "host.memory_limit_share" not in {finding.rule for finding in deal.design.warnings}
+    assert "host.memory_limit_share" not in {finding.rule for finding in deal.design.findings}
     assert nodes_of(deal.design).chassis.part.maximum_memory > nodes_of(deal.design).memory_bytes >= memory
 
 

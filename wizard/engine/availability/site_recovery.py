@@ -10,6 +10,7 @@ from typing import Any
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.context import Context
+from wizard.engine.topologies.site_pairs import longest_round_trip
 from wizard.model.results.backup import BackupDesign, OutsideBackup
 from wizard.model.results.design import Recovery
 from wizard.model.results.findings import Finding
@@ -138,10 +139,21 @@ def check_site_targets(recovery: Recovery, context: Context) -> Iterator[Finding
         yield context.finding(level, key, text.filled(asked=rto, time=recovery.site_rto_minutes))
 
 
+def _describe_missed_failover(context: Context) -> Text:
+    limit = context.rules("cluster.latency_supported_ms")
+    rtt_ms = longest_round_trip(context)
+    if rtt_ms <= limit:
+        return Text("VMs must restart automatically if a site is lost; this design does not do that.")
+    text = Text(
+        "VMs cannot restart automatically if a site is lost: the sites are {rtt} ms apart, and one cluster allows "
+        "{limit} ms."
+    )
+    return text.filled(rtt=rtt_ms, limit=limit)
+
+
 def missed_site_requirements(recovery: Recovery, context: Context) -> tuple[Text, ...]:
     """Return the requirements for the loss of a site that a design does not meet."""
     missed = tuple(finding.text for finding in check_site_targets(recovery, context))
     if context.answers.survive_site_loss and not recovery.site_loss_survived:
-        text = Text("VMs must restart automatically if a site is lost; this design does not do that.")
-        return (text, *missed)
+        return (_describe_missed_failover(context), *missed)
     return missed

@@ -203,13 +203,13 @@ def _check_schedule(design: BackupDesign, context: Context) -> Iterator[Finding]
 def _check_offsite_link(copy: OffsiteCopy, context: Context) -> Iterator[Finding]:
     if copy.mbps_stated is None:
         text = Text(
-            "The bandwidth of the off-site link is unknown. The copy needs {mbps} Mbit/s for {hours:hour|hours} a "
-            "day; the initial copy is {seed:size}.",
+            "The off-site copy needs a link of {mbps} Mbit/s for {hours:hour|hours} a day. The first copy is "
+            "{seed:size}.",
             mbps=copy.mbps_needed,
             hours=copy.window_hours,
             seed=copy.seed_bytes,
         )
-        yield context.finding(Level.WARNING, "offsite.link_share/unknown", text)
+        yield context.advice("prerequisite", "offsite.link_share/unknown", text)
     elif copy.mbps_stated < copy.mbps_needed:
         text = Text(
             "The daily copy needs {needed} Mbit/s for {hours:hour|hours} a day; the link provides only {stated} "
@@ -260,7 +260,7 @@ def _sync_roles_finding(plan: BackupPlan, copy: OffsiteCopy, context: Context) -
         "RemoteDatastore.Backup there, and Datastore.Read and Datastore.Audit on the source. Prune on the target. A "
         "pull by a server that the source cannot log in to is safer."
     )
-    return context.finding(Level.WARNING, "offsite.accounts", text)
+    return context.advice("instruction", "offsite.accounts", text)
 
 
 def _check_tape_available(plan: BackupPlan, context: Context) -> Iterator[Finding]:
@@ -291,7 +291,7 @@ def _check_tape_operation(plan: BackupPlan, design: BackupDesign, context: Conte
             "A tape set has {n:cartridge|cartridges}, more than the device has slots: they must be changed manually.",
             n=tape.per_set,
         )
-        yield context.finding(Level.WARNING, "tape.fill/manual-change", text)
+        yield context.advice("limit", "tape.fill/manual-change", text)
     if tape.job_hours > rules("tape.window_hours"):
         text = Text(
             "A tape set takes {hours:hour|hours} to write, more than the planned {window}.",
@@ -346,7 +346,7 @@ def _check_object_store(design: BackupDesign, context: Context) -> Iterator[Find
     text = Text(
         "Object lock must stay off because garbage collection deletes data: the object store is not an immutable copy."
     )
-    yield context.finding(Level.WARNING, "s3.object_lock", text)
+    yield context.advice("limit", "s3.object_lock", text)
     text = Text("Only one backup server may use the bucket. Create the bucket first, and connect to it over HTTPS.")
     yield context.finding(Level.ADVICE, "s3.servers", text)
 
@@ -357,9 +357,9 @@ def _check_encryption_keys(design: BackupDesign, context: Context) -> Iterator[F
             "Keep the encryption key on paper and outside the systems being backed up: without it, nothing can be "
             "restored."
         )
-        yield context.finding(Level.WARNING, "backup.key_copies", text)
+        yield context.advice("instruction", "backup.key_copies", text)
         text = Text("The backup server cannot fully verify encrypted backups, so test restores regularly.")
-        yield context.finding(Level.WARNING, "backup.key_checks", text)
+        yield context.advice("instruction", "backup.key_checks", text)
     if design.domains > 1:
         text = Text(
             "{n:separate key or datastore shares|separate keys or datastores share} no chunks: together they use "

@@ -102,14 +102,14 @@ def count_copies(held: BackupCopies, context: Context, ledger: Ledger) -> CopyRu
         offline_wanted=rules.whole("backup.offline_copies"),
         missing=(),
     )
-    return replace(result, missing=tuple(warning.text for warning in _copy_rule_warnings(result, context)))
+    return replace(result, missing=tuple(gap.text for gap in _copy_rule_gaps(result, context)))
 
 
 def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator[Finding]:
-    """Yield one warning for all unmet parts of the copy rule. A ``central`` server is off site for the branches."""
+    """Yield one finding for all unmet parts of the copy rule. A ``central`` server is off site for the branches."""
     site = context.answers.headquarters.name
     causes = []
-    for cause in _copy_rule_warnings(rule, context):
+    for cause in _copy_rule_gaps(rule, context):
         if central and cause.rule == "backup.offsite_copies":
             cause = replace(cause, text=Text("{sites}: {text}", sites=site, text=cause.text))
         causes.append(cause)
@@ -129,8 +129,8 @@ def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator
     yield replace(causes[0], text=text, combined=tuple(causes))
 
 
-def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
-    """Yield a warning for each unmet part of the copy rule."""
+def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
+    """Yield a finding for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
         text = Text(
             "Copies of the data: {n} of {wanted} (3-2-1 rule). A second server off site, tape or removable disks "
@@ -138,14 +138,14 @@ def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
             n=rule.copies,
             wanted=rule.copies_wanted,
         )
-        yield context.finding(Level.WARNING, "backup.copies/too-few", text)
+        yield context.advice("limit", "backup.copies/too-few", text)
     if len(rule.media) < rule.media_wanted:
         text = Text(
             "Media types: {n} of {wanted} (3-2-1 rule). Tape, removable disks or an object store would add one.",
             n=len(rule.media),
             wanted=rule.media_wanted,
         )
-        yield context.finding(Level.WARNING, "backup.media_kinds", text)
+        yield context.advice("limit", "backup.media_kinds", text)
     if rule.offsite < rule.offsite_wanted:
         key = "backup.offsite_copies/too-few"
         text = Text(
@@ -158,7 +158,7 @@ def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
                 "Off-site copies: {n} of {wanted} (3-2-1 rule). Take the ejected media off site, and decide who is "
                 "responsible."
             )
-        yield context.finding(Level.WARNING, key, text.filled(n=rule.offsite, wanted=rule.offsite_wanted))
+        yield context.advice("limit", key, text.filled(n=rule.offsite, wanted=rule.offsite_wanted))
     if rule.offline < rule.offline_wanted:
         text = Text(
             "Copies out of an attacker’s reach: {n} of {wanted}. Eject tapes, unmount disks, or have a server with "
@@ -166,15 +166,16 @@ def _copy_rule_warnings(rule: CopyRule, context: Context) -> Iterator[Finding]:
             n=rule.offline,
             wanted=rule.offline_wanted,
         )
-        yield context.finding(Level.WARNING, "backup.offline_copies", text)
+        yield context.advice("limit", "backup.offline_copies", text)
 
 
 def check_backup_room(configuration: Configuration, context: Context) -> Iterator[Finding]:
-    """Warn if a cluster spans rooms, but all backups stand in one of them."""
+    """Warn if the VMs must survive the loss of a site, but all backups stand at one."""
     backup = configuration.backup
     if backup is None or backup.locations > 1 or backup.hosted or context.answers.backup.s3:
         return
-    if any(cluster.rooms > 1 for cluster in configuration.clusters):
+    has_second_site = any(cluster.rooms > 1 or cluster.replication for cluster in configuration.clusters)
+    if has_second_site or context.answers.survive_site_loss:
         text = Text("The only backup server stands in {room}. If that site is lost, so are all backups on it.")
         room = context.answers.headquarters.name
         yield context.finding(Level.WARNING, "backup.offsite_copies/one-room", text.filled(room=room))

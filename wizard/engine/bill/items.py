@@ -275,10 +275,16 @@ def _added_items(nodes: _Owner) -> Iterator[BillItem]:
 
 def _card_purpose(group: NodeGroup, card: Cards) -> Text:
     kind = (card.part.ports.gbps, card.part.ports.connector)
-    names = dict.fromkeys(ports.network for ports in group.connections if group.port_type_of(ports) == kind)
-    if names:
-        return Text("Ports for: {networks}", networks=join_labels(NETWORK_LABELS, *names))
-    return Text("Spare ports")
+    connections = [ports for ports in group.connections if group.port_type_of(ports) == kind]
+    if not connections:
+        return Text("Spare ports")
+    networks = join_labels(NETWORK_LABELS, *dict.fromkeys(ports.network for ports in connections))
+    slowest = min(ports.gbps for ports in connections)
+    fastest = max(ports.gbps for ports in connections)
+    if slowest < fastest:
+        text = Text("Ports for: {networks}; must run {slowest} and {fastest} Gbit/s at once")
+        return text.filled(networks=networks, slowest=slowest, fastest=fastest)
+    return Text("Ports for: {networks}", networks=networks)
 
 
 def _dedicated_gpu_items(

@@ -321,8 +321,7 @@ class OfferPrices:
             transfer = LicenceTransfer.of(additional_lines, all_lines, design.price.years)
             design = replace(design, licence_transfer=transfer)
         licences = repriced(design.separate_licences)
-        switches = repriced(design.assumed_switches)
-        return replace(design, separate_licences=licences, assumed_switches=switches, windows_licensing=windows)
+        return replace(design, separate_licences=licences, windows_licensing=windows)
 
     def reprice_existing(self, assessment: ExistingAssessment) -> ExistingAssessment:
         """Return an assessment of existing servers with its extensions at these prices."""

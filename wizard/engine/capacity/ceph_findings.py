@@ -1,6 +1,7 @@
 """Findings about the layout of a Ceph cluster."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from fractions import Fraction
 
 from wizard.engine.capacity.ceph_failure_bounds import all_hosts, all_osds
@@ -15,6 +16,8 @@ from wizard.model.values.units import floor_exact
 
 RawFinding = tuple[Level, str, Text]
 
+_SPARE_HOSTS_RULE = "ceph.capacity.spare_hosts"
+
 
 def check_ceph_layout(figures: CephFigures, rules: Rulebook) -> tuple[Finding, ...]:
     """Return blockers first, then warnings, then advice, each with its rule and source."""
@@ -25,7 +28,11 @@ def check_ceph_layout(figures: CephFigures, rules: Rulebook) -> tuple[Finding, .
         *_check_osd_sizes(figures, rules),
     ]
     order = list(Level)
-    findings = (build_finding(level, key, text, rules) for level, key, text in raw_findings)
+    findings = []
+    for level, key, text in raw_findings:
+        finding = build_finding(level, key, text, rules)
+        is_limit = level is Level.ADVICE and key == _SPARE_HOSTS_RULE
+        findings.append(replace(finding, role="limit") if is_limit else finding)
     return tuple(sorted(findings, key=lambda finding: order.index(finding.level)))
 
 
@@ -86,12 +93,12 @@ def _check_host_count(figures: CephFigures, rules: Rulebook) -> Iterator[RawFind
     short_sites = [site for site in figures.sites if len(site) < needed]
     if short_sites:
         text = Text(
-            "A failed host’s replicas are not rebuilt until it is repaired or replaced. Rebuilding them on other "
-            "hosts would require {needed:host|hosts}; {hosts:is|are} planned.",
+            "With {hosts:node|nodes}, Ceph does not rebuild a failed node’s copies until it is repaired; that needs "
+            "{needed}.",
             needed=needed,
             hosts=min(len(site) for site in short_sites),
         )
-        yield Level.WARNING, "ceph.capacity.spare_hosts", text
+        yield Level.ADVICE, _SPARE_HOSTS_RULE, text
     else:
         yield from _check_mark_out_limit(figures, rules)
 

@@ -11,6 +11,7 @@ from functools import lru_cache
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.compute.chassis import chassis_limits
+from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.model.parts.catalogue import Catalogue, MemoryModule, Platform
 from wizard.model.parts.node_group import NodeGroup, total_count
 from wizard.model.parts.server_options import options_for
@@ -153,20 +154,21 @@ def modules_for(platform: Platform, catalogue: Catalogue, rules: Rulebook) -> li
 
 
 def platform_memory_sets(
-    platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, min_channel_share: Fraction = Fraction(0)
+    platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, limits: Limits = NO_LIMITS
 ) -> tuple[MemorySet, ...]:
     """Return a platform's evenly populated memory sets by price, keeping the cheapest of each size.
 
     Every socket gets the same number of identical modules. With up to one per channel, that number is one that vendors
     support and at least the rule's share of the channels; two per channel are used if there are enough slots. A design
-    standard may ask for a higher ``min_channel_share``.
+    standard may ask for a higher share, and for one module per channel.
     """
-    fewest_modules = sockets * platform.channels_per_socket * min_channel_share
+    fewest_modules = sockets * platform.channels_per_socket * limits.min_channel_share
+    most_modules = limits.max_modules_of(platform, sockets) or platform.dimm_slots
     cheapest: dict[int, MemorySet] = {}
     for module in modules_for(platform, catalogue, rules):
         for option in _sets_for_module(module, platform, sockets, rules):
             is_cheaper = option.bytes not in cheapest or option.cents < cheapest[option.bytes].cents
-            if option.count >= fewest_modules and is_cheaper:
+            if fewest_modules <= option.count <= most_modules and is_cheaper:
                 cheapest[option.bytes] = option
     return tuple(sorted(cheapest.values(), key=lambda option: (option.cents, option.bytes)))
 

@@ -15,7 +15,7 @@ from wizard.engine.backup.planning import restore_source
 from wizard.engine.backup.rule_321 import check_backup_room
 from wizard.engine.backup.without_server import OutsideBackupPlan, plan_outside_backup
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
-from wizard.engine.bill.costs_beside_bill import assumed_support_share, assumed_switch_items
+from wizard.engine.bill.costs_beside_bill import assumed_support_share
 from wizard.engine.bill.items import auxiliary_items, cluster_items
 from wizard.engine.bill.lines import build_bill, renumber_lines, retained_server_lines
 from wizard.engine.bill.power import estimate_power
@@ -148,7 +148,6 @@ def build_design(
         drive_groups=tuple(drive_groups(pool.first) for pool in cluster.pools),
         contention=contention,
         gpu=gpu,
-        assumed_switches=build_bill(assumed_switch_items(cluster, context), context),
         array_support_share=assumed_support_share(cluster, context),
     )
 

@@ -10,11 +10,11 @@ from wizard.engine.backup.deviations import missed_backup_limits
 from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import occupied_bays
-from wizard.engine.network.planning import BONDED_NETWORKS
+from wizard.engine.network.planning import needs_two_cards
 from wizard.engine.network.port_findings import single_card_networks
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, enforced_limits, lowered_level, standard_limits
-from wizard.engine.storage.arrays import has_preview_snapshots, missed_array_limits
+from wizard.engine.storage.arrays import missed_array_limits
 from wizard.engine.storage.bays_and_boot_drives import missed_drive_sizes
 from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.violations.assembly import part_text
@@ -30,6 +30,7 @@ from wizard.model.labels.names import NETWORK_LABELS, join_labels
 from wizard.model.parts.catalogue import Drive, Switch
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.node_group import NodeGroup, total_count
+from wizard.model.parts.topology import Topology
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.cabling import CableRun
 from wizard.model.results.design import Compute
@@ -58,9 +59,8 @@ def cluster_deviations(
             "headroom": _check_headroom(compute, limits),
             "cards": _check_cards(cluster, runs, limits),
             "processors": _check_processors(cluster, limits),
-            "nodes": missed_node_limits(cluster.shape, limits, context),
+            "nodes": _check_nodes(cluster, limits, context),
             "ports": _check_ports(cluster, limits, context),
-            "snapshots": _check_snapshots(cluster, limits),
         }
         for rule, texts in checks.items():
             for text in texts:
@@ -74,6 +74,8 @@ def project_deviations(
 ) -> tuple[Deviation, ...]:
     """Return the rules that the subscriptions and the backup servers do not meet."""
     level = subscription_level(configuration)
+    replications = (cluster.replication for cluster in configuration.clusters if cluster.replication)
+    restores_at_standby = any(replication.method == "backup-sync" for replication in replications)
 
     def check(limits: Limits) -> MissedLimits:
         if level is not None and SUBSCRIPTION_LEVELS.index(level) < SUBSCRIPTION_LEVELS.index(limits.subscription):
@@ -81,6 +83,8 @@ def project_deviations(
             yield "subscription", text.filled(level=level.title(), least=limits.subscription.title())
         if backup is not None:
             yield from missed_backup_limits(configuration, backup, limits, context)
+        if limits.mirrors_standby and restores_at_standby:
+            yield "restore", Text("The standby site restores backups; the standard asks for a mirror.")
 
     return _with_causes(check, context)
 
@@ -139,6 +143,12 @@ def _check_memory_channels(cluster: ResolvedCluster, limits: Limits) -> Iterator
                 "A node has {n:memory module|memory modules} on {channels} channels; the standard asks for {least}."
             )
             yield text.filled(n=modules, channels=channels, least=least)
+        most = limits.max_modules_of(group.chassis.part, group.cpus.count)
+        if most is not None and modules > most:
+            text = Text(
+                "A node has {n:memory module|memory modules} on {channels} channels; the standard allows {most}."
+            )
+            yield text.filled(n=modules, channels=channels, most=most)
 
 
 def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
@@ -178,14 +188,6 @@ def _check_capacity(cluster: ResolvedCluster, storage: Storage, limits: Limits) 
             text = Text("The storage fills to {fill:percent}; the standard allows {most:percent}.")
             medium = pool.medium if len(storage.pools) > 1 else ""
             yield with_pool_name(medium, text.filled(fill=fill, most=limits.storage_fill))
-
-
-def _check_snapshots(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
-    array = cluster.hardware.array
-    if array is None or array.chassis.owned:
-        return
-    if has_preview_snapshots(array.chassis.part) and not limits.preview_snapshots:
-        yield Text("Snapshots on this storage system are a technology preview; the standard does not rely on one.")
 
 
 def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
@@ -260,17 +262,26 @@ def _highest_fill(*loads: tuple[int, int]) -> Fraction:
 
 
 def _check_cards(cluster: ResolvedCluster, runs: Sequence[CableRun], limits: Limits) -> Iterator[Text]:
-    spread = set()
-    for need in cluster.shape.networks:
-        needs_two_cards = limits.two_mesh_cards if need.fabric is Fabric.MESH else limits.two_cards
-        if needs_two_cards and need.name in BONDED_NETWORKS:
-            spread.add(need.name)
+    spread = {need.name for need in cluster.shape.networks if needs_two_cards(need, cluster.shape, limits)}
     if not spread:
         return
     names = [name for name in single_card_networks(runs) if name in spread]
     if names:
         text = Text("Both ports are on one card ({networks}); the standard asks for two cards.")
         yield text.filled(networks=join_labels(NETWORK_LABELS, *names))
+
+
+def _check_nodes(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
+    if any(group.owned for group, _ in cluster.kinds):
+        limits = replace(limits, replication=True, mesh_beside_switches=True)
+    missed = list(missed_node_limits(cluster.shape, limits, context))
+    yield from missed
+    if missed or limits.mesh_beside_switches or cluster.shape.topology is not Topology.HCI_CEPH_MESH:
+        return
+    buys_switches = any(stack.fabric is Fabric.PAIR for stack in cluster.network.stacks)
+    has_fast_switches = (context.answers.switch_gbps_stated or 0) >= (limits.ceph_gbps or 0)
+    if buys_switches or has_fast_switches:
+        yield Text("Ceph runs on a mesh; where there are switches anyway, the standard uses them.")
 
 
 def _check_processors(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:

@@ -74,11 +74,11 @@ def is_at_memory_limit(group: NodeGroup, context: Context) -> bool:
 
 
 def check_memory_limit(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Warn about new servers whose memory can never be increased."""
+    """Report new servers whose memory can never be increased."""
     for group, _ in cluster.kinds:
         if is_at_memory_limit(group, context):
             text = Text("This server model takes no more than the {size:size} of memory that it is delivered with.")
-            yield context.finding(Level.WARNING, MEMORY_LIMIT_RULE, text.filled(size=group.memory_bytes))
+            yield context.advice("limit", MEMORY_LIMIT_RULE, text.filled(size=group.memory_bytes))
 
 
 def check_memory_speed(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

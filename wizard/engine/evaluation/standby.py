@@ -185,10 +185,8 @@ def _check_standby(
         copy_mbps = copy.mbps_needed if copy is not None and shares_line else 0
         total = link.mbps_needed + copy_mbps
         if link.mbps_stated is None:
-            text = Text(
-                "The bandwidth from {site} to the other site is unknown; replication needs {needed:number} Mbit/s."
-            )
-            yield context.finding(Level.WARNING, "replication.link_share/unknown", text.filled(**values))
+            text = Text("Replication needs a link of {needed:number} Mbit/s from {site} to the other site.")
+            yield context.advice("prerequisite", "replication.link_share/unknown", text.filled(**values))
         elif total > link.mbps_stated:
             text = Text(
                 "Replication and the off-site backup together need {total:number} Mbit/s; the line from {site} has "
@@ -203,7 +201,7 @@ def _check_standby(
             text = Text(
                 "The first copy from {site} takes {hours:number} h: make it before the standby hardware is shipped."
             )
-            yield context.finding(Level.WARNING, "offsite.seed_days", text.filled(**values))
+            yield context.advice("instruction", "offsite.seed_days", text.filled(**values))
 
 
 def _check_branches(takeover: Takeover, context: Context) -> Iterator[Finding]:

@@ -137,4 +137,4 @@ def check_omitted_items(
         text = Text(
             "Subscriptions for the existing servers are not included. All nodes of a cluster need the same level."
         )
-        yield context.finding(Level.WARNING, "existing.subscription_levels", text)
+        yield context.advice("prerequisite", "existing.subscription_levels", text)

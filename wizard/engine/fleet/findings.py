@@ -20,7 +20,12 @@ from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB
 
-_REDUNDANCY_RULES = ("default.node_failures", "ceph.capacity.spare_hosts", "replication.interval_minimum")
+_REDUNDANCY_RULES = (
+    "default.node_failures",
+    "ceph.capacity.spare_hosts",
+    "replication.interval_minimum",
+    "network.production_links",
+)
 
 
 def check_fleet(
@@ -91,7 +96,7 @@ def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding
     if answers.standby is not None:
         key = "fleet.failover/manual"
         text = MANUAL_FAILOVER_NOTICE
-    return context.finding(Level.WARNING if is_missed else Level.ADVICE, key, text)
+    return context.finding(Level.WARNING, key, text) if is_missed else context.advice("limit", key, text)
 
 
 def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
@@ -148,10 +153,10 @@ def _check_enterprise_repository(
 
 
 def as_standby_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Yield the findings of the standby site. Its lack of spare nodes is intended, so it is only advice."""
+    """Yield the findings of the standby site. Its lack of spare nodes is intended, so it needs no upgrade."""
     for finding in findings:
-        if finding.level is Level.WARNING and finding.rule in _REDUNDANCY_RULES:
-            yield replace(finding, level=Level.ADVICE)
+        if finding.level is not Level.BLOCKER and finding.rule in _REDUNDANCY_RULES:
+            yield replace(finding, level=Level.ADVICE, role=None)
         else:
             yield finding
 

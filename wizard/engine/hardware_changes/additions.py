@@ -150,6 +150,15 @@ def with_requested_networks(hardware: Configuration, context: Context) -> Iterat
     return _in_each_cluster(hardware, context, lambda edit: _with_vm_switches(_with_separate_networks(edit)))
 
 
+def with_second_cards(hardware: Configuration, context: Context) -> Iterator[Configuration]:
+    """Yield the hardware with the cards that the answers ask for, as far as the nodes have slots."""
+
+    def change(edit: ClusterEdit) -> ClusterEdit:
+        return next(rewired(edit, {}, Text("")), edit) if has_new_network(edit.cluster) else edit
+
+    return _in_each_cluster(hardware, context, change)
+
+
 def _with_separate_networks(edit: ClusterEdit) -> ClusterEdit:
     shape = edit.resolved.shape
     missing = [

@@ -137,18 +137,27 @@ def cluster_links(cluster: ResolvedCluster, context: Context) -> tuple[Link, ...
     return (*links, *_array_links(cluster.network, sites[0], context))
 
 
+class _NodePort(NamedTuple):
+    kind: PortClass
+    end: PortEnd
+
+
 class _CabledNode(NamedTuple):
-    ports: _NodePortAllocator
-    links: tuple[tuple[PortClass, ...], ...]
-    """The type of each link, by network."""
+    device: str
+    ports: tuple[tuple[_NodePort, ...], ...]
+    """The port of each link, by network."""
 
 
 def _cabled_nodes(cards: _NodeCards, network: ClusterNetwork) -> list[_CabledNode]:
+    """Return the nodes with their ports, which each allocates in the same order, so that equal ones are alike."""
     nodes: list[_CabledNode] = []
     for (count, group_cards), links in zip(cards, network.links, strict=True):
         for _ in range(count):
-            name = f"node-{len(nodes) + 1}"
-            nodes.append(_CabledNode(_NodePortAllocator(name, group_cards), links))
+            allocator = _NodePortAllocator(f"node-{len(nodes) + 1}", group_cards)
+            ports = []
+            for (need, _), kinds in zip(network.ports, links, strict=True):
+                ports.append(tuple(_NodePort(kind, allocator.allocate(kind, need.name)) for kind in kinds))
+            nodes.append(_CabledNode(allocator.device, tuple(ports)))
     return nodes
 
 
@@ -162,8 +171,7 @@ def _node_and_switch_links(cards: _NodeCards, network: ClusterNetwork, sites: Se
                 yield from _direct_links(nodes, index, network_index, need, sites[site])
                 continue
             stack = network.stack_for(need.name)
-            for path, kind in enumerate(node.links[network_index], start=1):
-                start = node.ports.allocate(kind, need.name)
+            for path, (kind, start) in enumerate(node.ports[network_index], start=1):
                 if stack is None:
                     end = PortEnd("array" if need.fabric is Fabric.ARRAY else "lan", path=path)
                     yield Link(need.name, kind, start, end, sites[site])
@@ -173,7 +181,7 @@ def _node_and_switch_links(cards: _NodeCards, network: ClusterNetwork, sites: Se
         for stack in network.stacks:
             if stack.fabric is Fabric.MANAGEMENT:
                 end = allocators[stack.networks].allocate(site, position, stack.kind)
-                yield Link(BMC_NETWORK, stack.kind, PortEnd(node.ports.device), end, sites[site])
+                yield Link(BMC_NETWORK, stack.kind, PortEnd(node.device), end, sites[site])
     for allocator in allocators.values():
         yield from _inter_switch_links(allocator, sites)
         yield from _uplinks(allocator, sites)
@@ -185,16 +193,14 @@ def _direct_links(
     """Yield the direct cables from a node to those with higher numbers. A new port at either end needs a new cable."""
     node = nodes[index]
     other_indexes = [number for number in range(len(nodes)) if number != index]
-    for link, kind in enumerate(node.links[network_index]):
+    for link, (kind, start) in enumerate(node.ports[network_index]):
         other_index = other_indexes[link % len(other_indexes)]
         if other_index < index:
             continue
         other = nodes[other_index]
         # In a mesh, a node's links lead to the other nodes in their order.
         other_link = link if need.fabric is Fabric.DIRECT else index
-        other_kind = other.links[network_index][other_link]
-        end = other.ports.allocate(other_kind, need.name)
-        start = node.ports.allocate(kind, need.name)
+        other_kind, end = other.ports[network_index][other_link]
         cable_kind = kind if kind.connector else other_kind
         yield Link(need.name, cable_kind, start, end, site)
 

@@ -246,59 +246,74 @@ def _select_shared_parts(
     return _SharedParts(stacks, cables, switch_cents + cable_cents)
 
 
+class _PortNeed(NamedTuple):
+    """The ports of one type that a node's cards must have."""
+
+    kind: PortClass
+    ports: int
+    on_two_cards: bool
+    with_two_speeds: bool
+
+
 class CardSetCache:
     """Cache of the card sets that provide a node's ports, which many shapes share."""
 
     def __init__(self, catalogue: Catalogue) -> None:
         self.adapters = catalogue.adapters
         self.slots = max((platform.pcie_slots + platform.ocp_slots for platform in catalogue.platforms), default=0)
-        self._cache: dict[tuple[object, ...], tuple[NetworkCards, ...]] = {}
+        self._cache: dict[tuple[_PortNeed, ...], tuple[NetworkCards, ...]] = {}
 
     def sets_for(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[NetworkCards, ...]:
         """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
         required: dict[PortClass, int] = {}
         on_two_cards = set()
-        for need, kind in _on_card_ports(ports):
+        with_two_speeds = set()
+        for (need, link), kind in zip(ports, _card_port_classes(ports), strict=True):
             required[kind] = required.get(kind, 0) + need.links
             if need.pin.two_cards or need.separate_paths:
                 on_two_cards.add(kind)
+            if link != kind:
+                with_two_speeds.add(kind)
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
-        key = tuple((kind, count, kind in on_two_cards) for kind, count in required.items())
-        if key not in self._cache:
-            self._cache[key] = tuple(self._undominated_sets(required, on_two_cards))
-        return self._cache[key]
+        needs = tuple(
+            _PortNeed(kind, count, kind in on_two_cards, kind in with_two_speeds) for kind, count in required.items()
+        )
+        if needs not in self._cache:
+            self._cache[needs] = tuple(self._undominated_sets(needs))
+        return self._cache[needs]
 
-    def _undominated_sets(self, required: dict[PortClass, int], on_two_cards: set[PortClass]) -> Iterator[NetworkCards]:
+    def _undominated_sets(self, needs: tuple[_PortNeed, ...]) -> Iterator[NetworkCards]:
         kept: list[_SlotUsage] = []
-        card_sets = _enumerate_card_sets(required, on_two_cards, self.slots, self.adapters)
+        card_sets = _enumerate_card_sets(needs, self.slots, self.adapters)
         for cards in sorted(card_sets, key=lambda option: option.cents):
             if not any(other.fits_within(cards.slots) for other in kept):
                 kept.append(cards.slots)
                 yield cards
 
 
-def _on_card_ports(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> Iterator[tuple[NetworkNeed, PortClass]]:
-    """Yield each network with the type of card port that it uses.
+def _card_port_classes(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> Iterator[PortClass]:
+    """Yield the type of card port that each network uses.
 
-    A mesh on two cards leaves a port free on each, so slower links that these ports can run need no card of their own.
+    Ceph on two cards leaves a port free on each, so slower links that these ports can run need no card of their own.
     """
-    mesh_ports = [kind for need, kind in ports if need.fabric is Fabric.MESH and need.pin.two_cards]
-    for need, kind in ports:
+    ceph_ports = [kind for need, kind in ports if need.name == "ceph" and need.pin.two_cards]
+    for _, kind in ports:
         faster = FASTER_PORT_TYPES.get((kind.gbps, kind.connector))
-        if faster is not None and PortClass(*faster) in mesh_ports:
+        if faster is not None and PortClass(*faster) in ceph_ports:
             kind = PortClass(*faster)
-        yield need, kind
+        yield kind
 
 
 def _enumerate_card_sets(
-    required: dict[PortClass, int], on_two_cards: set[PortClass], slots: int, adapters: tuple[Adapter, ...]
+    needs: tuple[_PortNeed, ...], slots: int, adapters: tuple[Adapter, ...]
 ) -> Iterator[NetworkCards]:
     choices_per_port_type = []
-    for kind, links in required.items():
+    for need in needs:
         # A network survives a failed card only if its ports are on two.
-        fewest_cards = 2 if kind in on_two_cards else 1
+        fewest_cards = 2 if need.on_two_cards else 1
         card_counts = range(fewest_cards, slots + 1)
-        choices_per_port_type.append(list(_card_combinations(kind, links, card_counts, adapters)))
+        suitable = tuple(adapter for adapter in adapters if not (need.with_two_speeds and adapter.one_speed))
+        choices_per_port_type.append(list(_card_combinations(need.kind, need.ports, card_counts, suitable)))
     for chosen in product(*choices_per_port_type):
         cards = tuple(chain.from_iterable(chosen))
         cents = sum(card.cents for card in cards)

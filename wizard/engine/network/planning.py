@@ -9,6 +9,7 @@ from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.installed_networks import POINT_TO_POINT
 from wizard.engine.network.port_speeds import CEPH_NETWORK, planned_ceph_gbps
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import Limits
 from wizard.engine.topologies.networks import production_network
 
 BONDED_NETWORKS = ("production", "ceph", "replication", "storage")
@@ -41,17 +42,29 @@ def _plan_production(shape: Shape, context: Context, backup_servers: int) -> Net
     return replace(need, gbps=max(need.gbps, gbps), backup_servers=servers, pin=pin)
 
 
+def needs_two_cards(need: NetworkNeed, shape: Shape, limits: Limits) -> bool:
+    """Return whether a standard asks for a network's ports on different cards."""
+    if need.name not in BONDED_NETWORKS or need.links == 1 or shape.nodes == 1:
+        return False
+    if need.name == CEPH_NETWORK and limits.two_ceph_cards:
+        return True
+    return limits.two_cards and need.fabric not in POINT_TO_POINT
+
+
 def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> NetworkNeed:
     limits = context.limits
-    if need.fabric is Fabric.MESH:
-        two_cards = limits.two_mesh_cards and need.links > 1
-    else:
-        is_bonded = need.name in BONDED_NETWORKS and need.links > 1 and need.fabric not in POINT_TO_POINT
-        two_cards = limits.two_cards and is_bonded and shape.nodes > 1
+    if need.gbps < limits.existing_switch_gbps and _may_use_existing_switches(need, context):
+        need = replace(need, gbps=limits.existing_switch_gbps)
     data_centre = limits.data_centre_switches and need.fabric is Fabric.PAIR
-    pin = need.pin._replace(data_centre=data_centre, two_cards=two_cards)
+    pin = need.pin._replace(data_centre=data_centre, two_cards=needs_two_cards(need, shape, limits))
     if need.name == CEPH_NETWORK:
         gbps = planned_ceph_gbps(shape, context)
         if gbps is not None:
             return replace(need, pin=pin, gbps=gbps)
     return need if pin == need.pin else replace(need, pin=pin)
+
+
+def _may_use_existing_switches(need: NetworkNeed, context: Context) -> bool:
+    """Return whether a network carries the VMs' traffic or data over switches, at a speed that is ours to choose."""
+    is_switched = need.fabric in (Fabric.LAN, Fabric.PAIR) and need.medium == "ethernet" and need.connector is None
+    return is_switched and need.name in BONDED_NETWORKS and not context.answers.new_switches

@@ -17,6 +17,8 @@ from wizard.model.results.location import at_locations
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
+ONE_CARD_RULE = "network.production_links"
+
 
 def check_cable_runs(
     runs: Sequence[CableRun],
@@ -69,8 +71,10 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
     existing_gbps = context.answers.switch_gbps_stated
     has_fast_nodes = any(run.network == "production" and run.gbps > 1 for run in lan_runs)
     if existing_gbps is None and has_fast_nodes:
-        text = Text("Prerequisite: two existing switches with these free ports: {ports}.")
-        yield context.finding(Level.ADVICE, "network.production_gbps", text.filled(ports=_format_port_counts(required)))
+        text = Text("Two existing switches must have these ports free: {ports}.")
+        yield context.advice(
+            "prerequisite", "network.production_gbps", text.filled(ports=_format_port_counts(required))
+        )
     elif existing_gbps is not None and existing_gbps < max(gbps for gbps, _ in required):
         text = Text(
             "{told} That network is assumed to run at {stated} Gbit/s. RJ45 ports adapt to this speed; other types "
@@ -81,8 +85,8 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
         # A new switch's SFP28 uplink also runs at the 10 Gbit/s of a fast existing network.
         too_fast = {run.network for run in lan_runs if run.gbps > existing_gbps}
         is_minor = too_fast == {UPLINK_NETWORK} and existing_gbps >= context.rules("network.production_gbps")
-        level = Level.ADVICE if is_minor else Level.WARNING
-        yield context.finding(level, "network.uplinks_per_switch/slower-network", text)
+        key = "network.uplinks_per_switch/slower-network"
+        yield context.finding(Level.ADVICE, key, text) if is_minor else context.advice("prerequisite", key, text)
     else:
         yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
 
@@ -153,9 +157,8 @@ def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> I
     """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
     if on_one_card := single_card_networks(runs):
         text = Text(
-            "Networks with all their ports on a single card in a node: {networks}. If that card fails, the node loses "
-            "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or "
-            "disks need manual intervention.",
+            "Both ports are on one card ({networks}). If that card fails, the node’s VMs may be cut off until an "
+            "administrator steps in.",
             networks=join_labels(NETWORK_LABELS, *on_one_card),
         )
-        yield context.finding(Level.ADVICE, "default.node_failures", text)
+        yield context.advice("limit", f"{ONE_CARD_RULE}/one-card", text)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final, NamedTuple
 
 from wizard.engine.cluster.resolved import ResolvedCluster
-from wizard.engine.cluster.shape import NetworkNeed
+from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps, needs_fast_ceph_ports, rebuild_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
@@ -75,6 +75,10 @@ def _why_faster(need: NetworkNeed, gbps: int, needed_gbps: int, cluster: Resolve
 
 def _minimums(need: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> Iterator[_Minimum]:
     """Yield each requirement on the speed. Of two equal ones, the first is named."""
+    limits = enforced_limits(context.answers, context.rules)
+    is_on_lan = need.fabric in (Fabric.LAN, Fabric.PAIR) and cluster.network.stack_for(need.name) is None
+    if is_on_lan and need.name != CEPH_NETWORK and gbps == limits.existing_switch_gbps:
+        yield _Minimum(gbps, Text("Your switches support this speed."))
     if need.name == CEPH_NETWORK:
         yield from _ceph_minimums(gbps, cluster, context)
     elif need.name == "production":
@@ -82,7 +86,6 @@ def _minimums(need: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: C
         if cluster.network.stack_for(need.name) is None and gbps == context.answers.switch_gbps:
             reason = Text("The speed of your switches.") if is_stated else Text("The assumed speed of your switches.")
             yield _Minimum(gbps, reason)
-        limits = enforced_limits(context.answers, context.rules)
         if limits.vm_gbps_reason is not None:
             yield _Minimum(limits.vm_gbps, limits.vm_gbps_reason)
         yield _Minimum(need.gbps, Text("Our standard for VM traffic."))

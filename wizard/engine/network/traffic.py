@@ -15,6 +15,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import total_guest_memory
 from wizard.engine.storage import ceph_rebuild
 from wizard.engine.storage.pool_capacity import pool_contexts
+from wizard.engine.topologies.findings import check_site_links
 from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.model.labels.names import short_part_name
 from wizard.model.results.design import Traffic
@@ -380,6 +381,7 @@ def _check_cluster_traffic(cluster: ResolvedCluster, figures: Traffic, context: 
         )
         yield context.finding(Level.ADVICE, "ceph.recovery_link_share", text)
     if figures.site_gbps_needed is not None:
+        yield from check_site_links(cluster, figures.site_gbps_needed, context)
         yield from _check_site_link(cluster, figures, context)
     yield from _check_switch_stacks(cluster, context)
 
@@ -409,13 +411,7 @@ def _check_site_link(cluster: ResolvedCluster, figures: Traffic, context: Contex
             needed=needed,
         )
         yield context.finding(Level.WARNING, "network.uplinks_per_switch/site-ports", text)
-    if stated is None:
-        text = Text(
-            "The inter-site bandwidth is unknown; {needed:number} Gbit/s is required, over two paths.",
-            needed=needed,
-        )
-        yield context.finding(Level.WARNING, "network.ceph_gbps_minimum/site-link-unknown", text)
-    elif needed is not None and stated < needed:
+    if stated is not None and needed is not None and stated < needed:
         text = Text(
             "{stated:number} Gbit/s between the sites is not enough: {needed:number} Gbit/s is required.",
             stated=stated,

@@ -77,7 +77,10 @@ _DOMINANCE_KEYS: Mapping[type[Part], DominanceKey] = {
     ),
     MemoryModule: lambda module: ((module.type, module.size), (module.mts,)),
     BootDevice: lambda device: ((device.mirrored,), (device.bytes,)),
-    Adapter: lambda card: ((card.ports.gbps, card.ports.connector, card.slots), (card.ports.count, -card.lanes)),
+    Adapter: lambda card: (
+        (card.ports.gbps, card.ports.connector, card.slots),
+        (card.ports.count, -card.lanes, -card.one_speed),
+    ),
     Controller: lambda card: ((card.mode, card.interfaces, card.slots), (card.drives, -card.lanes)),
     Switch: lambda switch: ((switch.role, switch.ports), (switch.mlag, switch.grade == "data-centre")),
     Cable: lambda cable: ((cable.connector, cable.metres), (cable.gbps,)),

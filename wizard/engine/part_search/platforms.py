@@ -50,8 +50,8 @@ class PlatformFilter:
     """The fewest physical cores of a machine."""
     must_fit: bool = True
     """If false, pinned parts are combined even if they are incompatible, so that the evaluation can report it."""
-    min_channel_share: Fraction = Fraction(0)
-    """The share of the memory channels that must have a module, unless the memory size is pinned."""
+    memory_class: Limits = NO_LIMITS
+    """The limits on the number of memory modules, unless the memory size is pinned."""
     licensed_cores: bool = False
     """Whether software is licensed by the nodes' cores, so that a dearer processor with fewer cores can win."""
 
@@ -201,9 +201,7 @@ def _allowed_memory(
     platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, criteria: PlatformFilter
 ) -> tuple[MemorySet, ...]:
     if criteria.memory is None:
-        return platform_memory_sets(
-            platform, min(sockets, platform.sockets), catalogue, rules, criteria.min_channel_share
-        )
+        return platform_memory_sets(platform, min(sockets, platform.sockets), catalogue, rules, criteria.memory_class)
     exact = exact_memory_set(criteria.memory, platform, sockets, catalogue, rules, must_fit=criteria.must_fit)
     return () if exact is None else (exact,)
 
@@ -229,11 +227,21 @@ def _allowed_cpus(platform: Platform, sockets: int, catalogue: Catalogue, criter
         cpus = (pinned,) if isinstance(pinned, Cpu) else ()
     allowed = [cpu for cpu in cpus if criteria.cpu_vendor in (None, cpu.vendor)]
     same_family = [cpu for cpu in allowed if cpu.family in platform.cpu_families and criteria.cpu_class.allows_cpu(cpu)]
-    cooled = [cpu for cpu in same_family if cpu.tdp_watts <= (platform.maximum_cpu_watts or cpu.tdp_watts)]
+    most_watts = _most_cpu_watts(platform, sockets, criteria)
+    cooled = [cpu for cpu in same_family if cpu.tdp_watts <= (most_watts or cpu.tdp_watts)]
     fitting = [cpu for cpu in cooled if sockets <= cpu.maximum_sockets]
     if criteria.must_fit:
         return fitting
     return fitting or cooled or same_family or allowed
+
+
+def _most_cpu_watts(platform: Platform, sockets: int, criteria: PlatformFilter) -> int | None:
+    """Return the power of the largest processor that may be chosen for a server, if there is a limit."""
+    is_pinned = criteria.platform is not None or criteria.cpu is not None
+    if platform.maximum_cpu_watts is not None or "compute" in platform.roles or is_pinned:
+        return platform.maximum_cpu_watts
+    in_total = criteria.cpu_class.unchecked_cpu_watts
+    return None if in_total is None else in_total // sockets
 
 
 def _undominated_cpus(cpus: Iterable[Cpu], licensed_cores: bool) -> tuple[Cpu, ...]:

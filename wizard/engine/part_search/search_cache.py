@@ -108,7 +108,7 @@ class SearchCache:
         return self._matching_variants(
             ("compute", "backup") if uses_hard_disks else ("compute",),
             "pve",
-            min_channel_share=self.context.limits.min_channel_share,
+            memory_class=NO_LIMITS.with_rule("memory", self.context.limits),
             platform=answers.pins.platform,
             cpu_vendor=answers.pins.cpu_vendor,
             cpu=answers.pins.cpu,

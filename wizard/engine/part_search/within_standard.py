@@ -77,6 +77,8 @@ def topology_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits:
         limits = _attainable_array_limits(limits, cache)
     if limits.max_small_drives is not None and not _may_choose_large_drives(limits, shapes[0], context):
         limits = replace(limits, max_small_drives=None)
+    # A topology that the standard does not recommend is still sized within its other limits.
+    limits = replace(limits, replication=True)
     if limits.max_mesh_nodes == 0:
         limits = replace(limits, max_mesh_nodes=None)
     if all(any(missed_node_limits(shape, limits, context)) for shape in reversed(shapes)):
@@ -85,13 +87,12 @@ def topology_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits:
 
 
 def _attainable_array_limits(limits: Limits, cache: SearchCache) -> Limits:
-    """Return the strictest limits that a storage system keeps; a slow one is not chosen for its snapshots."""
+    """Return the limits, without those on storage systems if none keeps them."""
     context = cache.context
     has_midrange = any(array.grade == "data-centre" for array in context.catalogue.arrays)
     limits = replace(limits, entry_array=limits.entry_array or not has_midrange)
     any_class = limits.with_rule("array", NO_LIMITS)
-    with_preview = limits.with_rule("snapshots", NO_LIMITS)
-    trials = (limits, with_preview, any_class, any_class.with_rule("snapshots", NO_LIMITS))
+    trials = (limits, any_class)
     return next((trial for trial in trials if cache.with_limits(trial).arrays), limits)
 
 

@@ -30,7 +30,7 @@ def with_offered_reasons(assessment: Assessment, context: Context) -> Assessment
         if searched is not None and _nodes_of(searched) == _nodes_of(cluster) and not cluster.blockers:
             return searched.reasons
         request = requests[index]
-        topology = topology_reason(cluster, request.answers, is_searched=False)
+        topology = topology_reason(cluster, request.answers, context.rules, is_searched=False)
         nodes = _given_nodes_reason(cluster, request.context_in(context))
         return (topology,) if nodes is None else (topology, nodes)
 

@@ -107,6 +107,7 @@ class Answers:
     relaxed: LoweredRules
     """Further rules that are lowered because of the budget, and whether the assumed RPO yields to it."""
     new_switches: bool
+    two_cards: bool
     ups: Literal["wanted", "provided", "missing"]
     """Whether a UPS is sized, for a binding offer at a firm price; else whether the customer or the fleet has one."""
     pins: Pins

@@ -12,7 +12,7 @@ from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.requirements.grown_demand import Demand, project_demand
 from wizard.model.parts.catalogue import Catalogue, Drive
 from wizard.model.parts.ups import UpsUnits
-from wizard.model.results.findings import Finding, Reason
+from wizard.model.results.findings import AdviceRole, Finding, Reason
 from wizard.model.values.judgement import Level
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
@@ -48,6 +48,10 @@ class Context:
     def finding(self, level: Level, key: str, text: Text) -> Finding:
         """Build a finding; see :func:`build_finding`."""
         return build_finding(level, key, text, self.rules)
+
+    def advice(self, role: AdviceRole, key: str, text: Text) -> Finding:
+        """Build a statement that the reader needs, although nothing that was asked for is at risk."""
+        return replace(self.finding(Level.ADVICE, key, text), role=role)
 
     def seller_warning(self, key: str, text: Text, exclusion: Text | None = None) -> Finding:
         """Build a warning for the seller; the customer sees only its ``exclusion``, under “Not included”."""

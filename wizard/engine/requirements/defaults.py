@@ -496,6 +496,7 @@ def _resolve_preferences(project: Project, main_site: Site, defaults: _DefaultTr
         "standard": _resolve_standard(project),
         "waived": LoweredRules(preferences.waived, preferences.reduced),
         "new_switches": preferences.new_switches,
+        "two_cards": preferences.two_cards,
         "ups": _resolve_ups(project),
         "pins": pins,
         "shared_pins": shared_pins,

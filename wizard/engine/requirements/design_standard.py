@@ -17,11 +17,13 @@ from wizard.model.inputs.standard import (
     SubscriptionLevel,
 )
 from wizard.model.parts.catalogue import Cpu, Drive, Platform
-from wizard.model.parts.topology import SHARED_FAMILY
+from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, SHARED_FAMILY
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_exact, percent_to_share
+
+_MIRROR_DRIVES = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +38,8 @@ class Limits:
     max_small_drives: int | None = None
     """The most flash drives of a pool, unless each has at least ``large_drive_bytes``."""
     large_drive_bytes: int = 0
+    mirror_only_below_bytes: int = 0
+    """Smaller flash drives make up a pool only as one mirror."""
     nvme: bool = False
     ceph_nvme: bool = False
     min_dwpd: Fraction = Fraction(0)
@@ -43,12 +47,16 @@ class Limits:
     max_osds: int | None = None
     restore_hours: Fraction | None = None
     """Longest restore of all guests on flash."""
+    mirrors_standby: bool = False
+    """Whether a standby site that stands in for automatic failover gets a mirror, and not only the backups."""
     data_centre_switches: bool = False
     max_edge_nodes: int | None = None
     max_tower_nodes: int | None = None
     """The largest cluster that may have edge servers, and tower servers."""
     min_channel_share: Fraction = Fraction(0)
     """The share of a node's memory channels that must have a module."""
+    max_modules_per_channel: int | None = None
+    """Of registered memory; servers for unbuffered modules have too few channels for such a limit."""
     hardware_raid: bool = True
     entry_array: bool = True
     min_array_gbps: int = 0
@@ -59,23 +67,27 @@ class Limits:
     memory_fill: Fraction = Fraction(1)
     cpu_fill: Fraction = Fraction(1)
     two_cards: bool = False
-    two_mesh_cards: bool = False
+    two_ceph_cards: bool = False
     efficiency_cores: bool = True
     min_ghz: Fraction = Fraction(0)
+    unchecked_cpu_watts: int | None = None
+    """The most for a chassis for hard disks whose cooling is unknown. Missing this is a warning, not a deviation."""
     max_mesh_nodes: int | None = None
+    mesh_beside_switches: bool = True
     min_ceph_nodes: int = 0
     two_nodes: bool = True
+    replication: bool = True
     vms_per_node: int | None = None
     node_saving: Fraction = Fraction(0)
     """The share of the price that each further node must save."""
     vm_gbps: int = 1
     vm_gbps_reason: Text | None = field(default=None, compare=False)
     """The requirement that sets this speed."""
+    existing_switch_gbps: int = 0
+    """The speed of new ports on the customer's switches, if those are stated to be that fast; else 0."""
     ceph_gbps_reason: Text | None = field(default=None, compare=False)
     ceph_gbps: int | None = None
     """Lowest speed of the Ceph ports. If set, the number of NVMe drives does not raise it; their traffic does."""
-    preview_snapshots: bool = True
-    """Whether a new storage system may hold thick LVM, whose snapshots are a technology preview."""
     wide_nodes: bool = True
     """Whether a node has as many cores as the widest guest has vCPUs. Missing this is a warning, not a deviation."""
     assumed_iops: bool = True
@@ -101,8 +113,17 @@ class Limits:
 
     def max_drives_of(self, drive: Drive) -> int | None:
         """Return how many drives of a model a pool may have; None if only the bays limit them."""
-        is_small_flash = drive.kind != "hdd" and drive.bytes < self.large_drive_bytes
-        return self.max_small_drives if is_small_flash else None
+        if drive.kind == "hdd" or self.max_small_drives is None:
+            return None
+        if drive.bytes < self.mirror_only_below_bytes:
+            return _MIRROR_DRIVES
+        return self.max_small_drives if drive.bytes < self.large_drive_bytes else None
+
+    def max_modules_of(self, platform: Platform, sockets: int) -> int | None:
+        """Return how many memory modules a server may have; None if only the slots limit them."""
+        if self.max_modules_per_channel is None or "RDIMM" not in platform.memory_type:
+            return None
+        return self.max_modules_per_channel * platform.channels_per_socket * sockets
 
     def allows_platform(self, platform: Platform, nodes: int) -> bool:
         """Return whether a server model suits a cluster of this size."""
@@ -130,24 +151,31 @@ LOOSEST_LIMITS = Limits(wide_nodes=False, assumed_iops=False)
 
 _FIELDS_BY_RULE: dict[StandardRule, tuple[str, ...]] = {
     "subscription": ("subscription", "offsite_subscription"),
-    "memory": ("min_channel_share",),
-    "bays": ("free_bays", "max_empty_backup_bays", "max_small_drives", "large_drive_bytes"),
+    "memory": ("min_channel_share", "max_modules_per_channel"),
+    "bays": ("free_bays", "max_empty_backup_bays", "max_small_drives", "large_drive_bytes", "mirror_only_below_bytes"),
     "drives": ("nvme", "ceph_nvme", "min_dwpd", "min_osds", "max_osds"),
-    "restore": ("restore_hours",),
+    "restore": ("restore_hours", "mirrors_standby"),
     "switches": ("data_centre_switches",),
     "servers": ("max_edge_nodes", "max_tower_nodes"),
     "zfs": ("hardware_raid",),
     "array": ("entry_array", "min_array_gbps", "array_bay_fill", "array_iops_fill"),
     "capacity": ("storage_fill",),
     "headroom": ("memory_fill", "cpu_fill"),
-    "cards": ("two_cards", "two_mesh_cards"),
-    "processors": ("efficiency_cores", "min_ghz"),
-    "nodes": ("max_mesh_nodes", "min_ceph_nodes", "two_nodes", "vms_per_node", "node_saving"),
-    "ports": ("vm_gbps", "vm_gbps_reason", "ceph_gbps", "ceph_gbps_reason"),
-    "snapshots": ("preview_snapshots",),
+    "cards": ("two_cards", "two_ceph_cards"),
+    "processors": ("efficiency_cores", "min_ghz", "unchecked_cpu_watts"),
+    "nodes": (
+        "max_mesh_nodes",
+        "mesh_beside_switches",
+        "min_ceph_nodes",
+        "two_nodes",
+        "replication",
+        "vms_per_node",
+        "node_saving",
+    ),
+    "ports": ("vm_gbps", "vm_gbps_reason", "existing_switch_gbps", "ceph_gbps", "ceph_gbps_reason"),
 }
-_STANDBY_RULES: tuple[StandardRule, ...] = ("bays", "zfs", "capacity", "snapshots")
-"""The rules that a standby site keeps, since it holds the same data. Otherwise it follows economy."""
+_STANDBY_RULES: tuple[StandardRule, ...] = ("bays", "zfs", "capacity", "servers", "processors", "memory", "switches")
+"""The rules that a standby site keeps: it holds the same data, on the same class of hardware. Others are economy's."""
 
 _LIMITS_CACHE = EqualityCache[tuple[DesignStandard, Answers, Rulebook], Limits](maxsize=8)
 
@@ -275,23 +303,26 @@ class _LimitBuilder:
             offsite_subscription=self._subscription(Fraction(1)),  # it runs no VMs, so it counts as the smallest size
             max_empty_backup_bays=self.whole("standard.backup_empty_bays"),
             restore_hours=self._restore_hours(),
+            mirrors_standby=self._wants_failover() and bool(self.value("standard.mirrored_standby")),
             data_centre_switches=self.exceeds("standard.data_centre_switches_above"),
             max_edge_nodes=self.whole("standard.edge_nodes"),
             max_tower_nodes=self.whole("standard.tower_nodes"),
             min_channel_share=self.value("standard.memory_channels") or Fraction(0),
+            max_modules_per_channel=self.whole("standard.modules_per_channel"),
             hardware_raid=bool(self.value("standard.hardware_raid")),
-            preview_snapshots=bool(self.value("standard.preview_snapshots")),
             storage_fill=self._storage_fill(),
             memory_fill=self._fill(
                 "standard.memory_fill_today", "standard.memory_fill", has_reserve=self.answers.shrink_memory is None
             ),
             cpu_fill=self._fill("standard.cpu_fill_today", "standard.cpu_fill"),
-            two_cards=self.exceeds("standard.two_cards_above"),
-            two_mesh_cards=self.exceeds("standard.mesh_cards_above"),
+            two_cards=self.answers.two_cards or self.exceeds("standard.two_cards_above"),
+            two_ceph_cards=self.answers.two_cards or self.exceeds("standard.mesh_cards_above"),
             efficiency_cores=bool(self.value("standard.efficiency_cores")) and not is_licensed,
             min_ghz=self.value("standard.base_ghz") or Fraction(0),
+            unchecked_cpu_watts=self.whole("standard.unchecked_cpu_watts"),
             vm_gbps=vm_gbps,
             vm_gbps_reason=vm_gbps_reason,
+            existing_switch_gbps=self._existing_switch_gbps(),
             ceph_gbps=ceph_gbps,
             ceph_gbps_reason=ceph_gbps_reason,
             **self._drives(),
@@ -312,6 +343,16 @@ class _LimitBuilder:
         level = "economy" if self.level == "economy" else "standard"
         reason = Text("Our standard for Ceph, which sends every write to other nodes.")
         return self.rules.whole(f"standard.ceph_gbps.{level}"), reason
+
+    def _wants_failover(self) -> bool:
+        """Return whether the VMs must restart at another site by themselves, with no other target for that loss."""
+        answers = self.answers
+        has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
+        return answers.survive_site_loss and not answers.rooms and not has_targets
+
+    def _existing_switch_gbps(self) -> int:
+        gbps = self.whole("standard.existing_switch_gbps") or 0
+        return gbps if (self.answers.switch_gbps_stated or 0) >= gbps else 0
 
     def _size_without_branches(self) -> Fraction:
         """Return the size that sets the subscription level; many small branches do not call for more support."""
@@ -349,6 +390,7 @@ class _LimitBuilder:
             "free_bays": self.whole("standard.free_bays") or 0,
             "max_small_drives": self.whole("standard.small_drives"),
             "large_drive_bytes": self.whole("standard.large_drive") or 0,
+            "mirror_only_below_bytes": self.whole("standard.mirror_only_below") or 0,
             "min_dwpd": self.value(dwpd_rule) or Fraction(0),
             "min_osds": self.whole("standard.osds_minimum") or 0,
             "max_osds": self.whole("standard.osds_maximum"),
@@ -370,7 +412,10 @@ class _LimitBuilder:
         min_ceph_nodes = 0
         if self.exceeds("standard.ceph_nodes_above"):
             min_ceph_nodes = self.whole("standard.ceph_nodes") or 0
+        is_replication_chosen = self.answers.pins.topology in REPLICATED_TOPOLOGIES
         return {
+            "mesh_beside_switches": bool(self.value("standard.mesh_beside_switches")),
+            "replication": is_replication_chosen or not self.exceeds("standard.replication_up_to"),
             "max_mesh_nodes": 0 if self.exceeds("standard.mesh_up_to") else self.whole("standard.mesh_nodes"),
             "min_ceph_nodes": min_ceph_nodes,
             "two_nodes": not self.exceeds("standard.two_nodes_up_to"),
@@ -378,10 +423,8 @@ class _LimitBuilder:
             "node_saving": self.value("standard.node_saving") or Fraction(0),
         }
 
-    @property
-    def _restored_bytes(self) -> Fraction:
-        flash = self.by_medium.flash.disk_bytes if self.answers.backup_wanted else 0
-        return flash * self.data_growth
+    def _restored_bytes(self, disk_bytes: int) -> Fraction:
+        return disk_bytes * self.data_growth if self.answers.backup_wanted else Fraction(0)
 
     def _link_rate(self, gbps: Fraction | int) -> Fraction:
         """Return what a restore can transfer over a port of this speed [bytes/s]."""
@@ -394,7 +437,8 @@ class _LimitBuilder:
             return None
         server_rate = min(self.rules("backup.rate_restore_flash"), self._link_rate(self.rules("backup.gbps")))
         most_servers = self.rules("backup.servers_of_a_place")
-        fastest_hours = self._restored_bytes / (server_rate * most_servers * SECONDS_PER_HOUR)
+        on_flash = self._restored_bytes(self.by_medium.flash.disk_bytes)
+        fastest_hours = on_flash / (server_rate * most_servers * SECONDS_PER_HOUR)
         return max(hours, Fraction(ceil_exact(fastest_hours)))
 
     def _vm_speed(self) -> tuple[int, Text]:
@@ -406,7 +450,8 @@ class _LimitBuilder:
         usual_gbps = self.rules.whole("network.production_gbps")
         hours = self.value("standard.restore_hours")
         slow_rate = self._link_rate(self.rules("default.switch_gbps"))
-        if hours is not None and self._restored_bytes > slow_rate * hours * SECONDS_PER_HOUR:
+        restored = self._restored_bytes(self.answers.guests.disk_bytes)
+        if hours is not None and restored > slow_rate * hours * SECONDS_PER_HOUR:
             text = Text("At 1 Gbit/s, restoring all VMs would take more than {hours:hour|hours}.", hours=hours)
             return usual_gbps, text
         if self.exceeds("standard.slow_ports_up_to", size):

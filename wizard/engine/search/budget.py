@@ -23,9 +23,6 @@ from wizard.model.values.text import Text
 ExtensionFunction = Callable[[Proposal], Design | None]
 """Returns the extension that is offered instead of a proposal's new hardware, if there is one."""
 
-_LAST_RULES = {"headroom", "snapshots"}
-"""Full nodes and a preview feature are worse than a little data loss that nobody has ruled out."""
-
 
 class BudgetedProposal(NamedTuple):
     """A proposal, and what the budget did to it."""
@@ -42,8 +39,9 @@ def propose_within_budget(
     """Return the proposal within the standard or, if its price exceeds the budget, within the next one that fits.
 
     The rules of the standard above that one are then restored where the budget allows. An assumed RPO yields before
-    the headroom and the supported snapshots do. The price is that before discounts, typed prices and other items, so
-    that none of these changes the hardware. With ``fits_total``, it is the offer's whole total.
+    the headroom does: full nodes are worse than a little data loss that nobody has ruled out. The price is that before
+    discounts, typed prices and other items, so that none of these changes the hardware. With ``fits_total``, it is the
+    offer's whole total.
     If nothing fits, nothing is lowered.
     """
     price_of = proposer.total if fits_total else proposer.unedited_price
@@ -136,7 +134,7 @@ class _BudgetSearch:
     def least_lowered(self) -> LoweredRules | None:
         """Return the least that must yield for a design to fit the budget; None if none fits."""
         without_loss = self._restored(allows_data_loss=False)
-        if without_loss is not None and not self._misses_last_rules(without_loss):
+        if without_loss is not None and not self._gives_up_headroom(without_loss):
             return without_loss
         if not self.lowest.allows_data_loss:
             return without_loss
@@ -145,8 +143,7 @@ class _BudgetSearch:
             return without_loss
         if without_loss is None:
             return with_loss
-        is_better = self._misses_last_rules(with_loss) < self._misses_last_rules(without_loss)
-        return with_loss if is_better else without_loss
+        return without_loss if self._gives_up_headroom(with_loss) else with_loss
 
     def _restored(self, *, allows_data_loss: bool) -> LoweredRules | None:
         """Lower all rules, to standard first and then to economy, and raise those again that the budget allows."""
@@ -156,17 +153,13 @@ class _BudgetSearch:
                 return _restore_rules(step, found, self.fitting)
         return None
 
-    def _misses_last_rules(self, lowered: LoweredRules) -> int:
-        """Return how many of the rules that yield last the budget has lowered to economy."""
+    def _gives_up_headroom(self, lowered: LoweredRules) -> bool:
         design = self.offered(lowered)
-        if design is None:
-            return 0
-        lowered_by_budget = {
-            deviation.rule
-            for deviation in design.deviations
-            if deviation.lowered_to == "economy" and deviation.cause == "budget"
-        }
-        return len(lowered_by_budget & _LAST_RULES)
+        deviations = () if design is None else design.deviations
+        return any(
+            (deviation.rule, deviation.cause, deviation.lowered_to) == ("headroom", "budget", "economy")
+            for deviation in deviations
+        )
 
 
 def _replicates(design: Design | None) -> bool:

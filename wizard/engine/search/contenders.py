@@ -14,6 +14,7 @@ from wizard.engine.part_search.catalogue_cache import CatalogueCache, catalogue_
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context, build_context
+from wizard.engine.search.assumed_loss import with_assumption_checked
 from wizard.engine.search.cluster_hardware import can_beat, leading_design
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import has_one_place, has_site_failover, size_fleet, size_topology
@@ -67,7 +68,7 @@ def _size_contenders(answers: Answers, catalogue: Catalogue, rules: Rulebook, on
     context = build_context(answers, catalogue, ledger, on)
     cache = SearchCache(context)
     backup = plan_backup(cache)
-    clusters = _contending_clusters(cache, backup)
+    clusters = with_assumption_checked(_contending_clusters(cache, backup), cache, backup)
     judged = (*clusters, size_fleet(cache, backup, has_failover=has_site_failover(clusters)))
     pinned = design_for_pins(judged, ProjectSearch.for_new_hardware(cache, backup))
     return SizingResult(

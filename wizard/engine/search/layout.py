@@ -98,19 +98,21 @@ def size_clusters(
             cluster = cluster.changed(site=request.site, name=request.name, replication=method)
         clusters.append((request, proposal._replace(cluster=cluster)))
     design = search.design_of([proposal for _, proposal in clusters])
-    design = _with_reasons(design, clusters)
+    design = _with_reasons(design, clusters, search.context.rules)
     candidates = sum(proposal.candidates for proposal in known.values())
     return SizedLayout(design, candidates=candidates, clusters=tuple(clusters))
 
 
-def _with_reasons(design: Design, clusters: Sequence[tuple[ClusterRequest, ClusterProposal]]) -> Design:
+def _with_reasons(
+    design: Design, clusters: Sequence[tuple[ClusterRequest, ClusterProposal]], rules: Rulebook
+) -> Design:
     """Return the design with what decided each cluster that was searched."""
 
     def reasons_of(index: int, cluster: Design) -> list[DesignReason]:
         request, proposal = clusters[index]
         if not proposal.is_searched:
             return []
-        topology = topology_reason(cluster, request.answers, is_searched=True)
+        topology = topology_reason(cluster, request.answers, rules, is_searched=True)
         return [topology] if proposal.node_reason is None else [topology, proposal.node_reason]
 
     design = with_cluster_reasons(design, reasons_of)

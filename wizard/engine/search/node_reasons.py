@@ -64,7 +64,7 @@ def _enough_nodes_reason(shape: Shape, demand: Demand) -> DesignReason:
     if shape.sites > 1 and survivors < nodes:
         text = Text("{n:node|nodes}, so that the {left} at the remaining sites can run the VMs if one site is lost.")
         if shape.sites == 2:
-            text = Text("{n:node|nodes}, so that the {left} at one site can run the VMs if the other is lost.")
+            text = Text("{n:node|nodes}, so that either site can run the VMs alone.")
     elif survivors == nodes:
         text = Text("{n:node|nodes}, the fewest for this topology.")
     elif demand.non_ha_guests:

@@ -56,7 +56,8 @@ def rank_designs(judged: Iterable[JudgedTopology], limits: Limits) -> tuple[Judg
     """Assign ranks to the sized topologies, keeping the order of the list.
 
     Designs that miss no rules of the standard, or less important ones, come first, then cheaper ones; each further
-    node must save what the limits ask for. The customer's storage comes first if it costs no more.
+    node must save what the limits ask for, but a design that can lose data wins only if it costs less. The customer's
+    storage comes first if it costs no more.
     """
 
     def order(topology: JudgedTopology) -> tuple[int, Fraction, int]:
@@ -68,12 +69,23 @@ def rank_designs(judged: Iterable[JudgedTopology], limits: Limits) -> tuple[Judg
     judged = tuple(judged)
     sized = sorted((topology for topology in judged if topology.design is not None), key=order)
     if sized:
-        best = _first_choice(sized)
+        best = _first_choice(_without_needless_loss(sized))
         sized = [best, *(topology for topology in sized if topology is not best)]
     ranks = {topology.id: number for number, topology in enumerate(sized, start=1)}
     return tuple(
         topology if topology.design is None else replace(topology, rank=ranks[topology.id]) for topology in judged
     )
+
+
+def _without_needless_loss(by_rank: Sequence[JudgedTopology]) -> Sequence[JudgedTopology]:
+    """Leave out the designs that can lose data, but are no better or cheaper than the best one that cannot."""
+    lossless = next((topology for topology in by_rank if _design_of(topology).recovery.rpo_minutes == 0), None)
+    if lossless is None:
+        return by_rank
+    to_beat = design_rank(_design_of(lossless))
+    position = by_rank.index(lossless)
+    better = [topology for topology in by_rank[:position] if design_rank(_design_of(topology)) < to_beat]
+    return [*better, *by_rank[position:]]
 
 
 def _first_choice(by_rank: Sequence[JudgedTopology]) -> JudgedTopology:

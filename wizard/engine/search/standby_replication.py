@@ -24,8 +24,10 @@ from wizard.engine.fleet.replication import (
 )
 from wizard.engine.fleet.shared_backup import with_fleet_locations
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import CLUSTER_TOPOLOGIES, ClusterRequest
 from wizard.engine.requirements.context import Context, build_context
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.engine.requirements.sites import (
     has_mutual_standby,
     replicated_guests,
@@ -69,28 +71,36 @@ def size_layout(layout: Layout, search: ProjectSearch, methods: Methods = ALL_ME
 def _size_with_standby(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
     """Return the cheapest fleet whose replication meets the site targets, or why each method misses them.
 
-    If automatic failover is required but impossible, the RPO and RTO for a node are tried as the targets first.
+    If automatic failover is required but impossible, the RPO and RTO for a node are tried as the targets first, and
+    then a mirror. Both come closer to that requirement than a restore from backups does.
     """
     answers = layout.answers
     has_targets = answers.site_rpo_minutes is not None or answers.site_rto_minutes is not None
-    if answers.survive_site_loss and not answers.rooms and not has_targets:
-        sized = _size_for_node_targets(layout, search, methods)
+    if not answers.survive_site_loss or answers.rooms or has_targets:
+        return _keeping_main_cluster(layout, search, methods)
+    if answers.shared_rpo or answers.rto_minutes is not None:
+        like_a_node = replace(
+            answers, site_rpo_minutes=answers.shared_rpo or None, site_rto_minutes=answers.rto_minutes
+        )
+        sized = _size_for_targets(like_a_node, layout, search, methods)
+        if sized is not None:
+            return sized
+    rules = search.context.rules
+    if enforced_limits(answers, rules).mirrors_standby:
+        minutes = answers.shared_rpo or rules("replication.interval_default")
+        sized = _size_for_targets(replace(answers, site_rpo_minutes=minutes), layout, search, methods)
         if sized is not None:
             return sized
     return _keeping_main_cluster(layout, search, methods)
 
 
-def _size_for_node_targets(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout | None:
-    """Return the fleet that meets a node's RPO and RTO for a site too; None if none does without a larger branch."""
-    answers = layout.answers
-    stricter = replace(answers, site_rpo_minutes=answers.shared_rpo or None, site_rto_minutes=answers.rto_minutes)
-    if stricter == answers:
-        return None
+def _size_for_targets(stricter: Answers, layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout | None:
+    """Return the fleet that meets targets which nobody stated; None if none does without a larger branch."""
     strict_search = replace(search, context=replace(search.context, answers=stricter))
     sized = _keeping_main_cluster(layout._replace(answers=stricter), strict_search, methods)
     if sized.design is None or not sized.fits or _enlarges_branch(sized, search):
         return None
-    # The project did not state the stricter targets, so the hardware is evaluated again without them.
+    # The hardware is evaluated again without these targets, so that no text refers to them.
     clusters = sized.design.per_site
     design = evaluate(sized.design.configuration, search.context)
     design = with_cluster_reasons(design, lambda index, _: clusters[index].design.reasons)

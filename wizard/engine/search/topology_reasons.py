@@ -6,22 +6,24 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.model.parts.standby import REPLICATION_LABELS
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, SHARED_FAMILY
 from wizard.model.results.design import Design
 from wizard.model.results.design_reasons import DesignReason, ReasonCause
+from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
 
 
-def topology_reason(design: Design, answers: Answers, *, is_searched: bool) -> DesignReason:
+def topology_reason(design: Design, answers: Answers, rules: Rulebook, *, is_searched: bool) -> DesignReason:
     """Return why one cluster has its topology. If it is not searched, the price cannot have decided."""
     assert design.topology is not None
-    cause, text = _requirement_for(design, answers) or _choice_of(design, is_searched)
+    cause, text = _requirement_for(design, answers, rules) or _choice_of(design, is_searched)
     return DesignReason("topology", cause, text.filled(topology=_short_name(design)))
 
 
-def _requirement_for(design: Design, answers: Answers) -> tuple[ReasonCause, Text] | None:
+def _requirement_for(design: Design, answers: Answers, rules: Rulebook) -> tuple[ReasonCause, Text] | None:
     if design.retained_nodes:
         return "requirement", Text("{topology}, on the servers that you keep.")
     if answers.pins.topology is design.topology:
@@ -37,11 +39,25 @@ def _requirement_for(design: Design, answers: Answers) -> tuple[ReasonCause, Tex
         if answers.ha or answers.is_standby:
             return None
         return "requirement", Text("One server, because no VM has to restart automatically after a failure.")
+    if design.storage.is_ceph and not enforced_limits(answers, rules).replication:
+        return "standard", Text("{topology}, our standard at this size. No data is lost if a server fails.")
     if answers.rpo_minutes != 0 or design.topology in REPLICATED_TOPOLOGIES or answers.relaxed.allows_data_loss:
         return None
     if answers.assumes_no_data_loss:
-        return "assumption", Text("{topology}, because we assume that no data may be lost if a server fails.")
+        return None  # only a further search shows whether the assumption decided
     return "requirement", Text("{topology}, because no data may be lost if a server fails.")
+
+
+def with_assumption_named(design: Design) -> Design:
+    """Return a design whose topology was chosen by price, with the assumption that ruled out a cheaper one."""
+    text = Text("{topology}, because we assume that no data may be lost if a server fails.")
+    assumed = DesignReason("topology", "assumption", text.filled(topology=_short_name(design)))
+    if design.uses_owned_storage:
+        return design
+    reasons = (
+        assumed if (reason.subject, reason.cause) == ("topology", "price") else reason for reason in design.reasons
+    )
+    return replace(design, reasons=tuple(reasons))
 
 
 def _choice_of(design: Design, is_searched: bool) -> tuple[ReasonCause, Text]:
@@ -49,9 +65,9 @@ def _choice_of(design: Design, is_searched: bool) -> tuple[ReasonCause, Text]:
         return "specified", _with_data_loss(Text("{topology}."), design)
     if design.uses_owned_storage:
         return "price", Text("{topology}, because new storage would not cost less.")
-    text = Text("{topology}, chosen by price among the topologies that meet the requirements and our standard.")
+    text = Text("{topology}, chosen by price within our standard.")
     if design.deviations:
-        text = Text("{topology}, chosen by price among the topologies that come closest to our standard.")
+        text = Text("{topology}, chosen by price among the designs that come closest to our standard.")
     return "price", _with_data_loss(text, design)
 
 

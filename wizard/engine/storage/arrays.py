@@ -79,16 +79,9 @@ def cheapest_arrays(context: Context, arrays: Iterable[PopulatedArray] | None = 
         kind = array.part.protocol, array.part.ports
         if kind in best:  # the arrays come cheapest first
             continue
-        if has_preview_snapshots(array.part) and not context.limits.preview_snapshots:
-            continue
         if not any(missed_array_limits(array.part, array.drive_count, context.limits, context)):
             best[kind] = array
     return tuple(best.values())
-
-
-def has_preview_snapshots(part: Array) -> bool:
-    """Return whether a storage system holds thick LVM, whose snapshots are a technology preview."""
-    return part.protocol in external.BLOCK_KINDS
 
 
 def missed_array_limits(part: Array, drives: int, limits: Limits, context: Context) -> Iterator[Text]:

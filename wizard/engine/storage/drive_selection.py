@@ -424,7 +424,8 @@ def _database_drive_options(drive: Drive, context: Context) -> Iterator[tuple[Dr
     rules = context.rules
     for disks in range(1, rules.whole("ceph.db_disks_nvme") + 1):
         database_bytes = ceil_exact(disks * drive.bytes * rules("ceph.db_share"))
-        for flash_drive in _cheapest_flash_drives(database_bytes, context.catalogue):
+        least_bytes = max(database_bytes, context.limits.mirror_only_below_bytes)
+        for flash_drive in _cheapest_flash_drives(least_bytes, context.catalogue):
             if disks <= rules(f"ceph.db_disks_{osd_kind(flash_drive)}"):
                 yield flash_drive, disks
 

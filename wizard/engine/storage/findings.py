@@ -39,22 +39,22 @@ ASSUMED_LOSS_KEY = "replication.interval_minimum/assumed"
 
 
 def check_replication(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Warn about data loss with replication, and about binding guests to their replica nodes."""
+    """Report the data loss with replication, and the binding of guests to their replica nodes."""
     if cluster.shape.storage is not StorageKind.ZFS or cluster.shape.nodes == 1:
         return
-    text = Text("Replication is asynchronous: changes since the last run are lost on failover. Monitor the jobs.")
-    key = "replication.interval_minimum"
     if context.answers.assumes_no_data_loss:
-        key = ASSUMED_LOSS_KEY
         text = Text(
             "Acceptable data loss was not specified. Replication loses up to {minutes:minutes} of changes if a node "
             "fails; this is assumed to be acceptable. Monitor the jobs.",
             minutes=context.rules("replication.interval_default"),
         )
-    yield context.finding(Level.WARNING, key, text)
+        yield context.finding(Level.WARNING, ASSUMED_LOSS_KEY, text)
+    else:
+        text = Text("If a node fails, the changes since the last replication are lost.")
+        yield context.advice("limit", "replication.interval_minimum", text)
     if cluster.shape.nodes > context.rules("replication.two_nodes"):
         text = Text("Each VM must be restricted to the nodes that hold its replica.")
-        yield context.finding(Level.WARNING, "replication.two_nodes", text)
+        yield context.advice("instruction", "replication.two_nodes", text)
 
 
 def check_thin_disks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -201,7 +201,7 @@ def check_device_classes(cluster: ResolvedCluster, context: Context) -> Iterator
             "Give each pool a CRUSH rule for its own device class; otherwise Ceph spreads every pool across flash and "
             "hard disks."
         )
-        yield context.finding(Level.WARNING, "ceph.device_classes", text)
+        yield context.advice("instruction", "ceph.device_classes", text)
     for pool in pools:
         disks = max(drives.width for _, drives in pool.members)
         if disks > 1:
@@ -255,7 +255,7 @@ def check_open_medium(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
             names=abbreviate_vm_groups(groups),
             size=context.rules("storage.disk_from"),
         )
-        yield context.finding(Level.WARNING, "storage.disk_from", text)
+        yield context.seller_warning("storage.disk_from", text)
 
 
 def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -290,10 +290,10 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
         return
     if context.demand.iops:
         text = Text(
-            "It is not known whether the existing storage delivers {iops} IOPS: measure it.",
+            "The existing storage must deliver {iops} IOPS; this has not been measured.",
             iops=context.demand.iops,
         )
-        yield context.finding(Level.WARNING, "external.controllers/iops-unknown", text)
+        yield context.advice("prerequisite", "external.controllers/iops-unknown", text)
     fill = missed_fill_limit(existing, context)
     if fill is not None:
         text = Text("The VMs fill the existing storage to {fill:percent}; plan its expansion from {most:percent}.")
@@ -317,11 +317,8 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
 def check_shared_lvm(kind: str, context: Context) -> Iterator[Finding]:
     """Report the limitations of LVM on shared LUNs."""
     if kind in BLOCK_KINDS:
-        text = Text(
-            "LVM on a shared LUN: snapshots are a technology preview, take up the full disk size and do not cover "
-            "containers; linked clones are not available."
-        )
-        yield context.finding(Level.WARNING, "lvm.chain.snapshots", text)
+        text = Text("On this storage, each snapshot reserves the disk’s full size, and containers cannot have any.")
+        yield context.advice("limit", "lvm.chain.snapshots", text)
 
 
 def _check_storage_features(existing: ExternalStorage, context: Context) -> Iterator[Finding]:

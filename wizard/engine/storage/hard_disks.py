@@ -42,15 +42,14 @@ def check_hard_disk_pool(
     if drive is None or not context.demand.disk_bytes:
         return
     text = Text(
-        "{size:size} of VM data is on hard disks: each operation takes about {ms} ms, and the VMs on them share about "
-        "{iops:operation|operations} per second. This suits files, archives and video, but not databases or system "
-        "disks.",
+        "{size:size} of VM data is on hard disks, which are slower than flash: about {ms} ms for an operation, and "
+        "{iops:operation|operations} per second in all. This suits files and archives, but not databases.",
         size=context.demand.disk_bytes,
         ms=context.rules("storage.disk_latency_ms"),
         iops=iops,
     )
     if iops is not None:
-        yield context.finding(Level.ADVICE, "storage.disk_latency_ms", text)
+        yield context.advice("limit", "storage.disk_latency_ms", text)
     if kind is StorageKind.CEPH:
         return
     hours = _record_rebuild_hours(drive, pool.first.layout, kind, ledger)

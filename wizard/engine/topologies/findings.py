@@ -14,13 +14,14 @@ from wizard.engine.topologies.site_pairs import (
     data_site_pairs,
 )
 from wizard.model.parts.topology import Topology
-from wizard.model.results.findings import Finding
+from wizard.model.results.findings import SITE_LINKS_RULE, Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
+from wizard.model.values.units import Exact
 
 
 def check_redundancy(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Warn about a single node, a single drive, or HA without a planned node failure."""
+    """Report a single node, a single drive, or HA without a planned node failure."""
     has_backup = context.answers.has_backup
     if cluster.shape.nodes == 1:
         text = Text("There is only one node: if it fails, everything is down until it is repaired.")
@@ -28,14 +29,14 @@ def check_redundancy(cluster: ResolvedCluster, context: Context) -> Iterator[Fin
             text = Text(
                 "There is only one node: if it fails, everything is down until it is repaired and the VMs are restored."
             )
-        yield context.finding(Level.WARNING, "default.node_failures/one-node", text)
+        yield context.advice("limit", "default.node_failures/one-node", text)
     if cluster.shape.storage is StorageKind.SINGLE:
-        key = "default.disk_failures/no-backup"
-        text = Text("There is only one drive and no backup: if it fails, all data is lost.")
         if has_backup:
-            key = "default.disk_failures/one-drive"
             text = Text("There is only one drive: if it fails, everything must be restored from backup.")
-        yield context.finding(Level.WARNING, key, text)
+            yield context.advice("limit", "default.disk_failures/one-drive", text)
+        else:
+            text = Text("There is only one drive and no backup: if it fails, all data is lost.")
+            yield context.finding(Level.WARNING, "default.disk_failures/no-backup", text)
         if any(pool.first.layout == "lvm-thin" for pool in cluster.pools):
             text = Text(
                 "LVM-thin has snapshots and needs no memory for a cache. Unlike ZFS, it neither detects corrupted "
@@ -61,13 +62,13 @@ def check_rack_layout(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
         each=shape.nodes // shape.racks,
         racks=shape.racks,
     )
-    yield context.finding(Level.WARNING, "cluster.racks/mounting", text)
+    yield context.advice("instruction", "cluster.racks/mounting", text)
     if shape.storage is not StorageKind.ZFS:
         text = Text(
             "Ceph needs a CRUSH rule with rack as the failure domain, and monitors spread evenly across the racks. "
             "While a rack is down, its replicas are not rebuilt."
         )
-        yield context.finding(Level.WARNING, "cluster.racks/crush-rule", text)
+        yield context.advice("instruction", "cluster.racks/crush-rule", text)
 
 
 def check_empty_sites(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -79,7 +80,7 @@ def check_empty_sites(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
 
 
 def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Warn if switches are a better choice than a full mesh."""
+    """Report that a mesh is hard to extend, and warn about one that is too large."""
     if cluster.shape.topology is not Topology.HCI_CEPH_MESH:
         return
     max_nodes = context.rules("cluster.mesh_nodes_recommended")
@@ -90,9 +91,9 @@ def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Find
         allowed_by_standard = enforced_limits(context.answers, context.rules).max_mesh_nodes or 0
         level = Level.ADVICE if cluster.shape.nodes <= allowed_by_standard else Level.WARNING
         yield context.finding(level, "cluster.mesh_nodes_recommended/size", text)
-    if context.answers.grows and context.answers.years:
-        text = Text("Growth is planned, but a mesh is hard to extend: each new node needs a port on every other node.")
-        yield context.finding(Level.WARNING, "cluster.mesh_nodes_recommended/growth", text)
+    if not context.answers.is_standby:
+        text = Text("The nodes are cabled directly: a further node needs switches, or a port on every other node.")
+        yield context.finding(Level.ADVICE, "cluster.mesh_nodes_recommended/growth", text)
 
 
 def _check_qdevice_on_storage(cluster: ResolvedCluster, context: Context, port: int) -> Iterator[Finding]:
@@ -123,7 +124,7 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
             "remove that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
             port=str(port),
         )
-        yield context.finding(Level.WARNING, "cluster.qdevice_port/on-backup-server", text)
+        yield context.advice("instruction", "cluster.qdevice_port/on-backup-server", text)
     elif cluster.shape.sites > 1:
         text = Text(
             "The QDevice host belongs at the third location. Each room must reach it on TCP port {port} without "
@@ -137,7 +138,7 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
             "or remove the key after setup (TCP port {port}).",
             port=str(port),
         )
-        yield context.finding(Level.WARNING, "cluster.qdevice_port/no-host", text)
+        yield context.advice("instruction", "cluster.qdevice_port/no-host", text)
     else:
         text = Text(
             "The QDevice host must be reachable from every node (TCP port {port}) and must not be a node or VM of "
@@ -163,7 +164,7 @@ def check_ceph_monitors(cluster: ResolvedCluster, context: Context) -> Iterator[
             usual=default,
             failures=cluster.shape.host_failures,
         )
-        yield context.finding(Level.WARNING, "ceph.monitors", text)
+        yield context.advice("instruction", "ceph.monitors", text)
     else:
         text = Text("Set up {n} Ceph monitors, each on a separate node.", n=required)
         yield context.finding(Level.ADVICE, "ceph.monitors", text)
@@ -176,13 +177,8 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
     shape = cluster.shape
     if not shape.tie_breaker:
         return
-    text = Text(
-        "Once a site is lost, no further host failure is tolerated: I/O would stop, the cluster would lose quorum, "
-        "and nodes with HA VMs would reboot after {watchdog} s. The sites must be equipped identically and connected "
-        "over separate, redundant paths; test link failures before going live.",
-        watchdog=context.rules("cluster.watchdog_s"),
-    )
-    yield context.finding(Level.WARNING, "cluster.stretch_copies", text)
+    text = Text("While a site is lost, no further node may fail: the VMs would stop until it is back.")
+    yield context.advice("limit", "cluster.stretch_copies", text)
     text = Text(
         "Set up two monitors at each site and one on the tie-breaker, plus a CRUSH rule that selects both sites and "
         "two hosts at each. Then {election} and {stretch} turn it into a stretch cluster: until then, writes may be "
@@ -195,12 +191,11 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
     nodes_per_site = shape.nodes // shape.sites
     if nodes_per_site < nodes_to_heal:
         text = Text(
-            "With {n:node|nodes} per site, a failed node’s replicas cannot be rebuilt within its site; that requires "
-            "{heal:node|nodes}.",
+            "With {n:node|nodes} per site, Ceph does not rebuild a failed node’s copies; that needs {heal} per site.",
             n=nodes_per_site,
             heal=nodes_to_heal,
         )
-        yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site/stretch", text)
+        yield context.advice("limit", "cluster.stretch_heal_nodes_per_site/stretch", text)
     yield _tie_breaker_finding(cluster, context)
     if context.answers.qdevice_on_storage and not shape.qdevice:
         text = Text("The storage system cannot provide the third vote here: Ceph needs a monitor at the third site.")
@@ -209,7 +204,7 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
         text = Text("The backup server cannot provide the third vote here: it would be lost along with its site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
     text = Text("Corosync needs two inter-site links that share no equipment: one dedicated, one over the VM network.")
-    yield context.finding(Level.WARNING, "network.corosync_links/between-sites", text)
+    yield context.advice("instruction", "network.corosync_links/between-sites", text)
     text = Text(
         "There must be a route in both directions between the tie-breaker’s monitor and the Ceph network at both sites."
     )
@@ -221,18 +216,12 @@ def check_rooms(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]
     shape = cluster.shape
     if shape.sites == 1 or shape.is_stretch:
         return
-    text = Text(
-        "Each of the {n:room|rooms} needs its own switches and power, and two separate cable routes to the others. "
-        "Lines and transceivers are not included; test a link failure before going live.",
-        n=shape.sites,
-    )
-    yield context.finding(Level.WARNING, "cluster.room_routes", text)
     if shape.storage is StorageKind.EXTERNAL:
         text = Text(
             "The storage system must fail over by itself, with its own witness at the third location. If only the link "
             "fails, it may keep the other room than the cluster does: all VMs then stop until one room is powered off."
         )
-        yield context.finding(Level.WARNING, "external.controllers/room-failover", text)
+        yield context.advice("prerequisite", "external.controllers/room-failover", text)
     if shape.storage is StorageKind.CEPH:
         text = Text(
             "Ceph needs a CRUSH rule that keeps one replica in each room, and a monitor in each. While a room is down, "
@@ -240,8 +229,8 @@ def check_rooms(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]
         )
         yield context.finding(Level.ADVICE, "cluster.room_routes", text)
     if shape.storage is StorageKind.CEPH and shape.nodes == shape.sites:
-        text = Text("With one node per room, a failed node’s replicas are not rebuilt until it is repaired.")
-        yield context.finding(Level.WARNING, "cluster.stretch_heal_nodes_per_site/rooms", text)
+        text = Text("With one node per site, Ceph does not rebuild a failed node’s copies until it is repaired.")
+        yield context.advice("limit", "cluster.stretch_heal_nodes_per_site/rooms", text)
 
 
 def _tie_breaker_finding(cluster: ResolvedCluster, context: Context) -> Finding:
@@ -273,14 +262,30 @@ def check_cluster_size(cluster: ResolvedCluster, context: Context) -> Iterator[F
             before=new_membership_seconds(nodes, "cluster.token_coefficient_before_s", context.rules),
             watchdog=context.rules("cluster.watchdog_s"),
         )
-        yield context.finding(Level.WARNING, "cluster.nodes_token_warning", text)
+        yield context.advice("instruction", "cluster.nodes_token_warning", text)
     if nodes > 1 and context.answers.ha and context.demand.surviving_guests > context.rules("cluster.ha_guests_static"):
         text = Text(
             "{n:HA VM|HA VMs} at the end of the planning period: use the basic or dynamic scheduler, not the "
             "static one.",
             n=context.demand.surviving_guests,
         )
-        yield context.finding(Level.WARNING, "cluster.ha_guests_static", text)
+        yield context.advice("instruction", "cluster.ha_guests_static", text)
+
+
+def check_site_links(cluster: ResolvedCluster, gbps: Exact, context: Context) -> Iterator[Finding]:
+    """Say what the links between the sites of a cluster must provide, whether or not they are known."""
+    shape = cluster.shape
+    text = Text(
+        "The sites need their own power and two separate cable routes between them, with at least {gbps:number} "
+        "Gbit/s and a round trip below {limit} ms.",
+        gbps=gbps,
+        limit=context.rules("cluster.latency_supported_ms"),
+    )
+    if shape.is_stretch and not shape.far_tie_breaker:
+        text = Text("{links} The witness must be as close.", links=text)
+    yield context.advice("prerequisite", SITE_LINKS_RULE, text)
+    text = Text("Test the failure of each link between the sites before going live.")
+    yield context.advice("instruction", f"{SITE_LINKS_RULE}/test", text)
 
 
 def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -291,17 +296,13 @@ def check_site_latency(cluster: ResolvedCluster, context: Context) -> Iterator[F
     has_voting_node = cluster.shape.is_stretch and not cluster.shape.far_tie_breaker
     pairs = all_site_pairs(context) if has_voting_node else data_site_pairs(context)
     for pair in pairs:
-        params = {"one": pair.first.name, "other": pair.second.name, "limit": limit}
-        if pair.rtt_ms is None:
-            text = Text(
-                "The round-trip time between {one} and {other} is unknown; it must be below {limit} ms.", **params
-            )
-            yield context.finding(Level.WARNING, "cluster.latency_supported_ms/unknown", text)
-        elif pair.rtt_ms > limit:
+        if pair.rtt_ms is not None and pair.rtt_ms > limit:
             text = Text(
                 "{rtt} ms between {one} and {other} is outside the documented limit of {limit} ms: measure and record "
                 "latency and jitter over several days.",
                 rtt=pair.rtt_ms,
-                **params,
+                one=pair.first.name,
+                other=pair.second.name,
+                limit=limit,
             )
             yield context.finding(Level.WARNING, "cluster.latency_supported_ms/exceeded", text)

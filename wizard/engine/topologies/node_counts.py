@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits
-from wizard.model.parts.topology import Topology
+from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, Topology
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
 
@@ -21,6 +21,8 @@ def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterat
             yield Text(
                 "The mesh has {n:node|nodes}; the standard allows {most}.", n=shape.nodes, most=limits.max_mesh_nodes
             )
+    if shape.topology in REPLICATED_TOPOLOGIES and not limits.replication:
+        yield Text("The nodes use ZFS replication; for this workload, the standard asks for Ceph.")
     least = limits.min_ceph_nodes if shape.storage is StorageKind.CEPH else 0
     if shape.nodes == 2 and not limits.two_nodes:
         least = max(least, context.rules.whole("cluster.nodes_minimum"))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import (
-    data_site_pairs,
+    longest_round_trip,
     witness_site_pairs,
 )
 from wizard.model.parts.topology import Topology
@@ -16,7 +16,7 @@ def check_data_site_latency(context: Context, topology: Topology) -> Reason | No
     """Return a reason if the latency between the sites exceeds Corosync's limit, which holds for all nodes."""
     supported = context.rules("cluster.latency_supported_ms")
     maximum = context.rules("cluster.latency_maximum_ms")
-    worst = max((pair.rtt_ms for pair in data_site_pairs(context) if pair.rtt_ms is not None), default=0)
+    worst = longest_round_trip(context)
     # A pinned topology may exceed the documented limit, up to the time at which a cluster is unlikely to work.
     allowed = maximum if context.answers.pinned is topology else supported
     if worst <= allowed:

@@ -72,6 +72,11 @@ def data_site_pairs(context: Context) -> tuple[SitePair, ...]:
     return _attach_links(combinations(context.answers.sites, 2), context)
 
 
+def longest_round_trip(context: Context) -> Fraction:
+    """Return the longest specified round-trip time between the sites with guests; 0 if there is none [ms]."""
+    return max((pair.rtt_ms for pair in data_site_pairs(context) if pair.rtt_ms is not None), default=Fraction(0))
+
+
 def witness_site_pairs(context: Context) -> tuple[SitePair, ...]:
     """Return the pairs of each data site with the tie-breaker's site."""
     witness = tie_breaker_site(context)

@@ -28,9 +28,8 @@ _NOT_SIZED = ("name", "members", "site", "cluster", "count")
 _VM_FIELDS = tuple(name for name in GuestGroup.model_fields if name not in _NOT_SIZED)
 _BACKED_UP_FIELDS = ("disk", "disk_used", "storage", "standby", "disks_only")
 _SITE_TARGETS = {"site_rpo_minutes", "site_rto_minutes"}
-_SERVER_PREFERENCES = {*CLUSTER_PINS, "standard", "waived", "reduced", "rebuild_hours", "management_network"} - {
-    "switch"
-}
+_SERVER_ANSWERS = {"standard", "waived", "reduced", "rebuild_hours", "management_network", "two_cards"}
+_SERVER_PREFERENCES = {*CLUSTER_PINS, *_SERVER_ANSWERS} - {"switch"}
 _SWITCH_PREFERENCES = {"standard", "waived", "reduced", "switch", "new_switches"}
 _BACKUP_PREFERENCES = {*BACKUP_PINS, "standard", "waived", "reduced", "vendor"}
 _EXISTING_BESIDE_SERVERS = {"ups", "quorum_host", "qdevice_on_storage", "switch_gbps", "subscription"}

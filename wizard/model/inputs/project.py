@@ -365,6 +365,8 @@ class Preferences(Pins):
     """Catalogue ID of the backup server's data drives."""
     new_switches: bool = False
     """Whether the VM network gets new switches, even if the existing ones may be fast enough."""
+    two_cards: bool = Field(default=False, exclude_if=not_)
+    """Whether the two ports of each network are on different cards, even in a small cluster."""
     management_network: bool = False
     """Whether each node has dedicated ports for its web interface and SSH, not shared with VMs."""
     ups: bool = Field(default=False, exclude_if=not_)

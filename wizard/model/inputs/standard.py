@@ -29,7 +29,11 @@ StandardRule = Literal[
     "ports",
     "snapshots",
 ]
-STANDARD_RULES: tuple[StandardRule, ...] = get_args(StandardRule)
+RETIRED_STANDARD_RULE: StandardRule = "snapshots"
+"""Stored projects and revisions may still name it. Since Proxmox VE 9.3, shared LVM has supported snapshots."""
+STANDARD_RULES: tuple[StandardRule, ...] = tuple(
+    rule for rule in get_args(StandardRule) if rule != RETIRED_STANDARD_RULE
+)
 """The rules of a standard, from the least important to the most."""
 
 SubscriptionLevel = Literal["community", "basic", "standard", "premium"]

@@ -477,6 +477,11 @@ _HARDWARE: Final = (
         Text("Even if the existing ones may be fast enough."),
     ),
     FieldSpec(
+        "preferences.two_cards",
+        Text("Each network on two cards"),
+        Text("A node stays connected if a network card fails."),
+    ),
+    FieldSpec(
         "preferences.management_network",
         Text("Separate management network"),
         Text("The web interface and SSH get ports that no VM uses."),

@@ -249,7 +249,7 @@ class Design:
     licence_transfer: LicenceTransfer | None = None
     """Null unless some of today's licences move."""
     assumed_switches: tuple[BillLine, ...] = ()
-    """What a switch pair for the VMs would cost, if the design relies on existing switches of unknown speed."""
+    """Empty, except in the result of a revision that was sent with release 0.5.0 or earlier."""
     array_support_share: Exact = Fraction(0)
     """The estimated yearly cost of a new storage system's support that the ranking counts, as a share of its price."""
     reasons: tuple[DesignReason, ...] = ()
@@ -432,22 +432,19 @@ class Design:
 
     @property
     def unbilled_net(self) -> Decimal:
-        """The estimated cost of one cluster's :attr:`unbilled_needs` over the years of the offer."""
-        net = sum((line.net for line in self.assumed_switches), ZERO)
-        if share := self.array_support_share * self.price.years:
-            array = sum(line.net for line in self.bill if line.sources and "array" in line.sources[0].path)
-            net += to_cents(array * share.numerator / Decimal(share.denominator))
-        return net
+        """The estimated cost of the support contract for one cluster's new storage system over the offer's years."""
+        share = self.array_support_share * self.price.years
+        if not share:
+            return ZERO
+        array = sum(line.net for line in self.bill if line.sources and "array" in line.sources[0].path)
+        return to_cents(array * share.numerator / Decimal(share.denominator))
 
     @property
     def unbilled_needs(self) -> list[Text]:
-        """What the design needs beside its bill, and other topologies include or do without."""
-        designs = [cluster.design for cluster in self.clusters]
-        needs = {
-            Text("switches for the VMs"): any(design.assumed_switches for design in designs),
-            Text("a support contract for the storage system"): any(design.array_support_share for design in designs),
-        }
-        return [text for text, applies in needs.items() if applies]
+        """What the design needs beside its bill, and other topologies do without."""
+        if any(cluster.design.array_support_share for cluster in self.clusters):
+            return [Text("a support contract for the storage system")]
+        return []
 
     @property
     def has_nodes(self) -> bool:

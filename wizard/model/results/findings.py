@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Annotated
+from typing import Annotated, Literal
 
 from pydantic import Field
 
@@ -11,6 +11,12 @@ from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
 CONVERSION_WORK_KEY = "existing.storage/conversion-work"
+SITE_LINKS_RULE = "cluster.room_routes"
+NO_REBUILD_RULES = ("ceph.capacity.spare_hosts", "cluster.stretch_heal_nodes_per_site")
+"""The rules of the findings that Ceph has no node on which to rebuild the copies of a failed one."""
+
+AdviceRole = Literal["limit", "prerequisite", "instruction"]
+"""What a sound design does not do, what the customer must provide, and what its installer must do."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +40,8 @@ class Finding:
 
     A combined warning has the key of its first cause. Empty in the result of a revision that was sent without keys.
     """
+    role: Annotated[AdviceRole | None, Field(exclude=True)] = None
+    """For advice that no edition of a document may leave out: the kind of fact that it states."""
 
     @property
     def is_resolved_by_services(self) -> bool:

@@ -26,6 +26,7 @@ RemedyKey = Literal[
     "network",
     "ups",
     "nvme",
+    "cards",
 ]
 
 

@@ -32,6 +32,9 @@ REPLACED_RULES = (
     "expansion.room_share",
     "expansion.free_bays",
     "staying.cluster_from_vms",
+    "standard.preview_snapshots.economy",
+    "standard.preview_snapshots.standard",
+    "standard.preview_snapshots.performance",
 )
 """Thresholds that older projects may override, and that other rules have replaced."""
 
