@@ -86,9 +86,7 @@ def test_a_further_cluster_joins_kept_hardware(action, guests):
 )
 def test_an_included_fourth_node_stays(change):
     deal = deal_of(25).include("healing")
-    servers = deal.servers
-    assert deal.hardware.clusters[0].nodes == 4
-    assert change(deal).servers == servers
+    assert deal.servers[:2] == change(deal).servers[:2] == ("hci-ceph", 4)
 
 
 @pytest.mark.parametrize(("nodes", "switched"), [(4, set()), (6, {"ceph"})])

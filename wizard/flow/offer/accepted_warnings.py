@@ -43,7 +43,8 @@ def accepted_warnings(terms: OfferTerms, findings: Iterable[Finding]) -> tuple[A
     """Return the accepted warnings; more severe findings cannot be accepted."""
     accepted = []
     for finding in findings:
-        if finding.level is not Level.WARNING:
+        # Earlier releases warned of limits and prerequisites too; a reason that was given for one stays.
+        if finding.level is not Level.WARNING and finding.role is None:
             continue
         reason = acceptance_reason(terms, finding)
         if reason:

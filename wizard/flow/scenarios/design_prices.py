@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain
@@ -20,7 +20,10 @@ from wizard.flow.sizing import Sizer
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.sales.offer import default_solution
 from wizard.model.values.faults import InputFault
+from wizard.model.values.judgement import Level
 from wizard.model.values.text import ENGLISH, Language, Text
+
+_UPGRADE_KEYS = ("switches", "healing", "cards", "offsite", "ups", "network")
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +32,8 @@ class FurtherPrices:
 
     tabs: Mapping[str, PricedChange] = field(default_factory=dict)
     fixes: tuple[PricedChange, ...] = ()
+    upgrades: tuple[PricedChange, ...] | None = None
+    """What a sound design could have in addition; None until that is priced."""
     suggestion: PricedChange | None = None
     conflicts: tuple[PricedChange, ...] = ()
     """If there is no design: the answers of which one must change."""
@@ -59,8 +64,10 @@ def further_prices(
     for tab in design_tabs(project, pricer.assessment):
         if not tab.is_offered:
             yield (prices := replace(prices, tabs={**prices.tabs, tab.key: pricer.price(tab.change)}))
+    remedies: list[PricedChange] = []
     with suppress(InputFault):
-        yield (prices := replace(prices, fixes=(*prices.fixes, *_remedies(pricer))))
+        remedies += _remedies(pricer)
+    yield (prices := replace(prices, fixes=(*prices.fixes, *remedies), upgrades=_upgrades_among(remedies)))
     if design is not None and design.missed_requirements:
         yield (prices := replace(prices, way_out=next(find_ways_out(pricer, language), None)))
     yield (prices := replace(prices, hints=tuple(saving_hints(pricer, project_rules(project)))))
@@ -80,14 +87,20 @@ def _own_design(pricer: ChangePricer, load_sizer: Callable[[], Sizer], scope: Pi
     return OwnDesign(pricer, design, recommended, scope, load_sizer().change_context(project, pricer.on))
 
 
+def _upgrades_among(remedies: Iterable[PricedChange]) -> tuple[PricedChange, ...]:
+    """Return the upgrades in their order. One that resolves a warning stands beside that warning instead."""
+    by_key = {
+        remedy.key: remedy for remedy in remedies if all(finding.level is Level.ADVICE for finding in remedy.mends)
+    }
+    return tuple(by_key[key] for key in _UPGRADE_KEYS if key in by_key)
+
+
 def _remedies(pricer: ChangePricer) -> Iterator[PricedChange]:
-    """Yield the fixes that are chosen on this step."""
+    """Yield the fixes and upgrades that are chosen on this step."""
     solution = default_solution(pricer.assessment)
     design = feasible_design(pricer.assessment)
     if solution is None or design is None:
         return
-    rules = [rule for rule in REMEDY_RULES if not rule.is_chosen_on_availability(design)]
+    rules = [rule for rule in REMEDY_RULES if rule.key in _UPGRADE_KEYS or not rule.is_chosen_on_availability(design)]
     for trial in find_remedies(pricer.project, solution, pricer.size, pricer.on, rules):
-        yield replace(
-            trial.change, key=trial.remedy.key, total_before=pricer.assessment.offer_total_net, basis=pricer.assessment
-        )
+        yield replace(trial.change, key=trial.remedy.key, total_before=pricer.assessment.offer_total_net, basis=pricer)

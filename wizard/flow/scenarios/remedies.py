@@ -17,6 +17,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, achieved_failure_level
 from wizard.flow.scenarios.purchases import Purchase, replaces_hardware
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule
+from wizard.flow.scenarios.upgrades import describe_smaller_nodes, further_node_title
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.inputs.project import Project
@@ -34,6 +35,8 @@ from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
+
+_UPGRADES_OF_NODES = ("healing", "switches", "cards")
 
 
 def with_remedies(offer: Offer, full_project: Project, size: SizeFunction) -> Offer:
@@ -72,7 +75,7 @@ def find_remedies(
         return ()
     if topology is not None:
         project = with_answers(project, {"preferences.topology": topology, "existing.keep_nodes": None})
-    trials = []
+    trials: list[RemedyTrial] = []
     rules = [rule for rule in rules if rule.applies_to(offer.design)]
     for number, rule in enumerate(rules):
         is_ordered = any(line.counted for line in remedy_option_lines(offer, rule.key))
@@ -81,9 +84,15 @@ def find_remedies(
         pricer = ChangePricer(without_remedy_option(project, rule.key), assessment, size, offer.date)
         with progress_stage(number, number + 1, total=len(rules)):
             best = min(_try_remedy(rule, offer, pricer), key=_trial_sort_key, default=None)
-        if best is not None:
+        if best is not None and not _repeats_further_node(best, trials):
             trials.append(best)
     return tuple(trials)
+
+
+def _repeats_further_node(trial: RemedyTrial, earlier: Iterable[RemedyTrial]) -> bool:
+    """Return whether the best design with switches is the one with a further node, which is already offered."""
+    with_node = (other.after.sized.bill for other in earlier if other.remedy.key == "healing")
+    return trial.remedy.key == "switches" and trial.after.sized.bill in with_node
 
 
 def _trial_sort_key(trial: RemedyTrial) -> tuple[bool, Decimal]:
@@ -93,7 +102,7 @@ def _trial_sort_key(trial: RemedyTrial) -> tuple[bool, Decimal]:
 
 def _try_remedy(remedy_rule: RemedyRule, offer: Offer, pricer: ChangePricer) -> Iterator[RemedyTrial]:
     findings = offer.sized.findings if remedy_option_lines(offer, remedy_rule.key) else offer.findings
-    relevant = [finding for finding in findings if finding.level is Level.WARNING or remedy_rule.for_advice]
+    relevant = [finding for finding in findings if remedy_rule.is_for(finding)]
     # Other findings may vanish with other hardware, but the remedy's price is not the price of resolving them.
     causes = [cause for finding in relevant for cause in finding.causes if cause.rule in remedy_rule.rules]
     target = next((cause for rule in remedy_rule.rules for cause in causes if cause.rule == rule), None)
@@ -109,8 +118,10 @@ def _try_remedy(remedy_rule: RemedyRule, offer: Offer, pricer: ChangePricer) -> 
         after = _offer_of(priced, offer.mode, offer.date)
         if after is None or not _is_comparable(offer, after) or _undercuts_own_parts(offer, after):
             continue
-        remaining = {(cause.rule, cause.level) for finding in after.sized.findings for cause in finding.causes}
-        resolved = {cause for cause in causes if (cause.rule, cause.level) not in remaining}
+        remaining = {
+            (cause.rule, cause.level, cause.role) for finding in after.sized.findings for cause in finding.causes
+        }
+        resolved = {cause for cause in causes if (cause.rule, cause.level, cause.role) not in remaining}
         if target in resolved:
             mends = tuple(finding for finding in relevant if not resolved.isdisjoint(finding.causes))
             remedy = replace(_build_remedy(remedy_rule.key, purchase, offer, after), mends=mends)
@@ -176,9 +187,15 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
     if purchase.key == "takeover":
         title = LEVEL_TITLES[achieved_failure_level(after.sized)]
     effect = _describe_effect(key, purchase.effect, after)
-    if replaced:
-        title = Text("{title} (alternative)", title=title)
+    if key == "healing":
+        title = further_node_title(before.sized, after.sized)
+    smaller = describe_smaller_nodes(before.sized, after.sized) if key in _UPGRADES_OF_NODES else None
+    if smaller is not None:
+        effect = join_texts((effect, smaller), " ")
+    elif replaced:
         effect = join_texts((effect, *_describe_side_effects(before.sized, after.sized)), " ")
+    if replaced and key not in _UPGRADES_OF_NODES:
+        title = Text("{title} (alternative)", title=title)
     return Remedy(
         key=key,
         title=title,
@@ -198,9 +215,10 @@ def _describe_side_effects(before: Design, after: Design) -> Iterator[Text]:
     """Yield everything else that an alternative changes: its hardware, and the risks that come with it."""
     if changes := describe_hardware_changes(before, after):
         yield Text("What changes: {changes}.", changes=join_texts(changes, "; "))
-    known = {cause.key for finding in before.warnings for cause in finding.causes}
-    for finding in after.warnings:
-        if not finding.seller_only and known.isdisjoint(cause.key for cause in finding.causes):
+    known = {cause.key for finding in before.findings for cause in finding.causes}
+    for finding in after.findings:
+        is_risk = finding.level is Level.WARNING or finding.role == "limit"
+        if is_risk and not finding.seller_only and known.isdisjoint(cause.key for cause in finding.causes):
             yield finding.text
 
 

@@ -1,4 +1,4 @@
-"""Warnings that a purchase can resolve: the answers to change, and what that adds to the offered hardware."""
+"""Warnings and limits that a purchase can resolve: the answers to change, and what that adds to the hardware."""
 
 from __future__ import annotations
 
@@ -14,17 +14,18 @@ from wizard.engine.hardware_changes.additions import (
     unchanged,
     with_failover_nodes,
     with_nvme_drives,
-    with_one_more_node,
     with_requested_backup,
     with_requested_networks,
     with_room_for_memory,
     with_room_to_restart,
     with_topology,
 )
+from wizard.engine.network.port_findings import ONE_CARD_RULE
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.storage_media import groups_with_open_medium
 from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.scenarios import upgrades
 from wizard.flow.scenarios.backup_choices import BACKUP_ROW, OFFLINE_ROW, OFFSITE_ROW
 from wizard.flow.scenarios.failure_levels import LEVEL_PURCHASES
 from wizard.flow.scenarios.purchases import Purchase
@@ -32,8 +33,10 @@ from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_cop
 from wizard.model.inputs.project import Project
 from wizard.model.parts.node_group import StorageMedium
 from wizard.model.parts.topology import Topology
-from wizard.model.results.design import ClusterDesign, Design
+from wizard.model.results.design import Design
+from wizard.model.results.findings import NO_REBUILD_RULES, Finding
 from wizard.model.sales.remedy import RemedyKey
+from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
 
@@ -55,6 +58,10 @@ class RemedyRule:
     is_availability: bool = False
     """Whether the Availability step asks for it, so that the Design step only links there."""
 
+    def is_for(self, finding: Finding) -> bool:
+        """Return whether a finding is serious enough for this remedy."""
+        return self.for_advice or finding.level is Level.WARNING or finding.role == "limit"
+
     def is_chosen_on_availability(self, design: Design) -> bool:
         """Return whether the Availability step has this choice for a design. It has none for the HA of branches."""
         return self.is_availability and not (self.key == "failover" and design.is_fleet)
@@ -62,17 +69,6 @@ class RemedyRule:
     def applies_to(self, design: Design) -> bool:
         """Return whether a design is small enough to try the remedy."""
         return self.max_sites is None or len(design.active_sites) <= self.max_sites
-
-
-def _lift_node_limit(project: Project, design: Design) -> AnswerChanges:
-    """Remove the node limit if the design has reached it."""
-    active = [cluster for cluster in design.clusters if cluster.role != "standby"]
-    most = max(map(_nodes_per_site, active), default=0)
-    return {"preferences.max_nodes_per_site": None} if project.preferences.max_nodes_per_site == most else {}
-
-
-def _nodes_per_site(cluster: ClusterDesign) -> int:
-    return sum(nodes.count for nodes in cluster.nodes if nodes.role == "compute") // max(1, len(cluster.rooms))
 
 
 def _answering(answers: AnswerChanges) -> Callable[[Project, Design], AnswerChanges]:
@@ -107,7 +103,7 @@ def _add_failover_everywhere(project: Project, design: Design) -> AnswerChanges 
         "workload.groups": groups,
         **{f"sites.{row}.ha": None for row, site in enumerate(project.sites) if site.ha is False},
         **_without_pins(project, "topology", "nodes_per_site"),
-        **_lift_node_limit(project, design),
+        **upgrades.lift_node_limit(project, design),
     }
 
 
@@ -123,15 +119,11 @@ def _extend_retention(project: Project, _design: Design) -> AnswerChanges:
 
 
 def _add_restart_room(project: Project, design: Design) -> AnswerChanges:
-    return {**_without_pins(project, "memory_per_node", "nodes_per_site"), **_lift_node_limit(project, design)}
+    return {**_without_pins(project, "memory_per_node", "nodes_per_site"), **upgrades.lift_node_limit(project, design)}
 
 
 def _change_server_model(project: Project, _design: Design) -> AnswerChanges:
     return _without_pins(project, "platform")
-
-
-def _add_vm_switches(_project: Project, design: Design) -> AnswerChanges | None:
-    return None if design.keeps_servers else {"preferences.new_switches": True}
 
 
 def _choose_nvme(_project: Project, design: Design) -> AnswerChanges | None:
@@ -223,18 +215,13 @@ REMEDY_RULES = (
             with_requested_networks,
         ),
     ),
-    _remedy(
-        ("ceph.capacity.spare_hosts", "cluster.stretch_heal_nodes_per_site"),
-        Purchase(
-            "healing",
-            Text("Self-healing storage"),
-            Text("With more servers, the replicas on a failed server are rebuilt without waiting for its repair."),
-            _lift_node_limit,
-            with_one_more_node,
-            has_answer=False,
-        ),
+    RemedyRule(
+        "healing",
+        NO_REBUILD_RULES,
+        (upgrades.RESIZED_WITH_FURTHER_NODE, upgrades.EQUAL_NODE),
         max_sites=1,
     ),
+    _remedy((ONE_CARD_RULE,), upgrades.SECOND_CARD, max_sites=1),
     _remedy(
         (MEMORY_LIMIT_RULE,),
         Purchase(
@@ -267,29 +254,8 @@ REMEDY_RULES = (
             may_redesign=True,
         ),
     ),
-    _remedy(
-        ("cluster.mesh_nodes_recommended",),
-        Purchase(
-            "switches",
-            Text("Switches between the servers"),
-            Text("More servers can be added without recabling the others."),
-            _answering({"preferences.topology": Topology.HCI_CEPH}),
-            partial(with_topology, Topology.HCI_CEPH_MESH, Topology.HCI_CEPH),
-        ),
-        max_sites=1,
-    ),
-    _remedy(
-        ("network.production_gbps",),
-        Purchase(
-            "network",
-            Text("Switches for the VM network"),
-            Text("The servers no longer depend on fast ports in your existing switches."),
-            _add_vm_switches,
-            with_requested_networks,
-        ),
-        max_sites=_FEW_SITES,
-        for_advice=True,
-    ),
+    _remedy(("cluster.mesh_nodes_recommended",), upgrades.SWITCHES, max_sites=1, for_advice=True),
+    _remedy(("network.production_gbps",), upgrades.VM_SWITCHES, max_sites=_FEW_SITES, for_advice=True),
     _remedy(
         ("ups.units",),
         Purchase(

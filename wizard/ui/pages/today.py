@@ -39,6 +39,7 @@ _NETWORK_PATHS: Final = (
     "existing.qdevice_on_storage",
     "preferences.management_network",
     "preferences.new_switches",
+    "preferences.two_cards",
 )
 
 

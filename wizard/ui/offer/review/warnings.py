@@ -175,7 +175,9 @@ class WarningsCard(Card):
 
     def refresh_in_steps(self, displayed: DisplayedOffer) -> WorkSteps:
         """Count the warnings. If the card is open, show one per event-loop step, and request their remedies."""
-        warnings = [finding for finding in displayed.offer.sized.findings if finding.level is Level.WARNING]
+        offer = displayed.offer
+        accepted = [acceptance.finding for acceptance in offer.accepted]
+        warnings = [found for found in offer.sized.findings if found.level is Level.WARNING or found in accepted]
         self.section.set_title(tr("Warnings and fixes ({n})", n=len(warnings)))
         if not self.section.is_open:
             return

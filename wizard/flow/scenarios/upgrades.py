@@ -1,0 +1,136 @@
+"""Upgrades of a sound cluster. Each gives the same design as that choice in the hardware or on Alternatives."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from wizard.engine.fixed_parts.sources import given_parts
+from wizard.engine.hardware_changes.additions import (
+    with_one_more_node,
+    with_requested_networks,
+    with_second_cards,
+    with_topology,
+)
+from wizard.flow.project.stored_hardware import relaxed_rules
+from wizard.flow.scenarios.failure_levels import main_site_design
+from wizard.flow.scenarios.purchases import Purchase, replaces_hardware
+from wizard.model.inputs.answers import AnswerChanges
+from wizard.model.inputs.design_parts import DesignPart
+from wizard.model.inputs.project import Project
+from wizard.model.parts.topology import Topology
+from wizard.model.results.bill import NodeSet
+from wizard.model.results.design import ClusterDesign, Design
+from wizard.model.values.text import Text
+
+_MESH_NODES = 3
+
+
+def lift_node_limit(project: Project, design: Design) -> AnswerChanges:
+    """Remove the node limit if the design has reached it."""
+    active = [cluster for cluster in design.clusters if cluster.role != "standby"]
+    most = max(map(_nodes_per_site, active), default=0)
+    return {"preferences.max_nodes_per_site": None} if project.preferences.max_nodes_per_site == most else {}
+
+
+def _nodes_per_site(cluster: ClusterDesign | Design) -> int:
+    return sum(nodes.count for nodes in cluster.nodes if nodes.role == "compute") // max(1, len(cluster.rooms))
+
+
+def _servers_stay(project: Project, design: Design) -> bool:
+    """Return whether the servers are owned, fixed, priced or sent, so that an upgrade only adds to them."""
+    given = given_parts(project)
+    is_given = given.state(DesignPart("servers", None)) not in ("automatic", "kept")
+    return design.keeps_servers or is_given or bool(given.priced_models)
+
+
+def _ask_for_further_node(project: Project, design: Design) -> AnswerChanges | None:
+    if _servers_stay(project, design):
+        return None
+    main = main_site_design(design)
+    answers = {**lift_node_limit(project, design), "preferences.nodes_per_site": _nodes_per_site(main) + 1}
+    if main.topology is Topology.HCI_CEPH_MESH:
+        answers["preferences.topology"] = Topology.HCI_CEPH
+    return answers
+
+
+def _ask_for_equal_node(project: Project, design: Design) -> AnswerChanges | None:
+    return lift_node_limit(project, design) if _servers_stay(project, design) else None
+
+
+def _keeps_class(before: Design, after: Design) -> bool:
+    """Return whether a budget has not paid for an upgrade by lowering the standard."""
+    return relaxed_rules(after) == relaxed_rules(before)
+
+
+def _only_adds(before: Design, after: Design) -> bool:
+    is_changed = after.configuration != before.configuration
+    return is_changed and _keeps_class(before, after) and not replaces_hardware(before, after)
+
+
+def _ask_for_vm_switches(_project: Project, design: Design) -> AnswerChanges | None:
+    # The switches that replace a mesh carry the VM network too.
+    if design.keeps_servers or main_site_design(design).topology is Topology.HCI_CEPH_MESH:
+        return None
+    return {"preferences.new_switches": True}
+
+
+def _has_switches(_before: Design, after: Design) -> bool:
+    return main_site_design(after).topology is Topology.HCI_CEPH
+
+
+def further_node_title(before: Design, after: Design) -> Text:
+    """Return what the upgrade with a further node adds to a design."""
+    old = main_site_design(before)
+    if old.rooms:
+        return Text("One more node at each site")
+    title = Text("A fourth node") if old.node_count == _MESH_NODES else Text("One more node")
+    gains_switches = old.topology is Topology.HCI_CEPH_MESH and _has_switches(before, after)
+    return Text("{node}, with switches", node=title) if gains_switches else title
+
+
+def describe_smaller_nodes(before: Design, after: Design) -> Text | None:
+    """Say what each node has after an upgrade, if that is less than before."""
+    old = main_site_design(before).cluster_nodes[0]
+    new = main_site_design(after).cluster_nodes[0]
+    new_drives = _data_drive_bytes(new)
+    if new.cores >= old.cores and new.memory_bytes >= old.memory_bytes and new_drives >= _data_drive_bytes(old):
+        return None
+    text = Text("The nodes are then smaller: {cores:core|cores}, {memory:size} and {drives:sold} of drives each.")
+    return text.filled(cores=new.cores, memory=new.memory_bytes, drives=new_drives)
+
+
+def _data_drive_bytes(nodes: NodeSet) -> int:
+    return sum(drives.count * drives.bytes for drives in nodes.drives if drives.use != "boot")
+
+
+_REBUILDS = Text("Ceph rebuilds a failed node’s copies by itself.")
+RESIZED_WITH_FURTHER_NODE = Purchase(
+    "healing", Text("One more node"), _REBUILDS, _ask_for_further_node, accepts=_keeps_class, may_redesign=True
+)
+EQUAL_NODE = Purchase(
+    "healing", Text("One more node"), _REBUILDS, _ask_for_equal_node, with_one_more_node, has_answer=False
+)
+SWITCHES = Purchase(
+    "switches",
+    Text("Two switches"),
+    Text("More nodes can join without recabling."),
+    lambda _project, _design: {"preferences.topology": Topology.HCI_CEPH},
+    partial(with_topology, Topology.HCI_CEPH_MESH, Topology.HCI_CEPH),
+    _has_switches,
+)
+SECOND_CARD = Purchase(
+    "cards",
+    Text("A second network card"),
+    Text("A node stays connected if a network card fails."),
+    lambda _project, design: None if design.keeps_servers else {"preferences.two_cards": True},
+    with_second_cards,
+    _only_adds,
+)
+VM_SWITCHES = Purchase(
+    "network",
+    Text("Switches for the VM network"),
+    Text("The servers no longer depend on fast ports in your existing switches."),
+    _ask_for_vm_switches,
+    with_requested_networks,
+    _only_adds,
+)

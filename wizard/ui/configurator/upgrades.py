@@ -1,0 +1,89 @@
+"""What a sound design could have in addition, each with its benefit and price."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from PySide6.QtWidgets import QGridLayout, QWidget
+
+from wizard.model.results.change_pricing import PricedChange
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import Card, create_button, create_label
+from wizard.ui.widgets.priced_choices import format_difference
+
+_FIRST_ROWS: Final = 2
+
+
+class UpgradeRow(QWidget):
+    """An upgrade, and the link that adds it."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self.change: PricedChange | None = None
+        self.title = create_label("")
+        self.benefit = create_label("", "caption", wrap=True)
+        self.button = create_button("", "link")
+        self.button.clicked.connect(self._on_add)
+        grid = QGridLayout(self)
+        grid.setContentsMargins(0, 0, 0, 0)
+        grid.setSpacing(0)
+        grid.setColumnStretch(0, 1)
+        grid.addWidget(self.title, 0, 0)
+        grid.addWidget(self.button, 0, 1)
+        grid.addWidget(self.benefit, 1, 0, 1, 2)
+
+    def show_change(self, change: PricedChange) -> None:
+        self.change = change
+        self.title.setText(localise(change.title))
+        self.benefit.setText(localise(change.details))
+        self.button.setText(tr("Add, {price}", price=format_difference(change)))
+        self.button.setObjectName(f"upgrade-{change.key}")
+        self.button.setAccessibleName(f"{self.title.text()}: {self.button.text()}")
+        self.button.setAccessibleDescription(self.benefit.text())
+
+    def _on_add(self) -> None:
+        assert self.change is not None
+        self._session.apply_priced(self.change)
+
+
+class UpgradesCard(Card):
+    """The first upgrades, and the others on request."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(tr("Upgrades"))
+        self._session = session
+        self._upgrades: Sequence[PricedChange] = ()
+        self.rows: list[UpgradeRow] = []
+        self.body.setSpacing(4)
+        self.more_button = create_button("", "link", name="more-upgrades")
+        self.more_button.setCheckable(True)
+        self.more_button.toggled.connect(self._show_rows)
+        self.header.addWidget(self.more_button)
+        self.hide()
+
+    def show_upgrades(self, upgrades: Sequence[PricedChange] | None) -> None:
+        """Show priced upgrades. While new prices are calculated, the rows stay in place but cannot be chosen."""
+        for row in self.rows:
+            row.setEnabled(upgrades is not None)
+        if upgrades is not None:
+            self._upgrades = upgrades
+            self._show_rows()
+
+    def _show_rows(self) -> None:
+        is_open = self.more_button.isChecked()
+        shown = self._upgrades if is_open else self._upgrades[:_FIRST_ROWS]
+        while len(self.rows) < len(shown):
+            self.rows.append(UpgradeRow(self._session))
+            self.body.addWidget(self.rows[-1])
+        for row, change in zip(self.rows, shown, strict=False):
+            row.show_change(change)
+        for number, row in enumerate(self.rows):
+            row.setVisible(number < len(shown))
+        further = len(self._upgrades) - _FIRST_ROWS
+        self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=further))
+        self.more_button.setAccessibleName(self.more_button.text())
+        self.more_button.setVisible(further > 0)
+        self.setVisible(bool(shown))
