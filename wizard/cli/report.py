@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.sizing_lines import sizing_lines
-from wizard.cli.summary import build_summary, describe_offer_total
+from wizard.cli.summary import build_summary, describe_offer_total, finding_label
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_standard, topology_verdict
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import LEVEL_LABELS, POOL_LABELS, ROLE_LABELS, VERDICT_LABELS, join_texts
+from wizard.model.labels.names import POOL_LABELS, ROLE_LABELS, VERDICT_LABELS, join_texts
 from wizard.model.results.assessment import Assessment, JudgedTopology
 from wizard.model.results.bill import DesignPrice
 from wizard.model.results.change_pricing import PricedChange
@@ -270,7 +270,7 @@ def _storage_line(pool: Storage) -> Text:
 
 def finding_line(finding: Finding, language: Language) -> str:
     """Return a finding with its level."""
-    return f"{LEVEL_LABELS[finding.level].render(language)}: {finding.text.render(language)}"
+    return f"{finding_label(finding).render(language)}: {finding.text.render(language)}"
 
 
 def _topology_line(

@@ -16,7 +16,7 @@ from wizard.flow.offer.validity import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_misses, estimate_price, main_savings, offered_solution_name
-from wizard.flow.scenarios.main_findings import main_findings
+from wizard.flow.scenarios.main_findings import MAIN_WARNINGS, main_findings
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.standby import describe_bandwidth, describe_coverage, describe_replication
@@ -47,6 +47,7 @@ _SPACE_IN_FIGURE = re.compile(r"(?<=\d) (?=[×%]|Gbit|[GT]i?B)|(?<=×) ")
 _NBSP = "\u00a0"
 
 _LabelledText = tuple[Text, Text]
+_ROLE_LABELS: dict[str | None, Text] = {"limit": Text("Limit"), "prerequisite": Text("Needs")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +78,7 @@ def build_summary(
     findings = (*design.findings, *(assessment.existing.findings if assessment.existing else ()))
     others = [finding for finding in dict.fromkeys(findings) if finding not in design.blockers]
     main = [finding for finding in main_findings(project, assessment).shown if finding.level is Level.WARNING]
+    main += [finding for finding in others if finding.role in ("limit", "prerequisite")][: MAIN_WARNINGS - len(main)]
     rest = _remainder_lines([finding for finding in others if finding not in main], language)
     free_lines = SCREEN_LINES - _PROMPT_LINES - len(lines) - len(rest)
     warning_lines, complete = _fit_warnings(main, free_lines, language)
@@ -96,8 +98,13 @@ def _wrap_row(label: str, text: str, max_lines: int | None = None) -> list[str]:
     return [line.replace(_NBSP, " ") for line in lines]
 
 
+def finding_label(finding: Finding) -> Text:
+    """Return what kind of statement a finding is."""
+    return _ROLE_LABELS.get(finding.role) or LEVEL_LABELS[finding.level]
+
+
 def _finding_lines(finding: Finding, language: Language, max_lines: int | None = None) -> list[str]:
-    return _wrap_row(f"{LEVEL_LABELS[finding.level].render(language)}:", finding.text.render(language), max_lines)
+    return _wrap_row(f"{finding_label(finding).render(language)}:", finding.text.render(language), max_lines)
 
 
 def _fit_warnings(warnings: Sequence[Finding], free_lines: int, language: Language) -> tuple[list[str], list[Finding]]:

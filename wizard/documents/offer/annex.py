@@ -64,20 +64,26 @@ def _finding_rows(source: DocumentSource) -> Iterator[Row]:
     lettered_choices = list(assign_letters(list_choices(source)))
     already_reported = _findings_on_second_page(source)
 
-    def findings_at(level: Level) -> list[tuple[Finding, str]]:
-        findings = [finding for finding in offer.findings if finding.level is level and finding not in already_reported]
-        return [(finding, _describe_remedies(source, finding, lettered_choices)) for finding in findings]
+    def with_remedies(findings: Iterable[Finding]) -> list[tuple[Finding, str]]:
+        new = (finding for finding in findings if finding not in already_reported)
+        return [(finding, _describe_remedies(source, finding, lettered_choices)) for finding in new]
 
+    blockers = (finding for finding in offer.findings if finding.level is Level.BLOCKER)
+    warnings = (finding for finding in offer.findings if finding.level is Level.WARNING)
+    limits = (finding for finding in offer.findings if finding.role == "limit")
+    # Prerequisites have a chapter of their own.
+    roles = ("instruction", None) if source.has_chapter("advice") else ("instruction",)
+    advice = (finding for finding in offer.findings if finding.level is Level.ADVICE and finding.role in roles)
     accepted = [
         (acceptance.finding, render(Text("Reason: {reason}", reason=acceptance.reason)))
         for acceptance in offer.accepted
         if offer.shows(acceptance.finding)
     ]
-    yield from _finding_group_rows(source, Text("To be resolved before installation"), findings_at(Level.BLOCKER))
-    yield from _finding_group_rows(source, Text("Please note"), findings_at(Level.WARNING))
+    yield from _finding_group_rows(source, Text("To be resolved before installation"), with_remedies(blockers))
+    yield from _finding_group_rows(source, Text("Please note"), with_remedies(warnings))
     yield from _finding_group_rows(source, Text("Accepted risks"), accepted)
-    if source.has_chapter("advice"):
-        yield from _finding_group_rows(source, Text("Installation advice"), findings_at(Level.ADVICE))
+    yield from _finding_group_rows(source, Text("Limits of this design"), with_remedies(limits))
+    yield from _finding_group_rows(source, Text("Installation advice"), with_remedies(advice))
 
 
 def _findings_on_second_page(source: DocumentSource) -> list[Finding]:

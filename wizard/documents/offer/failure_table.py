@@ -17,6 +17,7 @@ from wizard.model.labels.names import abbreviate_names, join_texts, join_with_an
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.failures import NO_PROMISE_NOTICE, Failure
+from wizard.model.results.findings import NO_REBUILD_RULES
 from wizard.model.results.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.remedy import RemedyKey
@@ -198,7 +199,16 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
         if waiting:
             text = Text("{n:less critical system|less critical systems} may have to wait for the repair.", n=waiting)
             consequences.append(text)
-        yield FailureScenario(WORK_CONTINUES, event, tuple(consequences))
+        if _cannot_rebuild(matching):
+            consequences.append(Text("Its copies of the data are not rebuilt until it is repaired."))
+            yield FailureScenario(WORK_CONTINUES, event, tuple(consequences), "healing")
+        else:
+            yield FailureScenario(WORK_CONTINUES, event, tuple(consequences))
+
+
+def _cannot_rebuild(designs: Sequence[Design]) -> bool:
+    findings = [finding for design in designs for finding in design.findings]
+    return any(finding.rule in NO_REBUILD_RULES for finding in findings)
 
 
 def _count_vms_without_ha(offer: Offer, clusters: Sequence[SiteDesign]) -> int:

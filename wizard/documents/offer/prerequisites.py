@@ -34,10 +34,12 @@ from wizard.documents.offer.requirements import describe_existing_storage
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_connection, locations_with_ups
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, abbreviate_names, customer_backup_label, join_texts
+from wizard.model.results.findings import SITE_LINKS_RULE
 from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location
 from wizard.model.sales.survey_answers import has_core_licences, has_own_ups, lacks_linux_skills
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
+from wizard.persistence.rulebook import bundled_rulebook
 
 PREREQUISITES_TITLE = Text("What you provide")
 _UNNAMED_LOCATION_NEEDS = {
@@ -46,6 +48,8 @@ _UNNAMED_LOCATION_NEEDS = {
 }
 _INDEPENDENT_ROUTES = Text("The two routes must be independent: if both are cut, all servers may restart")
 _PLANNED_WITH = Text("Planned with: {figures}")
+_RULES_OF_ROWS = (SITE_LINKS_RULE, "replication.link_share", "offsite.link_share", "network.production_gbps")
+"""The rules of the prerequisites that the rows for links and ports state."""
 _COLUMN_WEIGHTS = (1.15, 0.98, 1.42, 2.55)
 _MAX_STORAGE_ROWS = 6
 
@@ -84,7 +88,8 @@ def general_prerequisites(source: DocumentSource) -> Iterator[Block]:
     if not (offer.design.nodes or offer.design.keeps_servers):
         yield Paragraph(render(Text("Space, power and ports are unknown, as the items do not determine the hardware.")))
     for finding in offer.design.findings:
-        if finding.rule == "mirror.storage":
+        is_further = finding.role == "prerequisite" and finding.rule not in _RULES_OF_ROWS
+        if is_further or finding.rule == "mirror.storage":
             yield Paragraph(source.format_sentence(finding.text))
     if has_core_licences(offer.project) and offer.licensable_cores:
         cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
@@ -252,6 +257,10 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
     backup = source.offer.project.backup
     offsite_mbps = None if backup is None else backup.offsite_mbps
     may_reset_all = any(failure.may_reset_all for failure in source.offer.sized.failures)
+    round_trip = Text("Round trip below {ms} ms", ms=bundled_rulebook()("cluster.latency_supported_ms"))
+    # A QDevice may be far away, but a witness that is a node may not.
+    has_qdevice = any(cluster.design.quorum.qdevice for cluster in source.offer.design.clusters)
+    close_purposes = ("cluster",) if has_qdevice else ("cluster", "witness")
     for location in source.offer.design.locations:
         for link in location.links:
             for end in link.to or (None,):
@@ -260,6 +269,8 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
                 if is_offsite_copy and offsite_mbps:
                     speed = Text("{mbps:number} Mbit/s", mbps=offsite_mbps)
                     yield _LinkStatement(location.name, end, _PLANNED_WITH.filled(figures=speed))
+                if link.purpose in close_purposes:
+                    yield _LinkStatement(location.name, end, round_trip)
                 if link.purpose == "cluster" and may_reset_all:
                     yield _LinkStatement(location.name, end, _INDEPENDENT_ROUTES)
 

@@ -449,6 +449,8 @@ def _extra_requirement_facts(source: DocumentSource) -> Iterable[Fact]:
         yield _field_fact(source, "preferences.standard", render(STANDARD_LABELS[standard]))
     if project.preferences.new_switches:
         yield _field_fact(source, "preferences.new_switches", formatter.yes_no(True))
+    if project.preferences.two_cards:
+        yield _field_fact(source, "preferences.two_cards", formatter.yes_no(True))
     if project.preferences.management_network:
         yield _field_fact(source, "preferences.management_network", formatter.yes_no(True))
     if project.existing.qdevice_on_storage:

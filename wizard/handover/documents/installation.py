@@ -56,7 +56,7 @@ def preparation_steps(plan: HandoverPlan, formatter: Formatter) -> Iterator[Runb
             "reinstalled keep their real names and addresses. Rack any new equipment."
         )
         blocks = [machines] if _new_servers(plan) else [machines, *addresses]
-        blocks += [] if plan.to_install() else _design_warnings(plan)
+        blocks += [] if plan.to_install() else _design_notes(plan)
         expected = Text("Every server is identified, and the delivery is complete.")
         yield RunbookStep(Text("Identify the existing servers"), [instructions, *blocks], expected)
     yield from ups_installation_steps(plan)
@@ -86,9 +86,9 @@ def _rack_step(plan: HandoverPlan, machines: RunbookTable, addresses: list[Runbo
     )
 
 
-def _design_warnings(plan: HandoverPlan) -> list[RunbookTable]:
-    warnings = [(finding.text,) for finding in plan.offer.findings if finding.level is not Level.ADVICE]
-    return [RunbookTable(((Text("Design warnings"), 1),), warnings)] if warnings else []
+def _design_notes(plan: HandoverPlan) -> list[RunbookTable]:
+    notes = [(finding.text,) for finding in plan.offer.findings if finding.level is not Level.ADVICE or finding.role]
+    return [RunbookTable(((Text("Notes on the design"), 1),), notes)] if notes else []
 
 
 def _placeholder_warnings(plan: HandoverPlan) -> Iterator[Text]:
@@ -137,7 +137,7 @@ def _agree_addresses_step(plan: HandoverPlan) -> RunbookStep:
     ]
     if len(plan.installations) > 1:
         actions.append(Text("The sites must be routed to each other without NAT, over a private or encrypted line."))
-    actions += _design_warnings(plan)
+    actions += _design_notes(plan)
     first = plan.to_install()[0]
     expected = Text(
         "None of the addresses is already in use, and the name resolves to {address}.", address=first.address
