@@ -23,7 +23,7 @@ from wizard.model.sales.offer import blocker_notice
 from wizard.model.values.text import Text
 
 ESTIMATE_NOTICE: Final = Text(
-    "This is an estimate from list prices and from answers that nobody has checked yet. A partner’s offer can be "
+    "This is an estimate from typical prices and from answers that nobody has checked yet. A partner’s offer can be "
     "higher or lower."
 )
 INSTALLATION_NOTICE: Final = Text("Installation is extra.")

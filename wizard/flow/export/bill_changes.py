@@ -23,7 +23,6 @@ from wizard.model.values.text import Text
 
 _MAX_LISTED_PRICES: Final = 5
 """More items with only a new price share one row: a new price list would otherwise repeat the bill."""
-_NEW_PRICE: Final = Text("new price")
 
 
 class _ItemKey(NamedTuple):
@@ -66,7 +65,7 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
         # The amount of a single change would reveal the price of its item.
         changes = [replace(change, net=ZERO) for change in changes]
         if offer.total_net != sent.total_net:
-            changes.append(OfferChange(PACKAGE_TITLE, _NEW_PRICE, offer.total_net - sent.total_net))
+            changes.append(OfferChange(PACKAGE_TITLE, _describe_new_price(old, new), offer.total_net - sent.total_net))
     else:
         changes += _price_changes(before, after)
         changes += _discount_changes(sent, before.values(), offer)
@@ -127,13 +126,20 @@ def _quantity_changes(before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item
         else:
             effect = Text("{now:number} instead of {was:number}", now=new.quantity, was=old.quantity)
             if old.unit_prices != new.unit_prices:
-                effect = join_texts((effect, _NEW_PRICE))
+                effect = join_texts((effect, _describe_new_price(old, new)))
         yield OfferChange(_item_title(key, items[key]), effect, new.net - old.net)
+
+
+def _describe_new_price(old: _Item, new: _Item) -> Text:
+    # The parts of a server with one price have none of their own.
+    if old.net and not new.net:
+        return Text("no longer charged separately")
+    return Text("now charged separately") if new.net and not old.net else Text("new price")
 
 
 def _price_changes(before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item]) -> list[OfferChange]:
     changes = [
-        OfferChange(_item_title(key, new), _NEW_PRICE, new.net - old.net)
+        OfferChange(_item_title(key, new), _describe_new_price(old, new), new.net - old.net)
         for key, new in after.items()
         if (old := before.get(key)) and old.quantity == new.quantity
         if old.net != new.net or old.unit_prices != new.unit_prices

@@ -137,7 +137,8 @@ class ConcessionList(Card):
         for row, concession in enumerate(concessions):
             text = localise(concession.text)
             estimate = concession.estimate
-            price = create_label(f"{localise(estimate.price)}, {localise(estimate.budget_note)}", wrap=True)
+            total = tr("{price} in total", price=estimate.price)
+            price = create_label(", ".join(filter(None, (total, localise(estimate.budget_note)))), wrap=True)
             price.setProperty("level", "good" if estimate.fits else "advice")
             button = create_button(tr("Apply"), "link", name=f"concede-{concession.key}")
             button.setAccessibleName(f"{button.text()}: {text}, {price.text()}")

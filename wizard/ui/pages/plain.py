@@ -13,7 +13,7 @@ from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import SurveyQuestion, answer_question, is_marked_unknown, load_questionnaire
 from wizard.flow.inventory.from_totals import keep_totals
 from wizard.flow.project.site_layout import site_layout
-from wizard.model.values.text import Text
+from wizard.model.values.text import Language, Text
 from wizard.ui.guided.branches import BranchFields
 from wizard.ui.guided.question import QuestionCard
 from wizard.ui.guided.refinements import TOPICS, RefinementSection
@@ -34,6 +34,13 @@ from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _MIN_CARD_WIDTH: Final = 300
 _BUDGET_PATH: Final = "budget.net"
+
+
+class _DataCodec(SizeCodec):
+    """Shows a size as the customer's operating system does: in binary units, but as TB."""
+
+    def to_text(self, value: int | None, language: Language) -> str:
+        return super().to_text(value, language).replace("iB", "B")
 
 
 class QuestionsPage(Page):
@@ -74,7 +81,7 @@ class QuestionsPage(Page):
         )
         card = Card(tr("How many servers do you run today?"), hint)
         names = {"guests": Text("Number of servers"), "disk": Text("Data in total (TB)")}
-        totals = TotalsEditor(self.session, names, SizeCodec(binary=True, default_unit="TB"))
+        totals = TotalsEditor(self.session, names, _DataCodec(binary=True, default_unit="TB"))
         self.register_refreshable(totals)
         card.add(totals)
         self.unknown_button = create_button(tr("I don’t know: assume a typical setup"), "link", name="usual-programs")

@@ -8,6 +8,7 @@ from functools import partial
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QWidget
 
+from wizard.flow.project.stored_hardware import relaxed_rules
 from wizard.flow.results.outcome import offered_solution
 from wizard.flow.scenarios.backup_choices import (
     BACKUP_ROWS,
@@ -64,7 +65,7 @@ class BackupRowControls:
         else:
             copies = (chosen_kind(other, project, design) for other in BACKUP_ROWS if other is not row)
             has_copies = row.item == "backup" and any(copies)
-            self.price.setText(_format_included(prices.get(row.removal.key), has_copies=has_copies))
+            self.price.setText(_format_included(prices.get(row.removal.key), design, has_copies=has_copies))
         self.box.setAccessibleDescription(f"{self.effect.text()}, {self.price.text()}")
 
     def _effect(self, project: Project) -> Text:
@@ -91,11 +92,12 @@ class BackupRowControls:
         self.kinds.setCurrentIndex(self.kinds.findData(shown))
 
 
-def _format_included(removal: PricedChange | None, *, has_copies: bool) -> str:
-    """Return what a chosen row adds to the total. With a budget, the total may not fall without it."""
+def _format_included(removal: PricedChange | None, design: Design, *, has_copies: bool) -> str:
+    """Return what a chosen row adds to the total. With a budget, doing without it may change other parts too."""
     if removal is None:
         return "…"
-    if removal.difference_net is None or removal.difference_net >= 0:
+    is_same_class = removal.design is not None and relaxed_rules(removal.design) == relaxed_rules(design)
+    if not is_same_class or removal.difference_net is None or removal.difference_net >= 0:
         return tr("included")
     amount = round(-removal.difference_net)
     return tr("{n:number} with copies", n=amount) if has_copies else tr("{n:number} included", n=amount)

@@ -68,6 +68,8 @@ class FailureCards(QWidget):
     def show_choices(self, choices: FailureChoices | None) -> None:
         """Check the offered design's card. Until the choices are known, the same cards stay in place."""
         self._choices = choices
+        # Cards without their descriptions are lower, which would move the controls below from under the pointer.
+        self._columns.setMinimumHeight(self._columns.height() if choices is None and self.isVisible() else 0)
         session = self._session
         current, is_assumed = asked_failure_level(session.project, offered_solution(session.assessment))
         if choices is not None:
