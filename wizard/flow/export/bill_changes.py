@@ -65,7 +65,7 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
         # The amount of a single change would reveal the price of its item.
         changes = [replace(change, net=ZERO) for change in changes]
         if offer.total_net != sent.total_net:
-            changes.append(OfferChange(PACKAGE_TITLE, _describe_new_price(old, new), offer.total_net - sent.total_net))
+            changes.append(OfferChange(PACKAGE_TITLE, Text("new price"), offer.total_net - sent.total_net))
     else:
         changes += _price_changes(before, after)
         changes += _discount_changes(sent, before.values(), offer)
