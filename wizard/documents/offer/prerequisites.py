@@ -39,7 +39,6 @@ from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location
 from wizard.model.sales.survey_answers import has_core_licences, has_own_ups, lacks_linux_skills
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.persistence.rulebook import bundled_rulebook
 
 PREREQUISITES_TITLE = Text("What you provide")
 _UNNAMED_LOCATION_NEEDS = {
@@ -257,10 +256,6 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
     backup = source.offer.project.backup
     offsite_mbps = None if backup is None else backup.offsite_mbps
     may_reset_all = any(failure.may_reset_all for failure in source.offer.sized.failures)
-    round_trip = Text("Round trip below {ms} ms", ms=bundled_rulebook()("cluster.latency_supported_ms"))
-    # A QDevice may be far away, but a witness that is a node may not.
-    has_qdevice = any(cluster.design.quorum.qdevice for cluster in source.offer.design.clusters)
-    close_purposes = ("cluster",) if has_qdevice else ("cluster", "witness")
     for location in source.offer.design.locations:
         for link in location.links:
             for end in link.to or (None,):
@@ -269,8 +264,8 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
                 if is_offsite_copy and offsite_mbps:
                     speed = Text("{mbps:number} Mbit/s", mbps=offsite_mbps)
                     yield _LinkStatement(location.name, end, _PLANNED_WITH.filled(figures=speed))
-                if link.purpose in close_purposes:
-                    yield _LinkStatement(location.name, end, round_trip)
+                if link.round_trip_ms is not None:
+                    yield _LinkStatement(location.name, end, Text("Round trip below {ms} ms", ms=link.round_trip_ms))
                 if link.purpose == "cluster" and may_reset_all:
                     yield _LinkStatement(location.name, end, _INDEPENDENT_ROUTES)
 

@@ -13,7 +13,7 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.network.port_findings import uncabled_bmc_count
 from wizard.engine.requirements.context import Context
-from wizard.engine.topologies.site_pairs import backup_location, qdevice_location
+from wizard.engine.topologies.site_pairs import backup_location, is_tie_breaker_distant, qdevice_location
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Array, BatteryPack, Platform, QuorumHost, Switch, Ups
 from wizard.model.parts.configuration import Configuration
@@ -215,13 +215,18 @@ class LocationPlanner:
         """Add the links between a cluster's rooms, to its tie-breaker and to the backup at the main site."""
         rooms = cluster.rooms
         gbps = cluster.traffic.site_gbps_needed if cluster.traffic else None
+        limit = self._context.rules("cluster.latency_supported_ms")
         for number, room in enumerate(rooms[1:], start=1):
             earlier_rooms = tuple(rooms[:number])
             mbps = ceil_exact(gbps * GB / MB) if gbps else None
-            self._places[room, cluster.count].links.append(LocationLink("cluster", earlier_rooms, mbps))
+            self._places[room, cluster.count].links.append(LocationLink("cluster", earlier_rooms, mbps, limit))
         for nodes in cluster.nodes:
             if nodes.role == "tie-breaker":
-                self._place(nodes.site, "witness", cluster.count).links.append(LocationLink("witness", tuple(rooms)))
+                # A distant witness runs a QDevice instead of joining the cluster.
+                link = LocationLink(
+                    "witness", tuple(rooms), None, None if is_tie_breaker_distant(self._context) else limit
+                )
+                self._place(nodes.site, "witness", cluster.count).links.append(link)
         if backup is not None and self._main not in rooms and cluster.role in ("main", "branch"):
             copy = backup.offsite_copy
             backup_mbps = None

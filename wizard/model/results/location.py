@@ -10,6 +10,7 @@ from wizard.model.labels.names import join_texts
 from wizard.model.parts.ups import LocationUps
 from wizard.model.results.bill import Power
 from wizard.model.values.text import Text
+from wizard.model.values.units import Exact
 
 MAIN_SITE: Final = "main site"
 OFF_SITE: Final = "off-site"
@@ -55,6 +56,8 @@ class LocationLink:
     """The locations at the other end; empty for a provider on the Internet."""
     mbps_needed: int | None = None
     """Required bandwidth; null if it is negligible or not calculated."""
+    round_trip_ms: Exact | None = None
+    """The round-trip time that it must stay below; null if Corosync does not run over it."""
 
 
 @dataclass(frozen=True, slots=True)
