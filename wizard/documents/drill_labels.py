@@ -6,9 +6,11 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.documents.ups import describe_power_cut
+from wizard.model.labels.names import join_texts
 from wizard.model.results.design import Design
 from wizard.model.results.failures import ASSUMED_CABLING_NOTICE, Answer, Cause, Failure
 from wizard.model.values.text import Text
+from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div
 
 DRILL_TITLE = Text("What happens when something fails?")
 FAILURE_HEADING = Text("Failure scenario")
@@ -48,11 +50,23 @@ def drill_notices(design: Design) -> Iterator[Text]:
 
 
 def summarise_failure(failure: Failure) -> Text:
-    """Return in a few sentences whether the VMs keep running, for how long they pause, and whether data is lost."""
-    text = Text(
-        "{device} fails: {works} How long is the outage? {pause}. Is the data safe? {safe}. {data}",
-        device=failure.title,
-    )
-    return text.filled(
-        works=failure.works.evidence, pause=failure.pause.short, safe=failure.data.short, data=failure.data.evidence
-    )
+    """Say whether the VMs keep running, how long they pause, and whether data is lost."""
+    guests = failure.guests
+    text = Text("If {device} fails, all VMs keep running.")
+    if failure.may_reset_all:
+        text = Text("If {device} fails, all nodes may restart.")
+    elif guests.down and guests.restart:
+        text = Text("If {device} fails, {n:VM restarts|VMs restart} elsewhere, and {down:stays|stay} down.")
+    elif guests.down and failure.state == "manual":
+        text = Text("If {device} fails, {down:VM is|VMs are} down until an administrator steps in.")
+    elif guests.down:
+        text = Text("If {device} fails, {down:VM is|VMs are} down until it is repaired.")
+    elif guests.restart and failure.state == "manual":
+        text = Text("If {device} fails, an administrator starts {n:VM|VMs} elsewhere within {time:minutes}.")
+    elif guests.restart:
+        text = Text("If {device} fails, {n:VM restarts|VMs restart} on the other nodes within {time:minutes}.")
+    elif failure.state != "runs":
+        return Text("{device}: {text}", device=failure.title, text=failure.works.evidence)
+    minutes = ceil_div(failure.seconds_at_most or 0, SECONDS_PER_MINUTE)
+    what = text.filled(device=failure.title, n=guests.restart, down=guests.down, time=minutes)
+    return join_texts((what, failure.data.evidence), " ")

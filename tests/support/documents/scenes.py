@@ -2,6 +2,7 @@
 
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import Label, Rect, Scene
+from wizard.documents.drawings.system.picture import View, design_picture
 from wizard.documents.formatting import Formatter
 from wizard.model.values.text import ENGLISH
 
@@ -28,3 +29,11 @@ def assert_valid_layout(scene: Scene) -> None:
         if isinstance(shape, Rect):
             assert shape.x >= -0.5, shape
             assert shape.x + shape.width <= scene.width + 0.6, shape
+
+
+def picture_of(design, view=None, formatter=FORMATTER):
+    return design_picture(design, formatter, fonts.measure_label, view or View())
+
+
+def labels_of(scene):
+    return [shape.text.replace("\xa0", " ") for shape in scene.shapes if isinstance(shape, Label)]

@@ -120,6 +120,8 @@ def _palette_entries(role: BrandColour, colour: str | None) -> dict[ColourRole, 
         "accent": colour,
         "accent-mid": _mix_with_white(colour, 0.55),
         "accent-soft": _mix_with_white(colour, 0.89),
+        "bay": _mix_with_white(colour, 0.16),
+        "port": _mix_with_white(colour, 0.55),
     }
     red, green, blue = _rgb_channels(colour)
     is_blue = blue > 1.2 * green and green >= red

@@ -221,6 +221,7 @@ PART_GROUP_LABELS: Mapping[str, Text] = {
 
 INTERFACE_NAMES = {"nvme": "NVMe", "sata": "SATA", "sas": "SAS"}
 DRIVE_INTERFACES = {"nvme": "NVMe", "sata-ssd": "SATA SSD", "hdd": "HDD"}
+BRIEF_DRIVE_KINDS = {**DRIVE_INTERFACES, "sata-ssd": "SSD"}
 
 
 def short_part_name(part: Part) -> str:

@@ -96,6 +96,6 @@ def describe_bandwidth(link: StandbyLink) -> Text:
     return text.filled(needed=link.mbps_needed, stated=link.mbps_stated)
 
 
-def standby_site_label(name: str) -> Text:
+def standby_site_label(name: str | Text) -> Text:
     """Return the name of the standby site, marked as such."""
     return Text("{site} (standby)", site=name)

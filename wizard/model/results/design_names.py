@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from wizard.model.labels.names import ROLE_LABELS, TOPOLOGY_LABELS, site_label
+from wizard.model.labels.names import ROLE_LABELS, TOPOLOGY_LABELS, join_with_and, site_label
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.values.text import Text
@@ -21,6 +21,41 @@ def design_label(design: Design) -> Text:
     if design.rooms and design.topology is not Topology.STRETCH_CEPH:
         return Text("{topology}, across {n:room|rooms}", topology=TOPOLOGY_LABELS[design.topology], n=len(design.rooms))
     return TOPOLOGY_LABELS[design.topology]
+
+
+def design_headline(design: Design) -> Text:
+    """Return a design as a seller would name it, such as “3 nodes with Ceph”."""
+    clusters = design.clusters
+    if not clusters:
+        return design_label(design)
+    main = clusters[0].design
+    name = _cluster_headline(main)
+    others = clusters[1:]
+    branches = sum(cluster.count for cluster in others if cluster.role == "branch") + clusters[0].count - 1
+    further = sum(cluster.role == "further" for cluster in others)
+    additions = []
+    if any(cluster.role == "standby" for cluster in others):
+        additions.append(Text("a standby site"))
+    if branches:
+        additions.append(Text("{n:more site|more sites}", n=branches))
+    if further:
+        additions.append(Text("{n:more cluster|more clusters}", n=further))
+    return Text("{name}, plus {others}", name=name, others=join_with_and(additions)) if additions else name
+
+
+def _cluster_headline(design: Design) -> Text:
+    storage = design.storage
+    text = Text("{n:node|nodes} with ZFS replication") if storage.copies > 1 else Text("{n:node|nodes} with ZFS")
+    if not storage.specified:
+        text = Text("{n:node|nodes}")
+    elif storage.is_ceph:
+        text = Text("{n:node|nodes} with Ceph")
+    elif storage.kind == "external":
+        text = Text("{n:node|nodes} with a storage system")
+    elif storage.kind not in ("zfs", "single-disk"):
+        text = Text("{n:node|nodes} with LVM")
+    name = text.filled(n=design.node_count)
+    return Text("{name} at {n:site|sites}", name=name, n=len(design.rooms)) if design.rooms else name
 
 
 def _fleet_label(design: Design) -> Text:

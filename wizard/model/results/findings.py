@@ -65,5 +65,9 @@ class Reason:
     source: str
 
 
+ASSUMED_LOSS_REASON = Text(
+    "No data loss is assumed, and replication loses up to {minutes:minutes}. Choose it, or allow that loss."
+)
+"""The only reason that yields to the user's choice of the topology."""
 THIN_VOLUMES_KEY = "default.reserve_percent/shared-lvm"
 """The warning that block storage holds the VMs only if its volumes are thin."""

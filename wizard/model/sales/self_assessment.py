@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Literal
 
 from wizard.model.labels.names import join_texts
+from wizard.model.results.design import Design
 from wizard.model.values.money import round_to_digits
 from wizard.model.values.text import Text
 
@@ -96,6 +97,13 @@ class DesignChoice:
     estimate: PriceEstimate
     machines: tuple[Machines, ...]
     failures: tuple[FailureOutcome, ...]
+    design: Design | None = field(default=None, compare=False)
+    vms: int = 0
+
+    @property
+    def machine_list(self) -> Text:
+        """What the picture of the design shows, in plain words."""
+        return join_texts((join_texts((group.name, group.purpose), ": ") for group in self.machines), "; ")
 
 
 @dataclass(frozen=True, slots=True)

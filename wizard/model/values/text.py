@@ -84,6 +84,14 @@ class Language:
                 return f"{self.number(Fraction(value, factor), signed=signed)} {unit}"
         return f"{self.number(value, signed=signed)} B"
 
+    def rough_size(self, value: int) -> str:
+        """Format a size as a person would say it: 4.1 TiB, 35 TiB, 375 GiB."""
+        from wizard.model.values.units import GIB, MIB, TIB
+
+        factor, unit = next((step for step in ((TIB, "TiB"), (GIB, "GiB")) if value >= step[0]), (MIB, "MiB"))
+        amount = Fraction(value, factor)
+        return f"{self.number(amount, 1 if amount < 10 else 0)} {unit}"
+
     def sold_size(self, value: int) -> str:
         """Format a size as printed on drives: in decimal units, with one decimal place."""
         from wizard.model.values.units import GB, MB, TB
@@ -170,6 +178,8 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
     match spec.removeprefix("+"):
         case "size":
             return language.size(value, signed=signed)
+        case "rough":
+            return language.rough_size(value)
         case "sold" | "label" as kind:
             return language.sold_size(value) if kind == "sold" else language.drive_label(value)
         case "money" | "estimate" as kind:

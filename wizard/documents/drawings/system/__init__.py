@@ -1,5 +1,5 @@
-"""The picture of a design, which the Design step, the live panel, the failure drill and the offer share.
+"""The picture of a design, which the window and all documents share.
 
-It reads machines and cables from the design, groups them to fit a width, and returns a scene whose devices have the
-drill's keys. Its uses differ only in their level of detail.
+``contents`` reads what is shown out of the design, and ``words`` has its texts. ``one_site``, ``two_sites`` and
+``small`` lay it out from the ``shapes``, and ``picture`` combines them. Devices have the keys of the failure drill.
 """

@@ -1,221 +1,279 @@
-"""Draws the picture of a design as a scene, with the effects of a failure if there is one."""
+"""The shapes that all layouts share: nodes with their VMs, drives, switches and pills."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Final, NamedTuple
+from collections.abc import Sequence
+from math import ceil
+from typing import Final
 
-from wizard.documents.drawings.lines import (
-    SMALL_FONT_SIZE,
-    LegendEntry,
-    LineStyle,
-    draw_legend,
-    network_styles,
-    wrap_parts,
-)
-from wizard.documents.drawings.scene import (
-    ColourRole,
-    Label,
-    Line,
-    Rect,
-    Scene,
-    Shape,
-    TextMeasurer,
-    elide_text,
-    scaled_scene,
-)
-from wizard.documents.drawings.system.geometry import FONT_SIZE, INSET, LINE_HEIGHT, Box, PlacedDevice
-from wizard.documents.drawings.system.picture import SystemPicture
-from wizard.documents.formatting import Formatter
-from wizard.model.results.failures import Failure
+from wizard.documents.drawings.scene import ColourRole
+from wizard.documents.drawings.system.canvas import QUIET, TITLE, Box, Canvas, Style
+from wizard.documents.drawings.system.contents import Cluster, Drives, Node, SwitchSide
 from wizard.model.values.text import Text
 
-_BASELINE: Final = 12
-"""Distance of a line's baseline from its top."""
-_ORDER: Final = ("frame", "link", "cable", "site", "bar", "store", "machine", "drive", "chip")
-_LEGEND_SCALE: Final = FONT_SIZE / SMALL_FONT_SIZE
+PILL_HEIGHT: Final = 28
+_FAILED: Final = Text("has failed")
+_DOWN: Final = Text("is down")
+_TILE_UNITS: Final = (1, 5, 10, 50, 100, 1000)
+"""The VMs that one tile may stand for."""
+_MAX_TILE_STEP: Final = 24
+_MIN_TILE_STEP: Final = 8
+_SLOTS_PER_ROW: Final = 12
+_MIN_SLOT_STEP: Final = 6
+_MAX_SLOT_STEP: Final = 15
+_PORT_STEP: Final = 9
+_CABLE_STEP: Final = 13
+
+PlacedNodes = Sequence[tuple[Node, Box]]
 
 
-class DeviceState(NamedTuple):
-    """What a failure does to one element."""
-
-    is_failed: bool = False
-    """Whether it is one of the devices that were switched off."""
-    is_off: bool = False
-    has_stopped_vms: bool = False
-    lines: tuple[str, ...] = ()
-
-
-def device_state(device: PlacedDevice, failure: Failure | None, formatter: Formatter) -> DeviceState:
-    """Return the effects of a failure on an element. A group is off only if all its members are."""
-    if failure is None or not (device.keys or device.owners or device.hosts):
-        return DeviceState()
-    dark = [key for key in device.keys if key in failure.dark]
-    has_dark_owner = any(key in failure.dark for key in device.owners)
-    has_no_host = bool(device.hosts) and set(device.hosts) <= set(failure.dark)
-    is_off = has_dark_owner or has_no_host or (bool(dark) and len(dark) >= device.count)
-    # The drill counts the VMs of one branch, so a column for several shows none.
-    nodes = [node for node in failure.nodes if node.device in device.keys and len(device.keys) == device.count]
-    stopped = sum(node.own.down for node in nodes)
-    run = sum(node.own.run for node in nodes)
-    taken = sum(node.taken for node in nodes)
-    is_group = device.count > 1
-    counts = (
-        (0 if is_off else len(dark), Text("{n} down")),
-        (run + taken if is_group else run, Text("{n:VM|VMs}")),
-        (0 if is_group else taken, Text("+ {n} taken over")),
-        (sum(node.own.restart for node in nodes) if is_off else 0, Text("{n:VM|VMs} restarted elsewhere")),
-        (stopped, Text("{n} stopped")),
-    )
-    lines = tuple(formatter.render(text.filled(n=count)) for count, text in counts if count)
-    return DeviceState(device.key in failure.devices, is_off, stopped > 0, lines)
+def place_nodes(canvas: Canvas, nodes: Sequence[Node], area: Box, most: int, gap: float = 11) -> PlacedNodes:
+    """Give each node a column. Of more than ``most``, the first ones and the last stand for all, around an ellipsis."""
+    shown: list[Node | None] = list(nodes)
+    if len(nodes) > most:
+        shown = [*nodes[: min(3, most - 2)], None, nodes[-1]]
+    width = (area.width - gap * (len(shown) - 1)) / len(shown)
+    placed = []
+    for column, node in enumerate(shown):
+        box = Box(area.x + column * (width + gap), area.y, width, area.height)
+        if node is not None:
+            placed.append((node, box))
+            continue
+        hidden = len(nodes) - len(shown) + 1
+        for offset in (-9, 0, 9):
+            canvas.dot((box.centre + offset * min(1, width / 40), box.y + min(34, box.height / 3)), "quiet", 2)
+        if box.height > 100:
+            canvas.text((box.centre, box.y + 58), [Text("{n} more", n=hidden), Text("+{n}", n=hidden)], QUIET, width)
+    return placed
 
 
-def line_styles(picture: SystemPicture) -> dict[str, LineStyle]:
-    """Return the style of each network's cables. Red is reserved for failures."""
-    styles = network_styles(picture.legend)
-    return {name: ("slate" if role == "red" else role, dash) for name, (role, dash) in styles.items()}
+def _tile_grid(tiles: int, area: Box) -> tuple[int, float]:
+    """Return the columns and the step of a grid whose tiles are nearly the largest, and whose last row is fullest."""
+    steps = {}
+    for columns in range(1, tiles + 1):
+        steps[columns] = min(area.width / columns, area.height / ceil(tiles / columns), _MAX_TILE_STEP)
+    large = [columns for columns, step in steps.items() if step >= 0.85 * max(steps.values())]
+    columns = min(large, key=lambda count: (ceil(tiles / count), -tiles % count))
+    return columns, steps[columns]
 
 
-def system_scene(
-    picture: SystemPicture, formatter: Formatter, measure: TextMeasurer, failure: Failure | None = None
-) -> Scene:
-    """Return the picture in pixels."""
-    styles = line_styles(picture)
-    shapes: list[Shape] = []
-    plugs: list[Shape] = []
-    for device in sorted(picture.devices, key=lambda device: _ORDER.index(device.kind)):
-        state = device_state(device, failure, formatter)
-        if device.kind == "cable":
-            shapes.append(_cable(device, state, styles))
-            plugs += _plugs(device, state, styles)
-        elif device.kind == "link":
-            shapes.append(Line(device.route, "slate", 1.2, (3, 3) if device.title else ()))
-            plugs += _link_label(device, measure)
-        else:
-            shapes += _box(device, state)
-            shapes += _labels(device, state, formatter, measure)
-    bottom: float = max((device.box.bottom for device in picture.devices), default=0)
-    if picture.legend:
-        legend = _legend(picture, styles, bottom, measure)
-        shapes += legend.shapes
-        bottom = legend.height
-    if picture.footnote:
-        text = elide_text(picture.footnote, picture.width, FONT_SIZE, "regular", measure)
-        shapes.append(Label(0, bottom + LINE_HEIGHT, text, FONT_SIZE, "quiet"))
-        bottom += LINE_HEIGHT + 4
-    return Scene(picture.width, bottom + 1, (*shapes, *plugs))
-
-
-def _legend(picture: SystemPicture, styles: Mapping[str, LineStyle], top: float, measure: TextMeasurer) -> Scene:
-    entries = [LegendEntry(*styles[network], text) for network, text in picture.legend.items()]
-    width = picture.width / _LEGEND_SCALE
-    shapes, bottom = draw_legend(entries, width, (top + LINE_HEIGHT + 2) / _LEGEND_SCALE, measure)
-    return scaled_scene(Scene(width, bottom, tuple(shapes)), _LEGEND_SCALE)
-
-
-def _cable(device: PlacedDevice, state: DeviceState, styles: Mapping[str, LineStyle]) -> Line:
-    role, dash = styles[device.network]
-    if state.is_off:
-        return Line(device.route, "line", 1.6, (2, 4))
-    return Line(device.route, role, 1.6, tuple(1.5 * length for length in dash))
-
-
-def _plugs(device: PlacedDevice, state: DeviceState, styles: Mapping[str, LineStyle]) -> Iterator[Shape]:
-    """Yield a dot at each end of a cable, and a cross on one that has failed."""
-    role: ColourRole = "line" if state.is_off else styles[device.network][0]
-    for x, y in (device.route[0], device.route[-1]):
-        yield Rect(x - 2.5, y - 2.5, 5, 5, role, radius=2.5)
-    if state.is_failed:
-        (x, y), (_, next_y) = device.route[:2]
-        y += INSET if next_y > y else -INSET
-        yield from (Line(((x - 4, y - arm), (x + 4, y + arm)), "red", 2.5) for arm in (4, -4))
-
-
-def _link_label(device: PlacedDevice, measure: TextMeasurer) -> Iterator[Shape]:
-    if device.title:
-        box = device.box
-        width = measure(device.title, FONT_SIZE, "regular") + INSET
-        yield Rect(box.centre_x - width / 2, box.y + 2, width, box.height - 2, "paper")
-        yield Label(box.centre_x, box.y + _BASELINE, device.title, FONT_SIZE, "quiet", anchor="middle")
-
-
-def _colours(device: PlacedDevice, state: DeviceState) -> tuple[ColourRole | None, ColourRole | None]:
-    """Return the fill and the outline of an element."""
-    if device.kind == "frame":
-        return "surface", None
-    if device.kind == "drive" and state.is_off:
-        return "copies", "red" if state.is_failed else None
-    if state.is_off:
-        return "slate", "red" if state.is_failed else "slate"
-    if state.has_stopped_vms or state.is_failed:
-        return "amber-soft", "red"
-    if device.kind == "site":
-        return None, None
-    if device.kind == "drive":
-        return "accent" if device.is_node else "slate", None
-    if device.kind == "store":
-        return "accent-mid", None
-    if device.kind == "machine" and device.is_node:
-        return "paper" if device.is_owned else "accent-soft", "accent"
-    if device.kind == "machine":
-        return "paper", "slate"
-    return "paper" if device.is_owned or device.kind == "chip" else "copies", "line"
-
-
-def _box(device: PlacedDevice, state: DeviceState) -> Iterator[Shape]:
-    fill, stroke = _colours(device, state)
-    x, y, width, height = device.box
-    if device.kind == "drive":
-        yield Rect(x + 1.5, y + 1.5, width - 3, height - 3, fill, stroke, 1.5, 1.5)
+def draw_tiles(canvas: Canvas, roles: Sequence[ColourRole], slots: int, area: Box) -> None:
+    """Draw tiles in a grid for ``slots`` of them, so that those of all nodes have one size."""
+    if not roles:
         return
-    radius = height / 2 if device.kind == "chip" else 5
-    if device.count > 1:  # A second outline behind the first marks a group.
-        width -= 3
-        yield Rect(x + 3, y + 3, width, height, "paper", stroke, radius, 1)
-    yield Rect(x, y, width, height, fill, stroke, radius, 2 if state.is_failed else 1)
+    columns, step = _tile_grid(slots, area)
+    gap = max(1.5, step / 6)
+    left = area.centre - (columns * step - gap) / 2
+    top = area.middle - (ceil(slots / columns) * step - gap) / 2
+    for index, role in enumerate(roles):
+        row, column = divmod(index, columns)
+        canvas.box(Box(left + column * step, top + row * step, step - gap, step - gap), role, radius=gap)
 
 
-def _labels(device: PlacedDevice, state: DeviceState, formatter: Formatter, measure: TextMeasurer) -> Iterator[Label]:
-    box = device.box
-    ink: ColourRole = "paper" if state.is_off else "ink"
-    middle = box.y + (box.height - LINE_HEIGHT) / 2 + _BASELINE
-    if device.kind == "site":
-        yield Label(box.x + 2, middle, device.title, FONT_SIZE, ink, "semibold")
-    elif device.kind == "chip":
-        yield Label(box.centre_x, middle, device.title, FONT_SIZE, ink, anchor="middle")
-    elif device.kind == "bar":
-        yield Label(box.right - INSET, middle - 0.5, device.title, FONT_SIZE, ink, anchor="end")
-    elif device.kind == "store":
-        for number, line in enumerate(device.lines):
-            yield Label(box.centre_x, _baseline(box, number) - 1, line, FONT_SIZE, ink, anchor="middle")
-    elif device.kind == "machine":
-        room = box.width - 2 * INSET
-        title = device.title
-        off_title = f"{title} {formatter.render(Text('is down'))}"
-        if state.is_off and measure(off_title, FONT_SIZE, "semibold") <= room:
-            title = off_title
-        elif state.is_off:
-            state = state._replace(lines=(formatter.render(Text("is down")), *state.lines))
-        yield Label(box.x + INSET, _baseline(box, 0), title, FONT_SIZE, ink, "semibold")
-        for number, line in enumerate(_machine_lines(device, state, measure), start=1):
-            text = elide_text(line, room + 4, FONT_SIZE, "regular", measure)
-            yield Label(box.x + INSET, _baseline(box, number), text, FONT_SIZE, ink)
+def draw_nodes(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, storage_height: float) -> int:
+    """Draw the nodes, of which the storage will cover the lower part; return the VMs that one tile stands for."""
+    first = placed[0][1]
+    tile_area = Box(0, 0, first.width - min(24, first.width / 5), first.height - storage_height - 52)
+    most = max(1, *(sum(_vm_counts(canvas, node, cluster).values()) for node, _ in placed))
+    legible = (unit for unit in _TILE_UNITS if _fits(ceil(most / unit), tile_area))
+    unit = next(legible, _TILE_UNITS[-1])
+    tiles = [_tiles(_vm_counts(canvas, node, cluster), unit) for node, _ in placed]
+    for (node, box), roles in zip(placed, tiles, strict=True):
+        area = tile_area._replace(x=box.centre - tile_area.width / 2, y=box.y + 45)
+        _draw_node(canvas, node, box, cluster)
+        if canvas.is_down(node.key):
+            draw_cross(canvas, area, "red" if canvas.has_failed(node.key) else "quiet")
+        else:
+            draw_tiles(canvas, roles, max(map(len, tiles)), area)
+    return unit
 
 
-def _machine_lines(device: PlacedDevice, state: DeviceState, measure: TextMeasurer) -> tuple[str, ...]:
-    """Return a machine's contents and its VMs. If the box has no room for both, the VMs come first."""
-    if not state.lines or not device.text_lines:
-        return device.lines
-    free = device.text_lines
-    status = tuple(_wrap_words(state.lines, device.box.width - 2 * INSET + 4, measure))[:free]
-    return (*device.lines, *status) if len(device.lines) + len(status) <= free else status
+def _fits(tiles: int, area: Box) -> bool:
+    return (area.width // _MIN_TILE_STEP) * (area.height // _MIN_TILE_STEP) >= tiles
 
 
-def _wrap_words(texts: Sequence[str], width: float, measure: TextMeasurer) -> Iterator[str]:
-    for text in texts:
-        yield from wrap_parts(text.split(), width, FONT_SIZE, measure, " ")
+def _vm_counts(canvas: Canvas, node: Node, cluster: Cluster) -> dict[ColourRole, int]:
+    """Return a node's VMs by their colour: running, taken over, stopped, and the room that is left."""
+    guests = canvas.guests_of(node.key)
+    if guests is None or canvas.is_down(node.key):
+        return {"vm": node.vms or 0, "vm-room": cluster.spare_vms}
+    room = max(0, cluster.spare_vms - guests.taken)
+    return {"vm": guests.own.run, "blue": guests.taken, "red": guests.own.down, "vm-room": room}
 
 
-def _baseline(box: Box, line: int) -> int:
-    return box.y + 5 + line * LINE_HEIGHT + _BASELINE
+def _tiles(counts: dict[ColourRole, int], unit: int) -> list[ColourRole]:
+    tiles: list[ColourRole] = []
+    for role, count in counts.items():
+        tiles += [role] * ceil(count / unit)
+    return tiles
+
+
+def _draw_node(canvas: Canvas, node: Node, box: Box, cluster: Cluster) -> None:
+    draw_frame(canvas, box, (node.key,), "slate")
+    name = Text("Node {n}", n=node.number) if len(cluster.nodes) > 1 else Text("Node")
+    is_failed = canvas.has_failed(node.key)
+    title = TITLE._replace(role="red") if is_failed else TITLE
+    canvas.text((box.centre, box.y + 21), [name, Text("{n}", n=node.number)], title, box.width - 4)
+    texts, role = _describe_node(canvas, node, cluster)
+    if texts:
+        canvas.text((box.centre, box.y + 37), texts, Style(role), box.width - 4)
+    canvas.add_device(node.key, box, name, texts[:1])
+    draw_cable_ends(canvas, cluster, f"node-{node.number}", node.key, box)
+
+
+def _describe_node(canvas: Canvas, node: Node, cluster: Cluster) -> tuple[list[Text], ColourRole]:
+    """Return what a node runs, from the longest wording."""
+    guests = canvas.guests_of(node.key)
+    if canvas.is_down(node.key):
+        return ([_FAILED, Text("off")], "red") if canvas.has_failed(node.key) else ([_DOWN, Text("off")], "quiet")
+    if guests is not None and guests.own.down:
+        stopped = guests.own.down
+        return [Text("{n:VM|VMs} stopped", n=stopped), Text("{n} off", n=stopped)], "red"
+    if guests is not None and guests.taken:
+        counts = {"own": guests.own.run, "taken": guests.taken}
+        return [Text("{own} + {taken:VM|VMs}", **counts), Text("{own}+{taken}", **counts)], "blue"
+    if cluster.source.role == "standby":
+        return [Text("on standby")], "quiet"
+    if node.vms is None:
+        return [], "blue"
+    return [Text("{n:VM|VMs}", n=node.vms), Text("{n}", n=node.vms)], "blue"
+
+
+def draw_frame(canvas: Canvas, box: Box, keys: Sequence[str], stroke: ColourRole = "line", radius: float = 9) -> None:
+    """Draw the outline of a machine in the colours of its state."""
+    if canvas.has_failed(*keys):
+        canvas.box(box, "red-soft", "red", radius)
+    elif keys and canvas.is_down(*keys):
+        canvas.box(box, "copies", "line", radius)
+    else:
+        canvas.box(box, "paper", stroke, radius)
+
+
+def draw_cross(canvas: Canvas, area: Box, role: ColourRole) -> None:
+    reach = min(12, area.width / 2.5, area.height / 2.5)
+    for direction in (-1, 1):
+        start = (area.centre - reach, area.middle - direction * reach)
+        canvas.line(start, (area.centre + reach, area.middle + direction * reach), role=role, width=max(1.4, reach / 5))
+
+
+def draw_cable_ends(canvas: Canvas, cluster: Cluster, device: str, owner: str, box: Box) -> None:
+    """In the drill, put a plug on a machine's upper edge for each cable that starts there."""
+    runs = [run for run in cluster.design.cabling if run.start.device == device]
+    if canvas.detail != "drill" or not runs:
+        return
+    step = min(_CABLE_STEP, (box.width - 8) / len(runs))
+    for index, run in enumerate(runs):
+        key = f"{cluster.prefix}cable-{run.number}"
+        plug = Box(box.centre + (index - len(runs) / 2) * step + 1, box.y - 6, step - 2, 11)
+        canvas.box(plug, "red-soft" if canvas.has_failed(key) else "paper", "slate", 2)
+        if canvas.has_failed(key):
+            draw_cross(canvas, plug, "red")
+        canvas.add_device(key, plug, Text("Cable {n}", n=run.number), owner=owner)
+
+
+def draw_drives(canvas: Canvas, drives: Drives, area: Box, owner: str = "", *, on_accent: bool = True) -> None:
+    """Draw a machine's bays with its drives. Hard disks are paler than flash."""
+    if not drives.bays:
+        return
+    rows = 1 if drives.bays <= max(_SLOTS_PER_ROW, area.width // _MIN_SLOT_STEP) else 2
+    columns = ceil(drives.bays / rows)
+    step = min(_MAX_SLOT_STEP, area.width / columns)
+    gap = min(3, step / 4)
+    left = area.centre - (columns * step - gap) / 2
+    height = (area.height - 2 * (rows - 1)) / rows
+    for index in range(drives.bays):
+        row, column = divmod(index, columns)
+        slot = Box(left + column * step, area.y + row * (height + 2), step - gap, height)
+        key = f"{owner}/drive-{index + 1}"
+        is_fitted = index < len(drives.is_flash)
+        role: ColourRole = "bay" if on_accent else "copies"
+        if is_fitted and not on_accent:
+            role = "slate"
+        elif is_fitted and not canvas.is_down(owner):
+            role = "on-accent" if drives.is_flash[index] else "accent-mid"
+        canvas.box(slot, "red-soft" if canvas.has_failed(key) else role, radius=gap * 0.7)
+        if canvas.has_failed(key):
+            draw_cross(canvas, slot, "red")
+        if is_fitted and owner and canvas.detail == "drill":
+            canvas.add_device(key, slot, Text("Drive {n}", n=index + 1), owner=owner)
+
+
+def draw_switches(canvas: Canvas, sides: Sequence[SwitchSide], area: Box, gap: float) -> list[Box]:
+    """Draw a pair of switches side by side, with the cables between them."""
+    width = (area.width - gap) / 2
+    boxes = [Box(area.x + index * (width + gap), area.y, width, PILL_HEIGHT) for index in range(len(sides))]
+    if len(sides) == 1:
+        boxes = [boxes[0]._replace(x=area.centre - width / 2)]
+    else:
+        for offset in (-3, 3):
+            canvas.line((boxes[0].right, boxes[0].middle + offset), (boxes[1].x, boxes[1].middle + offset))
+    for side, box in zip(sides, boxes, strict=True):
+        _draw_switch(canvas, side, box)
+    return boxes
+
+
+def _draw_switch(canvas: Canvas, side: SwitchSide, box: Box) -> None:
+    name = Text("Switch {n}", n=side.keys[0].rpartition("-")[2])
+    title = name if len(side.keys) == 1 else Text("{n:switch|switches}", n=len(side.keys))
+    is_off = canvas.is_down(*side.keys) or canvas.has_failed(*side.keys)
+    style = Style("on-switch")
+    if is_off:
+        draw_frame(canvas, box, side.keys, radius=5)
+        style = Style("red" if canvas.has_failed(*side.keys) else "quiet")
+    else:
+        canvas.box(box, "switch", radius=5)
+    canvas.text((box.x + 9, box.middle + 4), [title], style, box.width - 12, "start")
+    free = box.width - canvas.width_of(title) - 24
+    columns = min(ceil(side.ports / 2), int(free // _PORT_STEP), _SLOTS_PER_ROW)
+    if is_off:
+        draw_cross(canvas, Box(box.right - 20, box.y + 6, 16, 16), style.role)
+    elif columns > 1:
+        used = ceil(2 * columns * side.used_ports / side.ports)
+        for index in range(2 * columns):
+            x = box.right - 6 - (columns - index // 2) * _PORT_STEP
+            port = Box(x, box.y + 7.5 + index % 2 * 7.5, 6.5, 5.5)
+            canvas.box(port, "port" if index < used else "free-port", radius=1)
+    canvas.add_device(side.keys[0], box, name, [_DOWN] if is_off else [])
+
+
+def connect(canvas: Canvas, ends: Sequence[tuple[Sequence[str], Box]], machines: Sequence[tuple[str, Box]]) -> None:
+    """Join each machine to each of two switches or controllers above or below it; each of these has its shade."""
+    for side in reversed(range(len(ends))):
+        keys, end = ends[side]
+        step = min(12, end.width * 0.6 / len(machines))
+        for index, (key, box) in enumerate(machines):
+            role: ColourRole = "accent-mid" if side else "accent"
+            if canvas.is_down(key) or canvas.is_down(*keys):
+                role = "copies"
+            x = box.centre + (side - (len(ends) - 1) / 2) * min(14, box.width / 4)
+            end_x = end.centre + (index - (len(machines) - 1) / 2) * step
+            if end.y < box.y:
+                canvas.line((x, box.y), (end_x, end.bottom), role=role, width=1.7)
+            else:
+                canvas.line((x, box.bottom), (end_x, end.y), role=role, width=1.7)
+
+
+def draw_network(canvas: Canvas, box: Box, key: str, name: Text) -> None:
+    """Draw equipment that is the customer's."""
+    is_failed = canvas.has_failed(key)
+    canvas.box(box, "red-soft" if is_failed else "surface", "red" if is_failed else "line", box.height / 2)
+    text = Text("{name} {detail}", name=name, detail=_FAILED) if is_failed else name
+    canvas.text((box.centre, box.middle + 4), [text, name], Style("red") if is_failed else QUIET, box.width - 12)
+    if key:
+        canvas.add_device(key, box, name)
+
+
+def draw_witness(canvas: Canvas, centre: float, y: float, key: str, names: Sequence[Text], most: float) -> Box:
+    """Draw the machine that holds a further vote."""
+    style = Style("red" if canvas.has_failed(key) else "ink")
+    name = next((name for name in names if canvas.width_of(name) + 38 <= most), names[-1])
+    width = canvas.width_of(name) + 38
+    box = Box(centre - width / 2, y, width, PILL_HEIGHT)
+    draw_frame(canvas, box, (key,), radius=PILL_HEIGHT / 2)
+    if canvas.is_down(key):
+        draw_cross(canvas, Box(box.x + 9, box.y + 8, 12, 12), style.role)
+    else:
+        canvas.dot((box.x + 15, box.middle), "amber", 5)
+    canvas.text((box.x + 27, box.middle + 4), [name], style, width, "start")
+    canvas.add_device(key, box, names[0], [_DOWN] if canvas.is_down(key) else [])
+    return box

@@ -1,176 +1,197 @@
-"""The texts in the picture of a design: technical ones, and plain ones for page 1 of an offer."""
+"""The texts in the picture of a design."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
-from fractions import Fraction
+from collections.abc import Iterator
+from typing import NamedTuple
 
-from wizard.documents.drawings.system.parts import Detail, Machine, Place
-from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
-from wizard.documents.locations import location_name
-from wizard.model.labels.names import ROLE_LABELS, STORAGE_LABELS
-from wizard.model.parts.standby import describe_interval, standby_site_label
-from wizard.model.results.bill import DriveSet, NodeSet
-from wizard.model.results.design import ClusterDesign, Design
-from wizard.model.results.pools import Storage, describe_ceph_protection, stated_pools, with_pool_name
+from wizard.documents.drawings.system.contents import Cluster
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
+from wizard.model.labels.names import BRIEF_DRIVE_KINDS, NETWORK_LABELS, POOL_LABELS, join_texts, join_with_and
+from wizard.model.parts.catalogue import Drive
+from wizard.model.parts.standby import standby_site_label
+from wizard.model.results.bill import NodeSet
+from wizard.model.results.design import Design
+from wizard.model.results.location import MAIN_SITE, location_label
+from wizard.model.results.pools import Storage, describe_ceph_protection, stated_pools
+from wizard.model.results.ports import node_ports
 from wizard.model.values.text import Text
-from wizard.model.values.units import TB
 
-_PLAIN_ROLES = {"compute": Text("Server"), "qdevice": Text("Witness"), "tie-breaker": Text("Witness")}
-_FOREIGN_ROLES = {"existing": Text("Your servers"), "copy": Text("Backup copy")}
-LINK_LABELS = {
-    "cluster": Text("Cluster link"),
-    "witness": Text("Vote"),
-    "replication": Text("Replication"),
-    "backup": Text("Backup"),
-}
+_PORT_NAMES = {"production": Text("VMs"), "storage": Text("Storage")}
+_PORT_ORDER = ("production", "ceph", "storage", "replication")
 
 
-def place_title(design: Design, cluster: ClusterDesign, location: str, formatter: Formatter) -> str:
-    """Return the name of a cluster's room."""
-    if cluster.cluster is not None and not cluster.rooms:
-        return truncate_line(cluster.name, MAX_NAME_LENGTH // 2)
-    title = location_name(location, formatter, cluster.count)
-    return formatter.render(standby_site_label(title)) if design.is_standby_site(location) else title
+def site_title(name: str | None, cluster: Cluster) -> Text:
+    """Return the name of a cluster's site, with the number of equal branches."""
+    source = cluster.source
+    if source.cluster is not None and not source.rooms:
+        name = source.name
+    if name is None and source.role == "branch":
+        return Text("{n} × {site}", n=source.count, site=Text("Branch"))
+    title = location_label(truncate_line(name or MAIN_SITE, MAX_NAME_LENGTH), source.count)
+    return standby_site_label(title) if source.role == "standby" else title
 
 
-def machine_titles(machine: Machine, detail: Detail) -> list[Text]:
-    """Return the names of a machine, from the longest."""
-    role = _FOREIGN_ROLES.get(machine.role) or ROLE_LABELS[machine.role]
-    names = [_PLAIN_ROLES.get(machine.role, role) if detail == "plain" else role]
-    if machine.role == "backup":
-        names.append(Text("{name}", name="Backup"))
-    if machine.count > 1 and machine.role == "compute":
-        text = Text("{n:server|servers}") if detail == "plain" else Text("{n:node|nodes}")
-        return [text.filled(n=machine.count)]
-    if machine.count > 1:
-        return [Text("{n} × {role}", n=machine.count, role=name) for name in names]
-    if machine.number is None:
-        return names
-    return [Text("{name} {detail}", name=name, detail=machine.number) for name in names]
+class Capacity(NamedTuple):
+    """The usable capacity of a pool, and what is said beside it, from the longest wording."""
+
+    usable: Text
+    details: tuple[Text, ...]
 
 
-def machine_contents(nodes: NodeSet, design: Design, detail: Detail) -> list[Text]:
-    """Return what a node has, or what a witness is for."""
-    if nodes.role != "compute":
-        return [describe_witness(design)] if detail == "plain" else [Text("extra vote")]
-    texts = [Text("existing")] if nodes.owned else []
-    if nodes.cores and nodes.memory_bytes:
-        texts += (Text("{n:core|cores}", n=nodes.cores), Text("{size:size}", size=nodes.memory_bytes))
-    if detail == "overview":
-        texts += _data_drives(nodes.drives)
-    return texts
+def capacities(cluster: Cluster) -> list[Capacity]:
+    """Return the capacity of each pool."""
+    storage = cluster.design.storage
+    if not storage.specified:
+        return [Capacity(Text("Storage not specified"), ())]
+    pools = stated_pools(storage)
+    found = []
+    for pool in pools:
+        kind = POOL_LABELS[pool.medium] if len(pools) > 1 else storage_name(pool)
+        if len(pools) > 1 and pool.kind == "external":
+            kind = join_texts((kind, storage_name(pool)), " · ")
+        protection = _describe_protection(pool, cluster)
+        details = [kind] if protection is None else [protection, kind]
+        if len(pools) > 1 and protection is not None:
+            details[0] = join_texts((kind, protection), " · ")
+        if pool.raw_bytes and not pool.existing:
+            raw = Text("of {size:rough} raw", size=pool.raw_bytes)
+            details = [*(join_texts((raw, detail), " · ") for detail in details), *details[-1:]]
+        found.append(Capacity(Text("{size:rough} usable", size=pool.usable_bytes), tuple(details)))
+    return found
 
 
-def _data_drives(drive_sets: Iterable[DriveSet]) -> list[Text]:
-    counts = Counter[int]()
-    for drives in drive_sets:
+def storage_name(storage: Storage) -> Text:
+    """Return the kind of storage in a word or two."""
+    if storage.is_ceph:
+        return Text("Ceph")
+    if storage.kind == "external":
+        return Text("your storage system") if storage.existing else Text("new storage system")
+    return Text("{name}", name="ZFS" if storage.kind in ("zfs", "single-disk") else "LVM")
+
+
+def _describe_protection(pool: Storage, cluster: Cluster) -> Text | None:
+    if not pool.is_ceph:
+        return None
+    if pool.erasure_profile:
+        return Text("Ceph, {protection}", protection=describe_ceph_protection(pool))
+    if len(cluster.rooms) > 1:
+        return Text("Ceph keeps {n:copy|copies} at each site", n=pool.copies // len(cluster.rooms))
+    return Text("Ceph keeps {n:copy|copies}", n=pool.copies)
+
+
+def describe_hardware(nodes: NodeSet, design: Design) -> Text:
+    """Return the cores, the memory and the drives of one machine."""
+    parts = design.configuration.parts()
+    texts = [Text("{n:core|cores}", n=nodes.cores), Text("{size:size}", size=nodes.memory_bytes)]
+    counts = Counter[tuple[int, str]]()
+    for drives in nodes.drives:
         if drives.use != "boot":
-            counts[drives.bytes] += drives.count
-    return [Text("{n} × {size:number} TB", n=count, size=Fraction(size, TB)) for size, count in counts.items()]
+            part = parts.get(drives.part)
+            kind = BRIEF_DRIVE_KINDS[part.kind] if isinstance(part, Drive) else ""
+            counts[drives.bytes, kind] += drives.count
+    for (size, kind), count in counts.items():
+        drive = Text("{n} × {size:label}", n=count, size=size)
+        texts.append(Text("{name} {detail}", name=drive, detail=kind) if kind else drive)
+    return join_texts(texts, " · ")
 
 
-def backup_contents(design: Design, server: NodeSet, detail: Detail) -> list[Text]:
-    """Return when a backup server gets its data; in the overview, also its drives."""
-    primary = next(nodes for nodes in design.nodes if nodes.role == "backup")
-    when = _backup_interval(design)
-    if server.site != primary.site:
-        when = copy_interval(design)
-    elif design.backup is not None and design.backup.tape and detail == "plain":
-        when = Text("{when}, also to tape", when=when)
-    if detail != "overview" or not server.drives:
-        return [when]
-    datastore = max(server.drives, key=lambda drives: drives.count * drives.bytes)
-    return [*_data_drives([datastore]), when]
+def node_kinds(cluster: Cluster) -> Iterator[tuple[Text, Text]]:
+    """Yield each kind of node: which nodes they are, and what each has."""
+    numbers: dict[tuple[Text, bool], list[int]] = {}
+    described = {nodes: describe_hardware(nodes, cluster.design) for nodes in {node.hardware for node in cluster.nodes}}
+    for node in cluster.nodes:
+        numbers.setdefault((described[node.hardware], node.hardware.owned), []).append(node.number)
+    for (hardware, is_owned), of_kind in numbers.items():
+        if len(numbers) == 1 and is_owned:
+            which = Text("Each of your nodes") if len(of_kind) > 1 else Text("Your server")
+        elif len(numbers) == 1:
+            which = Text("Each node") if len(of_kind) > 1 else Text("The node")
+        else:
+            which = _name_nodes(of_kind)
+            if any(owned for _, owned in numbers):
+                which = Text("{nodes}, yours", nodes=which) if is_owned else Text("{nodes}, new", nodes=which)
+        yield which, hardware
 
 
-def _backup_interval(design: Design) -> Text:
+def _name_nodes(numbers: list[int]) -> Text:
+    if len(numbers) == 1:
+        return Text("Node {n}", n=numbers[0])
+    if numbers[-1] - numbers[0] == len(numbers) - 1:
+        return Text("Nodes {first}–{last}", first=numbers[0], last=numbers[-1])
+    return Text("{n:node|nodes}", n=len(numbers))
+
+
+def summarise_nodes(cluster: Cluster) -> Text:
+    """Return the number and the size of a cluster's nodes."""
+    sizes = {(node.hardware.cores, node.hardware.memory_bytes) for node in cluster.nodes}
+    count = Text("{n:node|nodes}", n=len(cluster.nodes))
+    if len(cluster.rooms) > 1:
+        counts = [len(room.nodes) for room in cluster.rooms]
+        count = Text("{others} + {n:node|nodes}", others=" + ".join(map(str, counts[:-1])), n=counts[-1])
+    if len(sizes) > 1:
+        return Text("{nodes} of different sizes", nodes=count)
+    cores, memory = sizes.pop()
+    text = Text("{nodes}, each {cores:core|cores} and {memory:size}")
+    if len(cluster.nodes) == 1:
+        text = Text("{nodes} with {cores:core|cores} and {memory:size}")
+    return text.filled(nodes=count, cores=cores, memory=memory)
+
+
+def describe_ports(cluster: Cluster) -> Text | None:
+    """Return the ports of a new node, or else those of an existing one as far as they are known."""
+    kinds = node_ports(cluster.design)
+    if not kinds:
+        return None
+    networks = [ports for ports in min(kinds, key=lambda kind: kind.owned).networks if ports.network != "bmc"]
+    networks.sort(key=lambda ports: (*_PORT_ORDER, ports.network).index(ports.network))
+    texts = []
+    for ports in networks:
+        if ports.count and ports.gbps:
+            name = _PORT_NAMES.get(ports.network) or NETWORK_LABELS[ports.network]
+            texts.append(Text("{network} {n} × {gbps}", network=name, n=ports.count, gbps=ports.gbps))
+    return Text("Ports in Gbit/s: {ports}", ports=join_texts(texts, " · ")) if texts else None
+
+
+def backup_interval(design: Design) -> Text:
     if design.backup is None or design.backup.interval_minutes is None:
-        return Text("every day")
+        return Text("daily")
     return Text("every {interval:minutes}", interval=design.backup.interval_minutes)
 
 
-def copy_interval(design: Design) -> Text:
-    """Return when the backups are copied to another location."""
-    return Text("copied {when}", when=_backup_interval(design))
+def offsite_place(design: Design) -> Text | None:
+    """Return where an off-site copy is that has no server in the design."""
+    backup = design.backup
+    if backup is not None and backup.object_store is not None:
+        return Text("in an object store")
+    is_hosted = backup is not None and backup.offsite_copy is not None and backup.offsite_copy.mode == "hosted"
+    outside = design.outside_backup
+    is_copied = outside is not None and outside.target == "existing" and outside.copy_rule.offsite > 0
+    return Text("at a provider") if is_hosted or is_copied else None
 
 
-def storage_texts(design: Design, cluster: ClusterDesign, detail: Detail) -> list[Text]:
-    """Return the phrases below a cluster's nodes."""
-    storage = cluster.design.storage
-    if detail == "plain":
-        return [_plain_cluster_name(cluster), _plain_purpose(design, cluster)]
-    if not storage.specified:
-        return [Text("Storage not specified")]
-    texts = []
-    for pool in stated_pools(storage):
-        texts.append(with_pool_name(pool.medium, _storage_name(pool)))
-        if pool.raw_bytes and not pool.existing and detail != "brief":
-            texts.append(Text("{size:size} raw", size=pool.raw_bytes))
-        texts.append(Text("{size:size} usable", size=pool.usable_bytes))
-    # The overview draws no cables from a storage system to the switches.
-    runs = (run for run in cluster.design.cabling if run.end.device == "array")
-    speeds = Counter(run.gbps for run in runs if not run.start.device.startswith("node-"))
-    if detail == "overview":
-        texts += (Text("{n} × {gbps} Gbit/s to the switches", n=count, gbps=gbps) for gbps, count in speeds.items())
-    return texts
+def offline_media(design: Design) -> Text | None:
+    backup = design.backup
+    if backup is None or (backup.tape is None and backup.removable is None):
+        return None
+    if backup.tape is not None and backup.removable is not None:
+        return Text("on tape and disks")
+    return Text("on tape") if backup.tape is not None else Text("on disks")
 
 
-def _storage_name(pool: Storage) -> Text:
-    if pool.is_ceph:
-        return Text("Ceph, {protection}", protection=describe_ceph_protection(pool))
-    if pool.kind == "external":
-        return Text("Your storage system") if pool.existing else Text("Storage system")
-    if pool.kind == "zfs" and pool.copies > 1:
-        return Text("ZFS, replicated")
-    return STORAGE_LABELS.get(pool.kind, Text("Storage"))
+def describe_copies(design: Design, remote_server: bool) -> Text | None:
+    """Return the copies of the backups, for a layout that has no box for them."""
+    places = [Text("on an off-site server") if remote_server else None, offsite_place(design), offline_media(design)]
+    copies = [place for place in places if place is not None]
+    return Text("Backups are also kept {places}.", places=join_with_and(copies)) if copies else None
 
 
-def _plain_cluster_name(cluster: ClusterDesign) -> Text:
-    node_sets = [nodes for nodes in cluster.design.nodes if nodes.role == "compute"]
-    count = sum(nodes.count for nodes in node_sets)
-    owned = sum(nodes.count for nodes in node_sets if nodes.owned)
-    if 0 < owned < count:
-        return Text("Proxmox VE on {owned} existing and {n:new server|new servers}", owned=owned, n=count - owned)
-    if owned:
-        return Text("Proxmox VE on {n:existing server|existing servers}", n=count)
-    if count == 1:
-        return Text("{n:Proxmox VE server|Proxmox VE servers}", n=count)
-    return Text("Proxmox VE cluster of {n:server|servers}", n=count)
-
-
-def _plain_purpose(design: Design, cluster: ClusterDesign) -> Text:
-    storage = cluster.design.storage
-    if cluster.role == "standby" and design.standby is not None:
-        return Text("manual failover; data copied {when}", when=describe_interval(design.standby))
-    if cluster.rooms:
-        return Text("one cluster across {n:location|locations}", n=len(cluster.rooms))
-    if storage.erasure_profile:
-        return Text("Ceph spreads the data over the servers")
-    if storage.is_ceph:
-        return Text("Ceph keeps {n:copy|copies} of the data", n=storage.copies)
-    if storage.kind == "external":
-        return Text("data on your storage system") if storage.existing else Text("data on a new storage system")
-    if storage.kind == "zfs" and storage.copies > 1:
-        return Text("ZFS copies the data between the servers")
-    return Text("runs your VMs")
-
-
-def network_titles(place: Place) -> list[Text]:
-    """Return the names of a place's whole network, from the longest."""
-    if not place.switches:
-        return [Text("Your network"), Text("Network")]
-    new = Text("{n:new switch|new switches}", n=len(place.switches))
-    return [
-        Text("{switches}, connected to your network", switches=new),
-        new,
-        Text("{n:switch|switches}", n=len(place.switches)),
-    ]
-
-
-def describe_witness(design: Design) -> Text:
-    """Return the purpose of a witness. It decides nothing between sites that are separate clusters."""
-    if not design.per_site or design.failover_rooms:
-        return Text("decides on failover")
-    return Text("extra cluster vote")
+def backup_without_server(design: Design) -> tuple[Text, Text] | None:
+    """Return the name and the place of a backup for which the design has no server."""
+    if design.backup_product:
+        return Text("Your backup"), Text("{text}", text=truncate_line(design.backup_product, MAX_NAME_LENGTH))
+    if design.outside_backup is not None:
+        is_hosted = design.outside_backup.target == "hosted"
+        return Text("Backup"), Text("at a provider") if is_hosted else Text("on your machine")
+    return (Text("Your backup"), Text("not checked")) if design.relies_on_existing_backup else None

@@ -1,0 +1,129 @@
+"""A cluster without cables and names: for the live panel, and for branches and further clusters beside a large one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from math import ceil
+from typing import Final
+
+from wizard.documents.drawings.scene import ColourRole
+from wizard.documents.drawings.system import shapes, words
+from wizard.documents.drawings.system.canvas import QUIET, TITLE, WIDTH, Box, Canvas, Style
+from wizard.documents.drawings.system.contents import Cluster, Drives
+from wizard.model.results.pools import stated_pools
+from wizard.model.values.text import Text
+
+_HEIGHT: Final = 74
+_MAX_NODE_WIDTH: Final = 96
+_MIN_BAND_WIDTH: Final = 144
+_TILES: Final = 6
+_COLUMNS: Final = 2
+_MOST_CLUSTERS: Final = 4
+_SMALL_WIDTH: Final = 176
+_GAP: Final = 12
+
+
+def draw_small_cluster(canvas: Canvas, cluster: Cluster, area: Box, *, has_backup: bool = False) -> float:
+    """Draw the nodes on their storage; return the lower edge."""
+    rooms = cluster.rooms
+    most = 8 // len(rooms) if len(rooms) < 3 else 3
+    columns = min(len(rooms[0].nodes), most)
+    room_gap = 14
+    beside = 40 if has_backup else 0
+    room_width = min(
+        (area.width - 6 - beside - room_gap * (len(rooms) - 1)) / len(rooms),
+        max(columns * _MAX_NODE_WIDTH, _MIN_BAND_WIDTH),
+    )
+    width = room_width * len(rooms) + room_gap * (len(rooms) - 1)
+    left = area.centre - (width + beside) / 2
+    for index, room in enumerate(rooms):
+        row = Box(left + index * (room_width + room_gap), area.y, room_width, _HEIGHT)
+        for node, box in shapes.place_nodes(canvas, room.nodes, row, most, 4):
+            shapes.draw_frame(canvas, box, (node.key,), "slate", 5)
+            tiles = Box(box.x + 4, box.y + 5, box.width - 8, 32)
+            name = Text(
+                "{site}: {reason}", site=words.site_title(room.name, cluster), reason=Text("Node {n}", n=node.number)
+            )
+            canvas.add_device(node.key, box, name, [Text("is down")] if canvas.is_down(node.key) else [])
+            if canvas.is_down(node.key):
+                shapes.draw_cross(canvas, tiles, "red")
+            else:
+                roles = _tiles(cluster, node.vms)
+                shapes.draw_tiles(canvas, roles, max(len(roles), 4), tiles)
+    band = Box(left - 3, area.y + 42, width + 6, 25)
+    canvas.box(band, "accent", radius=6)
+    canvas.text(
+        (band.centre, band.middle + 4), _describe_storage(cluster), Style("on-accent", "semibold"), band.width - 4
+    )
+    if has_backup:
+        box = Box(left + width + 12, area.y, 28, 34)
+        canvas.box(box, "paper", "line", 5)
+        shapes.draw_drives(canvas, Drives((True,) * 3, 3), Box(box.x + 5, box.y + 9, 20, 16), on_accent=False)
+    return area.y + _HEIGHT
+
+
+def _tiles(cluster: Cluster, vms: int | None) -> list[ColourRole]:
+    """Return a few tiles in the proportion of a node's own VMs to those that it has room for."""
+    own = 0 if cluster.source.role == "standby" else vms
+    if own is None:
+        nodes = len(cluster.nodes)
+        spare = cluster.design.compute.failures_tolerated if cluster.design.compute.plans_failure else 0
+        filled = round(_TILES * (nodes - spare) / nodes)
+        spare = _TILES - filled
+    else:
+        scale = max(1, (own + cluster.spare_vms) / _TILES)
+        filled = ceil(own / scale)
+        spare = min(_TILES - filled, ceil(cluster.spare_vms / scale))
+    return ["vm" if number < filled else "vm-room" for number in range(filled + spare)]
+
+
+def _describe_storage(cluster: Cluster) -> list[Text]:
+    storage = cluster.design.storage
+    if not storage.specified:
+        return [Text("Storage not specified"), Text("Storage")]
+    usable = Text("{size:rough} usable", size=sum(pool.usable_bytes for pool in stated_pools(storage)))
+    name = Text("Storage system") if storage.kind == "external" else words.storage_name(storage)
+    return [Text("{name}, {detail}", name=name, detail=usable), usable]
+
+
+def draw_further_clusters(canvas: Canvas, clusters: Sequence[Cluster], top: float) -> float:
+    """Draw the other clusters in a row, equal branches once; return the lower edge."""
+    groups = _with_equal_branches_merged(clusters)
+    shown = groups[:_MOST_CLUSTERS]
+    width = (WIDTH - 4 - _GAP) / _COLUMNS
+    height = _HEIGHT + 16
+    bottom = top
+    for index, cluster in enumerate(shown):
+        row, column = divmod(index, _COLUMNS)
+        left = (WIDTH - width) / 2 if len(shown) == 1 else 2 + column * (width + _GAP)
+        frame = Box(left, top + row * (height + _GAP), width, height)
+        canvas.box(frame, "surface", radius=12)
+        draw_small_cluster(canvas, cluster, Box(frame.x + 8, frame.y + 8, _SMALL_WIDTH, 0))
+        x = frame.x + _SMALL_WIDTH + 20
+        title = words.site_title(cluster.source.site, cluster)
+        y = frame.y + 22
+        for line in canvas.wrap(title, TITLE, frame.right - x - 6)[:2]:
+            canvas.text((x, y), [line], TITLE, frame.right - x - 6, "start")
+            y += 16
+        canvas.paragraph((x, y), words.summarise_nodes(cluster), QUIET, frame.right - x - 6, "start")
+        bottom = frame.bottom
+    hidden = sum(cluster.source.count for cluster in groups[_MOST_CLUSTERS:])
+    if not hidden:
+        return bottom
+    canvas.text((WIDTH / 2, bottom + 18), [Text("and {n:more cluster|more clusters}", n=hidden)], QUIET, WIDTH)
+    return bottom + 22
+
+
+def _with_equal_branches_merged(clusters: Sequence[Cluster]) -> list[Cluster]:
+    equal: dict[object, list[Cluster]] = {}
+    for cluster in clusters:
+        source = cluster.source
+        hardware = (*words.node_kinds(cluster), len(cluster.nodes), source.topology)
+        equal.setdefault(hardware if source.role == "branch" else cluster.prefix, []).append(cluster)
+    merged = []
+    for first, *others in equal.values():
+        count = first.source.count + sum(other.source.count for other in others)
+        source = replace(first.source, count=count, site=None) if others else first.source
+        merged.append(replace(first, source=source))
+    return merged
