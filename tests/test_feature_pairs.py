@@ -9,12 +9,13 @@ from itertools import combinations
 import pytest
 
 from tests.support.days import DAY
+from tests.support.documents.scenes import assert_valid_layout, picture_of
 from tests.support.engine.promises import check_promises
 from tests.support.features import MAIN, SIZER, combinations_of, pair_cover, project_with, seeded_triples
 from tests.support.handover.migration import plan_for, with_groups
 from tests.support.property_runs import example_count
-from wizard.documents.drawings.system.places import design_places
-from wizard.documents.formatting import Formatter
+from wizard.documents.drawings.system.contents import read_clusters
+from wizard.documents.drawings.system.picture import View
 from wizard.documents.offer.document import offer_document
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.keeping import keeping_design
@@ -262,9 +263,9 @@ def test_the_handover_of_a_sent_offer_follows_the_current_vms(names):
 def test_the_first_pages_show_every_server_and_a_schedule(names):
     project = with_answer(project_with(*names), "offer.positions", [{"id": "m", "text": "Migration", "unit_net": 900}])
     offer = make_offer(project, assessment_of(*names), on=DAY)
-    places = design_places(offer.design, Formatter(ENGLISH, "EUR"), "plain")
-    shown = sum(place.count for place in places for machine in place.machines if machine.role == "compute")
+    shown = sum(cluster.source.count * len(cluster.nodes) for cluster in read_clusters(offer.design, {}))
     assert shown == offer.design.node_count
+    assert_valid_layout(picture_of(offer.design, View("page")).scene)
     if (schedule := estimate_schedule(offer, project)) is None:
         assert offer.design.blockers or offer.design.keeps_servers
     else:

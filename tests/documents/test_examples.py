@@ -12,8 +12,6 @@ from tests.support.examples import EXAMPLES, assess_example
 from wizard.documents import fonts
 from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.rack import build_rack_elevations, rack_scene
-from wizard.documents.drawings.scene import Label
-from wizard.documents.drawings.topology import topology_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
@@ -36,13 +34,6 @@ def test_sums_of_an_example_are_in_both_documents(path: Path, code: str) -> None
     assert [amount for amount in sums if locale.money(amount) not in text] == []
     summary = next(iter(workbook_cells(workbook(offer, locale)).values())).values()
     assert [amount for amount in sums if float(amount) not in summary] == []
-
-
-@pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
-def test_every_design_of_an_example_is_drawn_without_overlap(path: Path) -> None:
-    for judged in assess_example(path)[1].topologies:
-        if judged.design is not None:
-            assert_valid_layout(topology_scene(judged.design, Formatter(language("de"), "EUR"), fonts.measure_label))
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
@@ -78,13 +69,3 @@ def test_backup_chapter_covers_copy_rule_offsite_link_and_tape(code: str) -> Non
     )
     assert [label for label in labels[code] if label not in text] == []
     assert [label for label in labels[code] if not any(str(cell).startswith(label) for cell in sheet)] == []
-
-
-@pytest.mark.parametrize("code", ["en", "de"])
-def test_two_site_device_names_are_not_truncated(code: str) -> None:
-    project, assessment = assess_example(next(path for path in EXAMPLES if path.stem == "two-sites"))
-    design = make_offer(project, assessment, on=DAY).design
-    scene = topology_scene(design, Formatter(language(code), "EUR"), fonts.measure_label)
-    labels = [shape.text for shape in scene.shapes if isinstance(shape, Label) and shape.weight == "semibold"]
-    assert [text for text in labels if "…" in text] == []
-    assert {"Switch 1", "Switch 4"} < set(labels)

@@ -47,7 +47,7 @@ def test_unnamed_vms_are_described_and_only_the_other_medium_is_an_extra():
     offer = offer_with({"workload.groups": groups}, "topology pin")
     offer = with_remedies(offer, offer.project, SIZER.size)
     text = text_of(offer)
-    assert "Are hard disks fast enough for 4 VMs of 40 TiB?" in text
+    assert "not specified for 4 VMs of 40 TiB" in text
     assert "to shut down): unnamed VMs." in text
     assert "Give each pool a CRUSH rule" in text
     mended = {remedy.key: [finding.rule for finding in remedy.mends] for remedy in offer.remedies}
@@ -59,8 +59,8 @@ def test_sites_that_stand_in_for_each_other_state_storage_per_site():
     answers = {"site_links": links, "workload.groups": [servers(40, site="Works"), servers(20, site="Annex")]}
     text = text_of(offer_with(answers, "rooms"))
     assert all(re.search(f"{site} · Ceph, 3 replicas · [^']+ usable", text) for site in ("Works", "Annex"))
-    assert "decides on failover" not in text
-    assert "decides on failover" in text_of(offer_with({}, "rooms"))
+    assert "Witness in" not in text
+    assert "Witness in" in text_of(offer_with({}, "rooms"))
 
 
 @pytest.mark.parametrize(("percent", "statement"), [(0, "No growth is planned."), (10, "% growth a year over 3")])

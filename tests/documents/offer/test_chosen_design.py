@@ -5,9 +5,9 @@ import re
 import pytest
 
 from tests.support.documents.reading import pdf_text, workbook_cells
+from tests.support.documents.scenes import labels_of, picture_of
 from tests.support.engine.chosen_designs import BLOCKED, CASES, SOUND, offer_of
 from wizard.documents.blocks import Derivation, Heading, NoteBlock, Paragraph, Table
-from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import EDITIONS
@@ -80,9 +80,9 @@ def test_only_known_cables_are_listed():
 
 
 def test_drawing_marks_existing_nodes_and_shows_the_storage_system():
-    (site,) = build_topology_graph(offer_of("array").design, FORMATTER).sites
-    assert [(device.owned, device.parts[0]) for device in site.machines] == [(True, "existing")] * 3
-    assert "array" in [device.kind for device in site.devices]
+    texts = " ".join(labels_of(picture_of(offer_of("array").design).scene))
+    assert "Each of your nodes" in texts
+    assert "storage system" in texts
 
 
 def test_second_page_of_an_extension_states_its_risks():

@@ -87,7 +87,8 @@ def test_page_one_starts_from_the_customers_situation() -> None:
     nodes = offer.design.nodes[0].count
     assert f"From VMware to Proxmox VE {goal} Today you run VMware on 4 servers with 192 cores" in first
     assert f"Your {offer.assessment.demand.guests} virtual machines (VMs) will run on a Proxmox VE cluster" in first
-    assert f"Proxmox VE cluster of {nodes} servers Ceph keeps 3 copies of the data" in first
+    assert f"Node {nodes}" in first
+    assert "Ceph keeps 3 copies" in first
     assert "30 June 2027" in first
 
 

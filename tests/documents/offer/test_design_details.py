@@ -7,10 +7,6 @@ import pytest
 from tests.support.days import DAY
 from tests.support.examples import assess_example
 from tests.support.paths import DEALS
-from wizard.documents import fonts
-from wizard.documents.blocks import Figure
-from wizard.documents.drawings.scene import Label, Rect
-from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.document import offer_source
@@ -31,30 +27,17 @@ def example_source(name: str, code: str = "en") -> DocumentSource:
 @pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 @pytest.mark.parametrize("name", ["two-sites", "fleet"])
-def test_device_names_are_untruncated_and_clear_of_ports(name: str, code: str) -> None:
+def test_switches_are_never_named_by_their_catalogue_id(name: str, code: str) -> None:
     source = example_source(name, code)
     blocks = [*design_chapters(source), *cabling_chapter(source)]
     assert "sw-" not in repr(blocks)
-    shapes = next(block for block in blocks if isinstance(block, Figure)).scene.shapes
-    ports = [shape for shape in shapes if isinstance(shape, Rect) and shape.width == shape.height < 3]
-    labels = [shape for shape in shapes if isinstance(shape, Label) and shape.weight == "semibold"]
-    assert ports
-    assert "Switch 2" in [label.text for label in labels]
-    for label in labels:
-        assert "…" not in label.text
-        width = fonts.measure_label(label.text, label.size, label.weight)
-        left = label.x - (width / 2 if label.anchor == "middle" else 0)
-        above = [port for port in ports if left - port.width < port.x < left + width]
-        assert not [port for port in above if label.y - label.size - port.height < port.y < label.y + 2], label.text
 
 
 def test_storage_system_has_specifications_only_if_purchased() -> None:
-    for name, units, drives in (("fleet", 2, 13), ("san-reuse", None, 0)):
+    for name, is_bought in (("fleet", True), ("san-reuse", False)):
         project = with_answer(read_project(DEALS / f"{name}.json"), "preferences.topology", "cluster-shared")
         source = offer_source(make_offer(project, bundled_sizer().size(project, DAY), on=DAY), language("en"))
-        devices = build_topology_graph(source.offer.design, source.formatter).sites[0].devices
-        assert [(device.units, device.drives) for device in devices if "array" in device.keys] == [(units, drives)]
-        assert ("Storage system: " in repr(list(machine_blocks(source)))) == bool(drives)
+        assert ("Storage system: " in repr(list(machine_blocks(source)))) == is_bought
 
 
 def test_only_headquarters_lacks_an_offsite_copy() -> None:

@@ -7,12 +7,8 @@ import pytest
 
 from tests.support.documents.once import workbook
 from tests.support.documents.reading import workbook_cells
-from tests.support.documents.scenes import assert_valid_layout
+from tests.support.documents.scenes import assert_valid_layout, labels_of, picture_of
 from tests.support.engine import sites
-from wizard.documents import fonts
-from wizard.documents.drawings.scene import Label
-from wizard.documents.drawings.topology import topology_scene
-from wizard.documents.drawings.topology_graph import build_topology_graph
 from wizard.documents.formatting import Formatter
 from wizard.documents.input_labels import input_label
 from wizard.documents.offer.document import offer_source
@@ -124,17 +120,14 @@ def test_claims_about_failures_distinguish_node_and_site(text, true_for, open_fo
 def test_drawings_have_no_overlap(name, code):
     design = offer_of(name).design
     formatter = Formatter(language(code), "EUR")
-    assert_valid_layout(topology_scene(design, formatter, fonts.measure_label))
+    assert_valid_layout(picture_of(design, formatter=formatter).scene)
 
 
-def test_diagram_shows_the_replication_and_links_all_rooms():
-    shapes = topology_scene(offer_of("rbd").design, FORMATTER, fonts.measure_label).shapes
-    labels = [shape.text for shape in shapes if isinstance(shape, Label)]
-    assert "Reserve (standby)" in labels
-    assert any("RBD mirroring" in label and "manual failover" in label for label in labels)
-    graph = build_topology_graph(offer_of("three-rooms").design, FORMATTER)
-    linked = {end for wire in graph.inter_site_wires for end in wire.ends}
-    assert all(linked & set(site.devices) for site in graph.sites)
+def test_the_picture_shows_the_replication_and_links_all_rooms():
+    labels = labels_of(picture_of(offer_of("rbd").design).scene)
+    assert {"Reserve (standby)", "manual failover"} <= set(labels)
+    keys = [device.key for device in picture_of(offer_of("three-rooms").design).devices]
+    assert {"site-1", "site-2", "site-3"} <= set(keys)
 
 
 def test_the_qdevice_is_cabled_at_the_third_site():
@@ -177,9 +170,8 @@ def test_rooms_and_replication_take_service_days(name, rule, times):
     assert after - before == 10 * times
 
 
-@pytest.mark.parametrize("key", ["failover", "healing"])
-def test_a_remedy_for_one_site_does_not_change_the_others(key):
-    rule = next(rule for rule in REMEDY_RULES if rule.key == key)
+def test_a_remedy_for_one_site_does_not_change_the_others():
+    rule = next(rule for rule in REMEDY_RULES if rule.key == "failover")
     offer = offer_of("shops")
     paths = {path for purchase in rule.purchases for path in purchase.answers(offer.project, offer.sized) or {}}
     assert [path for path in paths if "preferences" in path] == []

@@ -13,7 +13,6 @@ from tests.support.documents.example_documents import PATHS, document_texts, exa
 from tests.support.documents.reading import workbook_cells
 from tests.support.examples import assess_example
 from tests.support.paths import DEALS
-from wizard.documents import fonts
 from wizard.documents.blocks import (
     Derivation,
     Document,
@@ -25,7 +24,6 @@ from wizard.documents.blocks import (
     Table,
 )
 from wizard.documents.drawings.scene import Label
-from wizard.documents.drawings.topology import topology_scene
 from wizard.documents.formatting import COUNT_UNITS, Formatter
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.document import offer_document, offer_source
@@ -249,11 +247,6 @@ def test_assumption_values_are_translated() -> None:
 
 
 def test_names_of_adjacent_machines_are_not_truncated() -> None:
-    project, assessment = assess_example(DEALS / "fleet.json")
-    design = make_offer(project, assessment, on=DAY).design
-    scene = topology_scene(design, Formatter(ENGLISH, "EUR"), fonts.measure_label)
-    texts = {shape.text for shape in scene.shapes if isinstance(shape, Label)}
-    assert {"Node 1", "Node 2", "Backup server"} <= texts
     project, _ = assess_example(DEALS / "san-reuse.json")
     project = with_answer(project, "preferences.nodes_per_site", 5)
     source = offer_source(make_offer(project, bundled_sizer().size(project, DAY), on=DAY), ENGLISH)

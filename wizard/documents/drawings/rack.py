@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from wizard.documents.drawings.scene import (
     ColourRole,
-    HoverArea,
     Label,
     Line,
     Rect,
@@ -106,31 +105,11 @@ def rack_scene(
     units = min(max((rack.units for rack in racks), default=0) + _SPARE_UNITS, MAX_RACK_UNITS)
     bottom = _HEADER_HEIGHT + units * _UNIT_HEIGHT
     shapes: list[Shape] = []
-    areas: list[HoverArea] = []
     x = (width - rack_width * len(racks) - _GAP * (len(racks) - 1)) / 2
     for rack in racks:
         shapes += _draw_rack(rack, x, rack_width, units, bottom, formatter, measure)
-        areas += _hover_areas(rack, x + _RAIL_WIDTH, rack_width - 2 * _RAIL_WIDTH, units, bottom, formatter)
         x += rack_width + _GAP
-    return Scene(width, bottom + 6, tuple(shapes), tuple(areas))
-
-
-def _hover_areas(
-    rack: RackElevation, x: float, width: float, units: int, bottom: float, formatter: Formatter
-) -> Iterator[HoverArea]:
-    """Yield an area for each machine, with its name and rack position."""
-    used = 0
-    for machine in rack.machines:
-        first = used + 1
-        used = used + machine.units
-        if used > units:
-            return
-        description = Text("{name}, rack unit {n}", name=machine.name, n=first)
-        if machine.units > 1:
-            description = Text("{name}, rack units {first} to {last}", name=machine.name, first=first, last=used)
-        yield HoverArea(
-            x, bottom - used * _UNIT_HEIGHT, width, machine.units * _UNIT_HEIGHT, formatter.render(description)
-        )
+    return Scene(width, bottom + 6, tuple(shapes))
 
 
 def _draw_rack(

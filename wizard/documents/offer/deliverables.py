@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 
-from wizard.documents.drawings.system.words import describe_witness
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.model.labels.names import abbreviate_names
+from wizard.model.results.design import Design
 from wizard.model.results.location import location_label
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.self_assessment import Machines
@@ -119,7 +119,7 @@ def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
     uses_qdevice = any(quorum.qdevice and not quorum.tie_breaker for quorum in quorums)
     if uses_qdevice and not roles["qdevice"]:  # Count a QDevice even if none is bought.
         roles["qdevice"] = 1
-    purpose = describe_witness(offer.design)
+    purpose = _describe_witness(offer.design)
     witness = next((place.name for place in offer.design.locations if place.role == "witness"), None)
     if offer.design.per_site and witness:  # The other groups are labelled with their sites too.
         purpose = location_label(truncate_line(witness, MAX_NAME_LENGTH))
@@ -127,3 +127,10 @@ def _auxiliary_groups(offer: Offer) -> Iterator[_GroupEntry]:
     places = len({nodes.site for nodes in offer.design.nodes if nodes.role == "backup"})
     purpose = Text("at {n:site|sites}", n=places) if places > 1 else Text("for daily backups")
     yield roles["backup"], Text("{n:backup server|backup servers}", n=roles["backup"]), purpose
+
+
+def _describe_witness(design: Design) -> Text:
+    """Return the purpose of a witness. It decides nothing between sites that are separate clusters."""
+    if not design.per_site or design.failover_rooms:
+        return Text("decides on failover")
+    return Text("extra cluster vote")

@@ -17,10 +17,12 @@ from wizard.documents.blocks import (
     Row,
     Table,
 )
-from wizard.documents.drawings.overview import choices_scene, describe_groups, machine_groups
+from wizard.documents.drawings.scene import scaled_scene
+from wizard.documents.drawings.system.choices import choices_scene
 from wizard.documents.offer.plain_language import ESTIMATE_NOTICE, INSTALLATION_NOTICE
 from wizard.documents.offer.price import licence_notes
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.page_theme import TEXT_WIDTH
 from wizard.model.sales.self_assessment import Concession, DesignChoice, PriceEstimate, SelfAssessment
 from wizard.model.values.text import Text
 
@@ -87,13 +89,10 @@ def design_choice_blocks(source: DocumentSource) -> Iterator[Block]:
     if result is None:
         return
     if len(result.choices) > 1:
-        panels = [
-            (render(choice.title), machine_groups(choice.machines, source.formatter)) for choice in result.choices
-        ]
-        alternative = ". ".join(f"{title}: {describe_groups(groups)}" for title, groups in panels)
+        alternative = ". ".join(f"{render(choice.title)}: {render(choice.machine_list)}" for choice in result.choices)
         yield Heading(2, render(Text("Your choices")), "design-choices", front_matter=True, kept_blocks=2)
-        scene = choices_scene(panels, result.choices.index(result.selected), source.measure)
-        yield Figure(scene, caption="", alternative=alternative)
+        scene = choices_scene(result.choices, result.selected, source.formatter, source.measure)
+        yield Figure(scaled_scene(scene, TEXT_WIDTH / scene.width), caption="", alternative=alternative)
         yield _choice_table(source, result)
     if result.concessions:
         yield Heading(2, render(Text("What would lower the price")), "concessions", front_matter=True)

@@ -115,6 +115,8 @@ def _describe_choice(alternative: Alternative, offer: Offer) -> DesignChoice:
         _estimate_of(alternative, offer),
         list_machines(offer),
         main_failure_outcomes(offer),
+        offer.design,
+        offer.assessment.demand.guests,
     )
 
 
