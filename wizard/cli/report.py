@@ -280,7 +280,7 @@ def _topology_line(
     if judged.design is not None and judged.design.missed_requirements:
         verdict = Text("closest match")
     cells = []
-    if judged.design is None:
+    if judged.design is None and priced is None:
         cells.append(" ".join(reason.text.render(language) for reason in judged.reasons))
     if priced is not None and priced.design is not None and priced.total_net is not None:
         cells.append(f"{language.estimate(priced.total_net)} {assessment.currency}")

@@ -22,7 +22,7 @@ from wizard.engine.topologies.zfs_replication import (
     transfer_minutes,
 )
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES, Topology
-from wizard.model.results.findings import Reason
+from wizard.model.results.findings import ASSUMED_LOSS_REASON, Reason
 from wizard.model.values.text import Text
 
 _TWO_NODES = 2
@@ -63,10 +63,7 @@ def assumed_rpo_reason(topology: Topology, context: Context, owned_nodes: int = 
     is_too_small_for_ceph = most_nodes < context.rules("cluster.nodes_minimum") and not _spans_rooms(topology, context)
     if answers.pins.topology is topology or is_too_small_for_ceph or answers.relaxed.allows_data_loss:
         return None
-    text = Text(
-        "No data loss is assumed, and replication loses up to {minutes:minutes}. Choose it, or allow that loss.",
-        minutes=context.rules("replication.interval_default"),
-    )
+    text = ASSUMED_LOSS_REASON.filled(minutes=context.rules("replication.interval_default"))
     return context.reason("replication.interval_minimum", text)
 
 

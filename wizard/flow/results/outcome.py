@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from wizard.model.inputs.standard import STANDARD_LABELS
 from wizard.model.labels.names import TOPOLOGY_LABELS, describe_budget_excess
 from wizard.model.results.assessment import JudgedTopology
-from wizard.model.results.design_names import design_label
+from wizard.model.results.design_names import design_headline, design_label
 from wizard.model.sales.offer import SPECIFIED_NOTICE, default_solution, solution_title
 from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.model.values.judgement import Verdict
@@ -30,6 +30,14 @@ def offered_solution_name(assessment: Assessment) -> Text | None:
     """Return the display name of the chosen design."""
     solution = default_solution(assessment)
     return None if solution is None else solution_title(assessment, solution)
+
+
+def offered_headline(assessment: Assessment) -> Text | None:
+    """Return the chosen design as a seller would name it; for kept servers, what is added to them."""
+    design = assessment.chosen
+    if design is None or not design.has_nodes or assessment.extension is not None:
+        return offered_solution_name(assessment)
+    return design_headline(design)
 
 
 def describe_choice(assessment: Assessment) -> Text | None:
@@ -77,7 +85,7 @@ def describe_topology_size(design: Design) -> Text:
 
 def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> Verdict:
     """Return a topology's verdict by the offer that choosing it gives, if that is known."""
-    if judged.verdict is Verdict.EXCLUDED or priced is None:
+    if priced is None:
         return judged.verdict
     if priced.design is None or priced.total_net is None:
         return Verdict.EXCLUDED

@@ -19,6 +19,7 @@ from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
 MAIN_WARNINGS: Final = 3
+_MAX_DEVIATIONS: Final = 2
 _SEVERITY: Final = {rule: rank for rank, remedy in reversed(list(enumerate(REMEDY_RULES))) for rule in remedy.rules}
 
 
@@ -60,6 +61,12 @@ def main_findings(project: Project, assessment: Assessment) -> MainFindings:
     return MainFindings((*blockers, *shown), len(warnings) - len(shown))
 
 
+def open_warnings_and_blockers(project: Project, assessment: Assessment) -> list[Finding]:
+    """Return the main findings, followed by the other warnings."""
+    warnings = (finding for finding in open_findings(project, assessment) if finding.level is Level.WARNING)
+    return list(dict.fromkeys((*main_findings(project, assessment).shown, *warnings)))
+
+
 def is_mended_on_availability(finding: Finding, design: Design) -> bool:
     """Return whether a choice of the Availability step resolves a finding."""
     causes = {cause.rule for cause in finding.causes}
@@ -67,9 +74,9 @@ def is_mended_on_availability(finding: Finding, design: Design) -> bool:
 
 
 def summarise_deviations(assessment: Assessment) -> Text | None:
-    """Return the offered design's only deviation from the standard, or the names of several rules."""
+    """Return how the offered design deviates from the standard; for many deviations, the names of their rules."""
     deviations = assessment.chosen.deviations if assessment.chosen else ()
-    if len(deviations) <= 1:
-        return join_texts(deviation.text for deviation in deviations) if deviations else None
+    if len(deviations) <= _MAX_DEVIATIONS:
+        return join_texts((deviation.text for deviation in deviations), " ") if deviations else None
     rules = join_labels(STANDARD_RULE_LABELS, *dict.fromkeys(deviation.rule for deviation in deviations))
     return Text("Outside the design standard: {rules}.", rules=rules)

@@ -11,32 +11,79 @@ from wizard.engine.search.recommendation import describe_drawback
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.tabs import keeping_own_design
+from wizard.flow.scenarios.failure_levels import achieved_failure_level, describe_outage, main_site_design
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import TOPOLOGY_LABELS
+from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
+from wizard.model.results.findings import ASSUMED_LOSS_REASON, NO_REBUILD_RULES
 from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
 
 
 def topology_prices(pricer: ChangePricer, sizer: Sizer) -> Iterator[PricedChange]:
-    """Yield each topology that has a design, best first, with the total that the offer has once it is chosen."""
+    """Yield each topology that can be chosen, best first, with the total that the offer has once it is chosen."""
     design = pricer.assessment.chosen
     if design is not None and design.keeps_servers:
         return
     sized = [judged for judged in pricer.assessment.topologies if judged.design is not None]
     for judged in sorted(sized, key=lambda judged: judged.rank or 0):
         yield price_topology(judged.id, sizer, pricer)
+    for judged in pricer.assessment.topologies:
+        if [reason.text.template for reason in judged.reasons] == [ASSUMED_LOSS_REASON.template]:
+            priced = price_topology(judged.id, sizer, pricer)
+            if priced.design is not None and not priced.design.blockers:
+                yield priced
 
 
 def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> PricedChange:
-    """Return the total that the offer has once a topology is chosen, with the drawback of that very design."""
+    """Return the total that the offer has once a topology is chosen, with what that very design gains and loses."""
     offered = pricer.assessment.chosen
     priced = pricer.price(topology_change(topology, offered, sizer, pricer.on))
     if priced.design is None:
         return replace(priced, details=priced.obstacle)
-    return replace(priced, details=describe_drawback(priced.design, offered or priced.design))
+    offered = offered or priced.design
+    texts = [*describe_tradeoffs(priced.design, offered), describe_drawback(priced.design, offered)]
+    return replace(priced, details=join_texts(filter(None, texts), " ") if any(texts) else None)
+
+
+def describe_tradeoffs(design: Design, offered: Design) -> Iterator[Text]:
+    """Yield what the customer gains or loses with a design in place of the offered one."""
+    if not (design.has_nodes and offered.has_nodes) or design.configuration == offered.configuration:
+        return
+    new = main_site_design(design)
+    old = main_site_design(offered)
+    if achieved_failure_level(design) != achieved_failure_level(offered):
+        yield Text("If a node fails: {outage}", outage=describe_outage(design))
+    if design.recovery.site_loss_survived != offered.recovery.site_loss_survived:
+        gained = Text("The VMs restart automatically if a site is lost.")
+        yield gained if design.recovery.site_loss_survived else Text("No site takes over automatically.")
+    is_external = new.storage.kind == "external"
+    if is_external != (old.storage.kind == "external"):
+        lost = Text("All VMs depend on one storage system, which cannot grow with further nodes.")
+        yield lost if is_external else Text("No storage system is needed: the data is in the nodes.")
+    if new.storage.is_single_drive and not old.storage.is_single_drive:
+        yield Text("If its only drive fails, everything must be restored.")
+    if new.topology is Topology.SINGLE_RAID and old.topology is Topology.SINGLE_ZFS:
+        yield Text("It has no checksums, and cannot replicate to a later second node.")
+    if new.storage.is_ceph and old.storage.is_ceph:
+        yield from _describe_ceph_tradeoffs(new, old)
+
+
+def _describe_ceph_tradeoffs(new: Design, old: Design) -> Iterator[Text]:
+    if new.topology is Topology.HCI_CEPH_MESH and old.topology is not Topology.HCI_CEPH_MESH:
+        yield Text("Ceph needs no switches, but a further node needs new cabling.")
+    elif old.topology is Topology.HCI_CEPH_MESH and new.topology is not Topology.HCI_CEPH_MESH:
+        yield Text("More nodes can join without recabling.")
+    if _rebuilds(new) != _rebuilds(old):
+        lost = Text("Ceph does not rebuild a failed node’s copies until it is repaired.")
+        yield Text("Ceph rebuilds a failed node’s copies by itself.") if _rebuilds(new) else lost
+
+
+def _rebuilds(design: Design) -> bool:
+    return not any(finding.rule in NO_REBUILD_RULES for finding in design.findings)
 
 
 def topology_change(topology: Topology, design: Design | None, sizer: Sizer, on: date) -> Change:

@@ -1,167 +1,168 @@
-"""Comparison of the twelve topologies: verdict, price and reasons for exclusion."""
+"""The designs that can be chosen, with their prices; and in a fold, why the other topologies are impossible."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import partial
-from typing import NamedTuple
+from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.formatting import Formatter
 from wizard.flow.results.outcome import topology_verdict
 from wizard.model.labels.names import TOPOLOGY_LABELS, VERDICT_LABELS
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment, JudgedTopology
 from wizard.model.results.change_pricing import PricedChange
+from wizard.model.results.design_names import design_headline
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.money import ZERO
-from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import (
-    clear_layout,
     create_button,
     create_label,
     create_separator,
     set_style_property,
     suspend_layout_and_painting,
 )
+from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.glossary import GlossaryButton
+from wizard.ui.widgets.priced_choices import format_difference
 from wizard.ui.widgets.results.price import format_amount
 
-_ROWS_PER_STEP = 4
-_VERDICT_LEVELS = {Verdict.FITS: "good", Verdict.OVER_BUDGET: "warning", Verdict.EXCLUDED: "advice"}
+_NAME_WIDTH: Final = 270
+_PRICE_WIDTH: Final = 190
 
 
-class _PricedRow(NamedTuple):
-    """The labels of a topology that change when its price arrives."""
+class _TopologyRow(QWidget):
+    """One topology: its name, what it gains or loses or why it is impossible, and its price."""
 
-    name: str
-    verdict: QLabel
-    reasons: QLabel
-    price: QLabel
+    def __init__(self, topology: Topology) -> None:
+        super().__init__()
+        self.topology = topology
+        self._name = create_label(localise(TOPOLOGY_LABELS[topology]), "label", wrap=True)
+        self._size = create_label("", "caption")
+        self._verdict = create_label("", "caption")
+        self._reasons = create_label("", "quiet", wrap=True)
+        self._price = create_label("", "amount")
+        self._offered = create_label(tr("offered"), "caption")
+        self._glossary_button = GlossaryButton()
+        self._glossary_button.setAccessibleDescription(self._name.text())
+        self.select_button = create_button(tr("Select"), "link", name=f"take-{topology}")
+        self.select_button.setAccessibleName(tr("Select: {name}", name=self._name.text()))
+        self.select_button.setProperty("topology", str(topology))
+        for label in (self._name, self._verdict):
+            label.setBuddy(self)
+        row = QHBoxLayout()
+        row.setSpacing(16)
+        row.addWidget(_column(_NAME_WIDTH, Qt.AlignmentFlag(0), self._name, self._size, self._verdict))
+        row.addWidget(self._reasons, 1, Qt.AlignmentFlag.AlignTop)
+        row.addWidget(self._glossary_button, 0, Qt.AlignmentFlag.AlignTop)
+        row.addWidget(
+            _column(_PRICE_WIDTH, Qt.AlignmentFlag.AlignRight, self._price, self._offered, self.select_button)
+        )
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(row)
+        column.addWidget(create_separator())
+
+    def show_topology(self, assessment: Assessment, priced: PricedChange | None, offered: Topology | None) -> None:
+        """Show the verdict, and the offer's total with this topology as far as it is known."""
+        judged = assessment.judged(self.topology)
+        verdict = topology_verdict(judged, assessment, priced)
+        keeps_servers = assessment.chosen is not None and assessment.chosen.keeps_servers
+        can_choose = verdict is not Verdict.EXCLUDED and not keeps_servers
+        design = None if priced is None else priced.design
+        self._size.setText("" if design is None else localise(design_headline(design)))
+        self._verdict.setText(_describe_verdict(judged, assessment, verdict))
+        set_style_property(self._verdict, "level", "good" if verdict is Verdict.FITS else "warning")
+        self._verdict.setVisible(bool(self._verdict.text()))
+        self._size.setVisible(can_choose)
+        self._price.setVisible(can_choose)
+        if priced is None:
+            self._price.setText("…")
+            self._reasons.setText("\n".join(localise(reason.text) for reason in judged.reasons))
+        else:
+            self._price.setText(_format_price(priced, assessment) if can_choose else "")
+            self._reasons.setText(_describe_priced(priced, assessment))
+        self._offered.setVisible(self.topology is offered)
+        self.select_button.setVisible(can_choose and self.topology is not offered)
+        self._glossary_button.set_texts(TOPOLOGY_LABELS[self.topology], *(reason.text for reason in judged.reasons))
+        # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
+        labels = (self._name, self._verdict, self._price)
+        facts = ", ".join(label.text() for label in labels if not label.isHidden())
+        self._reasons.setAccessibleName(f"{facts}: {self._reasons.text()}")
 
 
 class TopologyComparison(QWidget):
-    """One row per topology, ranked best first, followed by the excluded ones."""
+    """One row per possible topology, the best first."""
 
     topology_chosen = Signal(object)
 
     def __init__(self) -> None:
         super().__init__()
-        self._grid = QGridLayout(self)
-        self._grid.setContentsMargins(0, 0, 0, 0)
-        self._grid.setHorizontalSpacing(16)
-        self._grid.setVerticalSpacing(6)
-        self._grid.setColumnStretch(1, 1)
-        self._grid.setColumnMinimumWidth(0, 224)
-        self._cache_key: tuple[object, ...] = ()
-        self._assessment: Assessment | None = None
-        self._can_choose = True
-        self._rows: dict[Topology, _PricedRow] = {}
+        self._possible = QVBoxLayout()
+        self.fold = CollapsibleSection("", name="impossible-topologies")
+        self.fold.hide()
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(self._possible)
+        column.addWidget(self.fold)
+        self._rows: dict[Topology, _TopologyRow] = {}
 
-    def show_prices(self, prices: Mapping[Topology, PricedChange]) -> None:
-        """Show the offer's total with each topology and the verdict on it, as far as it is known."""
-        assessment = self._assessment
-        if assessment is None:
-            return
-        for topology, row in self._rows.items():
-            priced = prices.get(topology)
-            row.price.setText("…")
-            if priced is not None:
-                can_be_built = priced.design is not None and priced.total_net is not None
-                row.price.setText(format_amount(priced.total_net or ZERO, assessment) if can_be_built else "")
-                row.reasons.setText(_describe_priced(priced, assessment))
-            _show_verdict(row.verdict, assessment.judged(topology), assessment, priced)
-            row.reasons.setAccessibleName(f"{row.name}, {row.verdict.text()}, {row.price.text()}: {row.reasons.text()}")
-
-    def refresh_in_steps(
-        self, assessment: Assessment, offered: Topology | None, formatter: Formatter, *, can_choose: bool = True
-    ) -> WorkSteps:
-        """Rebuild the rows in event-loop steps; their prices follow with :meth:`show_prices`."""
-        self._can_choose = can_choose
-        key = (assessment, offered, formatter.language.code)
-        if key == self._cache_key:
-            return
-        self._cache_key = ()
-        self._assessment = assessment
-        self._rows = {}
-        clear_layout(self._grid)
-        ranked = sorted(assessment.topologies, key=lambda judged: (judged.rank is None, judged.rank or 0))
+    def show_topologies(
+        self, assessment: Assessment, prices: Mapping[Topology, PricedChange], offered: Topology | None
+    ) -> None:
+        """Show every topology. One whose price shows that it cannot be built goes into the fold."""
+        impossible = 0
         with suspend_layout_and_painting(self):
-            for number, judged in enumerate(ranked):
-                if number:
-                    self._grid.addWidget(create_separator(), 2 * number - 1, 0, 1, 3)
-                self._add_topology_row(2 * number, judged, assessment, is_offered=judged.id is offered)
-                if number % _ROWS_PER_STEP == 0:
-                    yield
-            # The last rows added become visible in the next step.
-            yield
-        self._cache_key = key
+            for row in self._rows.values():
+                self._possible.removeWidget(row)
+                self.fold.body.removeWidget(row)
+            for judged in sorted(assessment.topologies, key=lambda judged: (judged.rank is None, judged.rank or 0)):
+                priced = prices.get(judged.id)
+                is_possible = topology_verdict(judged, assessment, priced) is not Verdict.EXCLUDED
+                impossible += not is_possible
+                row = self._rows.get(judged.id) or self._create_row(judged.id)
+                (self._possible if is_possible else self.fold.body).addWidget(row)
+                row.show_topology(assessment, priced, offered)
+                row.show()
+            self.fold.set_title(tr("{n:topology is|topologies are} not possible", n=impossible))
+            self.fold.setVisible(impossible > 0)
 
-    def _add_topology_row(self, row: int, judged: JudgedTopology, assessment: Assessment, *, is_offered: bool) -> None:
-        top = Qt.AlignmentFlag.AlignTop
-        name_column = QVBoxLayout()
-        name_column.setSpacing(0)
-        title_row = QHBoxLayout()
-        title_row.setSpacing(4)
-        heading = create_label(localise(TOPOLOGY_LABELS[judged.id]), "label", wrap=True)
-        title_row.addWidget(heading, 1)
-        glossary_button = GlossaryButton(TOPOLOGY_LABELS[judged.id], *(reason.text for reason in judged.reasons))
-        glossary_button.setAccessibleDescription(heading.text())
-        title_row.addWidget(glossary_button, 0, top)
-        name_column.addLayout(title_row)
-        verdict_label = create_label("", "caption")
-        _show_verdict(verdict_label, judged, assessment, None)
-        name_column.addWidget(verdict_label)
-        name_column.addStretch(1)
-        self._grid.addLayout(name_column, row, 0)
-        reasons_label = create_label("\n".join(localise(reason.text) for reason in judged.reasons), "quiet", wrap=True)
-        self._grid.addWidget(reasons_label, row, 1, top)
-        # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
-        reasons_label.setAccessibleName(f"{heading.text()}, {verdict_label.text()}: {reasons_label.text()}")
-        for widget in (heading, verdict_label):
-            widget.setBuddy(self)
-        if judged.design is None or not self._can_choose:
-            return
-        price_column = QVBoxLayout()
-        price_column.setSpacing(0)
-        price = create_label("", "amount")
-        self._rows[judged.id] = _PricedRow(heading.text(), verdict_label, reasons_label, price)
-        price_column.addWidget(price, 0, Qt.AlignmentFlag.AlignRight)
-        price_column.addLayout(self._build_select_link(judged, is_offered=is_offered))
-        self._grid.addLayout(price_column, row, 2, top)
-
-    def _build_select_link(self, judged: JudgedTopology, *, is_offered: bool) -> QHBoxLayout:
-        row = QHBoxLayout()
-        row.addStretch(1)
-        if is_offered:
-            row.addWidget(create_label(tr("offered"), "caption"))
-            return row
-        select_button = create_button(tr("Select"), "link", name=f"take-{judged.id}")
-        select_button.setAccessibleName(tr("Select: {name}", name=localise(TOPOLOGY_LABELS[judged.id])))
-        select_button.setProperty("topology", str(judged.id))
-        select_button.clicked.connect(self._on_select)
-        row.addWidget(select_button)
+    def _create_row(self, topology: Topology) -> _TopologyRow:
+        row = self._rows[topology] = _TopologyRow(topology)
+        row.select_button.clicked.connect(self._on_select)
         return row
 
     def _on_select(self) -> None:
-        sender = self.sender()
-        if sender is not None:
-            self.topology_chosen.emit(Topology(sender.property("topology")))
+        self.topology_chosen.emit(Topology(self.sender().property("topology")))
 
 
-def _show_verdict(label: QLabel, judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> None:
-    verdict = topology_verdict(judged, assessment, priced)
-    text = localise(VERDICT_LABELS[verdict])
+def _column(width: int, alignment: Qt.AlignmentFlag, *widgets: QWidget) -> QWidget:
+    column = QWidget()
+    column.setMinimumWidth(width)
+    layout = QVBoxLayout(column)
+    layout.setContentsMargins(0, 0, 0, 0)
+    layout.setSpacing(0)
+    for widget in widgets:
+        layout.addWidget(widget, 0, alignment)
+    layout.addStretch(1)
+    return column
+
+
+def _format_price(priced: PricedChange, assessment: Assessment) -> str:
+    total = format_amount(priced.total_net or ZERO, assessment)
+    return f"{total} ({format_difference(priced)})" if priced.difference_net else total
+
+
+def _describe_verdict(judged: JudgedTopology, assessment: Assessment, verdict: Verdict) -> str:
     if judged.design is not None and judged.design.missed_requirements:
-        text = tr("closest match")
-    elif judged.id is assessment.recommended and judged.rank == 1:  # otherwise the user has chosen it
-        text = tr("recommended")
-    label.setText(text)
-    set_style_property(label, "level", _VERDICT_LEVELS[verdict])
+        return tr("closest match")
+    if judged.id is assessment.recommended and judged.rank == 1:  # otherwise the user has chosen it
+        return tr("recommended")
+    return localise(VERDICT_LABELS[verdict]) if verdict is Verdict.OVER_BUDGET else ""
 
 
 def _describe_priced(priced: PricedChange, assessment: Assessment) -> str:
