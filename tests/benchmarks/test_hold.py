@@ -39,7 +39,6 @@ from wizard.ui.shell.window import MainWindow
 from wizard.ui.text import i18n
 from wizard.ui.theme import Theme, ThemeMode, load_fonts
 from wizard.ui.tools.tool import ToolDialog
-from wizard.ui.widgets.graphics.zoom import ZOOM_STEP
 from wizard.ui.widgets.tables.table import RowsTable
 
 ROWS = int(os.environ.get("RACKWRIGHT_ROWS", scaled("10000", "20")))
@@ -224,12 +223,8 @@ def measure_offer_page(timer: ActionTimer) -> None:
 
 def measure_recommendation_page(timer: ActionTimer) -> None:
     page = timer.page_at(StepId.DESIGN, RecommendationPage)
-    for key in ("sizing", "alternatives", "findings", "diagram"):
+    for key in ("sizing", "alternatives"):
         timer.do(f"configurator: {key}", lambda key=key: page.views.open_view(key))
-    diagrams = page.views.cards["diagram"].diagrams
-    timer.do("diagram: racks", lambda: diagrams.select_diagram("rack"))
-    timer.do("diagram: zoom", lambda: diagrams.view.zoom_by(ZOOM_STEP**4))
-    timer.do("diagram: move", lambda: diagrams.view.pan_by(-60, -60))
     timer.do("configurator: back", page.views.buttons["overview"].click)
     fields = page.hardware.fields
     timer.do("configurator: a pin", lambda: fields["topology"].apply_value(Topology.CLUSTER_REPLICATED))

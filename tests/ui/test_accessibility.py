@@ -18,7 +18,7 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
-from tests.support.ui.at_configurator import open_rows
+from tests.support.ui.at_configurator import configurator
 from tests.support.ui.look import find_visual_defects
 from tests.support.ui.person import Person
 from tests.support.ui.tool_scenes import show_tool_states
@@ -156,24 +156,24 @@ def test_import_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tmp
     assert person.session.project.workload.groups[-1].name == "4 vCPU, 16 GiB"
 
 
-def test_configurator_tab_order_runs_from_the_heading_to_hardware_figures_and_notices(open_window: OpenWindow) -> None:
+def test_configurator_tab_order_runs_from_the_heading_to_picture_hardware_and_load(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
     person.wait()
     person.go(StepId.DESIGN)
-    page = open_rows(person)
+    page = configurator(person)
     visited = []
     page.price.setFocus()
     while page.isAncestorOf(person.focus()) and person.focus() not in visited:
         visited.append(person.focus())
         person.press("Tab")
-    blocks = (page.head, page.views.row, page.tabs, page.picture, page.hardware, page.load, page.notices)
+    blocks = (page.head, page.views.row, page.tabs, page.picture, page.hardware, page.load)
     visited = [widget for widget in visited if any(block.isAncestorOf(widget) for block in blocks)]
     owners = [next(n for n, block in enumerate(blocks) if block.isAncestorOf(widget)) for widget in visited]
     assert [number for number, _ in groupby(owners)] == list(range(len(blocks)))
     names = [widget.accessibleName() for widget in visited]
-    start = names.index("Topology")
-    assert names[start + 1 : start + 4] == ["Nodes per site", "Server manufacturer", "Server"]
+    start = names.index("Nodes per site")
+    assert names[start + 1 : start + 3] == ["Processor", "Memory per node"]
 
 
 def test_releasing_a_pin_leaves_the_focus_in_its_row(open_window: OpenWindow) -> None:

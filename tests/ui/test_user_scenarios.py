@@ -11,6 +11,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
+from tests.support.documents.scenes import labels_of
 from tests.support.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.support.ui import fakes
 from tests.support.ui.dropping import drop_files
@@ -19,7 +20,6 @@ from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
 from wizard.flow.guided.steps import StepId
-from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.topology import Topology
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project, write_project
@@ -177,9 +177,9 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     for row, name in enumerate(("Haus Nord", "Haus Süd", "Rathaus")):
         person.cell("sites", row, 0, name)
     page = person.window.view.stack.currentWidget()
-    assert "Haus Nord to Haus Süd: 2.4 ms, 25 Gbit/s" in page.map.accessibleDescription()
     person.wait()
-    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[Topology.STRETCH_CEPH])
+    assert {"Haus Nord", "Haus Süd", "Witness in Rathaus"} <= set(labels_of(page.picture.scene))
+    assert person.window.view.panel.topology.text() == "4 nodes with Ceph at 2 sites"
     person.cell("site_links", 0, 2, "40")
     person.wait()
     topologies = {topology.id: topology for topology in person.session.assessment.topologies}
@@ -187,10 +187,9 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     assert "40" in reasons
     person.press("Ctrl+Z")
     person.wait()
-    assert person.window.view.panel.topology.text() == str(TOPOLOGY_LABELS[Topology.STRETCH_CEPH])
+    assert person.window.view.panel.topology.text() == "4 nodes with Ceph at 2 sites"
     person.cell("site_links", 0, 2, "")
     assert person.step(StepId.SITES).note == "Round-trip time Haus Nord – Haus Süd: unknown"
-    assert "latency unknown" in page.map.accessibleDescription()
 
 
 def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> None:

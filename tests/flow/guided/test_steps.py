@@ -50,7 +50,7 @@ def test_subtitles_show_the_key_figure_of_each_step() -> None:
     assert subtitles[StepId.EXISTING] == "40 TiB existing"
     assert subtitles[StepId.AVAILABILITY] == "HA, tolerates 1 node failure"
     assert subtitles[StepId.BUDGET] == "150,000.00 EUR"
-    assert subtitles[StepId.DESIGN] == "Hyper-converged Ceph"
+    assert subtitles[StepId.DESIGN] == "4 nodes with Ceph"
     subtitle = _STEPS_BY_ID[StepId.BUDGET].subtitle(project, assessment)
     assert subtitle is not None
     assert subtitle.render(language("de")) == "150.000,00 EUR"

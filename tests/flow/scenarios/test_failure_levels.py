@@ -50,9 +50,11 @@ def test_more_hardware_makes_no_topology_cheaper_or_slower(pin):
         return {row.key: row for row in topology_prices(deal.pricer.completed(), deal.sizer)}
 
     before, after = rows(deal_of(10)), rows(deal_of(10).plus(pin))
-    assert len(before) == 4
+    assert len(before) == 6
     for key, row in before.items():
         assert after[key].total_net >= row.total_net
+        if "replicated" in key:
+            continue  # Its network follows the type of the drives.
         assert [net.gbps for net in after[key].design.networks] == [net.gbps for net in row.design.networks]
 
 

@@ -37,7 +37,11 @@ NO_BUDGET = {"budget.net": None}
         ("history", "branch-shop", {"backup.keep": {"daily": 3}}),
         ("healing", "small-company-ha", MESH),
         ("restore", "vmware-replacement", {"existing.switch_gbps": 1, "preferences.vm_gbps": 1, **MESH, **NO_BUDGET}),
-        ("network", "vmware-replacement", {"existing.switch_gbps": None, **MESH, **NO_BUDGET}),
+        (
+            "network",
+            "vmware-replacement",
+            {"existing.switch_gbps": None, "preferences.topology": "cluster-shared", **NO_BUDGET},
+        ),
         ("healing", "two-sites", {}),
         ("switches", "small-company-ha", MESH),
     ],

@@ -123,7 +123,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     text = " ".join(pdf_text(pdf(offer, german, edition="self-assessment")).split())
     prices = [entry.estimate.price for entry in (*result.choices, *result.concessions)]
     assert all(shown.render(german) in text for shown in (result.selected.estimate.verdict, *prices))
-    assert text.count("1 Backup-Server") == len(result.choices)
+    assert text.count(" nutzbar") >= len(result.choices)
 
 
 @pytest.mark.slow

@@ -25,13 +25,8 @@ def open_detail(person: Person, key: str) -> Any:
     """Open the view that has a card, and return the card."""
     views = configurator(person).views
     view = _VIEWS_OF_CARDS.get(key, key)
-    if views.current != view and view in views.buttons:
+    if views.current != view:
         person.click(views.buttons[view])
-    elif views.current != view and view == "diagram":
-        person.click(open_overview(person).picture.cabling_button)
-    elif views.current != view:  # Only a further warning has a link.
-        views.open_view(view)
-        person.wait()
     card = views.cards[key]
     assert card.isVisible()
     if key == "topologies":  # they are sized when the view is opened

@@ -47,7 +47,7 @@ from wizard.ui.tender.tool import TenderTool
 from wizard.ui.text import i18n
 from wizard.ui.theme import Theme, ThemeMode
 from wizard.ui.widgets.graphics.drawing import SceneWidget
-from wizard.ui.widgets.graphics.zoom import ZoomView
+from wizard.ui.widgets.results.device_board import DeviceBoard
 
 GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "pictures"
 README_PICTURE: Final = GUIDE_PICTURES_FOLDER / "window.png"
@@ -100,7 +100,8 @@ def visible_text_of(widget: QWidget, area: QRect | None = None) -> str:
         for child in widget.findChildren(kind)
         if is_visible(child)
     ]
-    scenes = [view.scene for kind in (SceneWidget, ZoomView) for view in widget.findChildren(kind) if is_visible(view)]
+    views = (*widget.findChildren(SceneWidget), *widget.findChildren(DeviceBoard))
+    scenes = [view.scene for view in views if is_visible(view)]
     parts += [shape.text for scene in scenes if scene for shape in scene.shapes if isinstance(shape, Label)]
     return "\n".join(part for part in parts if part and not any(char.isdigit() for char in part))
 

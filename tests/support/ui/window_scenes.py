@@ -20,7 +20,6 @@ from wizard.model.values.text import Text
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 from wizard.persistence.recovery import RecoveryCopy
-from wizard.ui.configurator.details import DiagramView
 from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
@@ -93,17 +92,12 @@ def _configurator_views(window: MainWindow, page: RecommendationPage) -> Iterato
         page.hardware.more_button.setChecked(True)
         yield "all-rows"
         page.hardware.more_button.setChecked(False)
-    for key in ("sizing", "alternatives", "diagram", "findings"):
+    for key in ("sizing", "alternatives"):
         page.views.open_view(key)
         settle()
         if not page.views.isVisible():
             continue
         yield key
-        card = page.views.cards.get(key)
-        if isinstance(card, DiagramView) and card.findChild(QWidget, "picture-rack").isVisible():
-            card.diagrams.select_diagram("rack")
-            yield "rack"
-            card.diagrams.select_diagram("topology")
     page.views.open_view("overview")
     if (pinned := with_pins(session.project, _PINS)) != session.project:
         session.apply_change(pinned, Text("Configuration"))

@@ -95,9 +95,9 @@ def test_the_journey_takes_at_most_30_keys(imported, tmp_path):
 
     press("Ctrl+6")
     while person.focus().objectName() != "more-hardware" and len(keys) < 25:
-        press("Tab")
+        press("Shift+Tab")
     press("Space")
-    while shown(person, "topology") is not Topology.HCI_CEPH:
+    while shown(person, "topology") is not Topology.HCI_CEPH and len(keys) < 30:
         press("h")
     press("Tab", "Tab", "5")  # The first Tab stop releases the topology.
     memory = shown(person, "memory_per_node")

@@ -3,6 +3,8 @@
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit, QPushButton
 
+from tests.support.documents.scenes import labels_of
+from tests.support.engine.equal_vms import plain_project
 from tests.support.flow.configurator import example
 from tests.support.ui.at_configurator import open_rows, wait_for_prices
 from tests.support.ui.journey import person, show  # noqa: F401 - a fixture
@@ -23,18 +25,27 @@ def test_a_device_says_what_happens_if_it_fails(person):  # noqa: F811
         person.press("Right")
     person.press("Space")
     assert wait_while(lambda: page.picture.worker.busy)
-    assert page.picture.answer.text().startswith("Node 1 fails: ")
-    assert "restart automatically" in page.picture.answer.text()
-    assert person.focus().state.is_off
+    assert page.picture.answer.text().startswith("If Node 1 fails, ")
+    assert "restart on the other nodes" in page.picture.answer.text()
+    assert "has failed" in labels_of(board.scene)
     person.press("Space")
-    assert not page.picture.answer.isVisible()
-    assert not any(button.state.is_off for button in board.buttons)
+    assert page.picture.answer.text().startswith("Click a device")
+    assert not any(button.isChecked() for button in board.buttons)
+
+
+def test_the_missing_copy_is_added_in_the_picture(person):  # noqa: F811
+    page = show(person, plain_project(25))
+    total = person.session.offer_total()
+    person.click(next(button for button in page.picture.board.buttons if not button.isCheckable()))
+    assert wait_while(lambda: person.session.offer_total() == total)
+    person.wait()
+    assert "No off-site copy" not in labels_of(page.picture.board.scene)
 
 
 def test_the_reason_stays_and_only_an_edit_on_this_step_is_reported(person):  # noqa: F811
     page = show(person, example())
     reason = page.lead.text()
-    assert reason.startswith("Ceph, because")
+    assert reason.startswith("Ceph, ")
     person.go(StepId.WORKLOAD)
     person.session.apply_change(with_answer(person.session.project, "workload.years", 4), Text("Planning period"))
     person.wait()

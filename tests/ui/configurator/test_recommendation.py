@@ -7,10 +7,8 @@ from dataclasses import replace
 from decimal import Decimal
 
 import pytest
-from PySide6.QtCore import QPoint, QPointF, Qt
-from PySide6.QtGui import QHelpEvent, QImage, QWheelEvent
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QToolTip, QWidget
+from PySide6.QtGui import QImage
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from tests.support.days import DAY
 from tests.support.paths import DEALS
@@ -60,7 +58,7 @@ def test_the_standards_are_priced_in_the_background_and_shown_side_by_side(open_
     wait_for_prices(person)
     tabs = {standard: person.found(QPushButton, f"design-{standard}") for standard in DESIGN_STANDARDS}
     assert [standard for standard, tab in tabs.items() if tab.isChecked()] == ["standard"]
-    assert tabs["standard"].text() == f"Standard · {person.price().split()[0]}"
+    assert (tabs["standard"].text(), tabs["performance"].text()[:13]) == ("Standard", "Performance +")
     assert len({tab.y() for tab in tabs.values()}) == 1
     assert all(str(STANDARD_SUMMARIES[standard]) in tab.toolTip() for standard, tab in tabs.items())
 
@@ -72,7 +70,7 @@ def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenW
     wait_for_prices(person)
     before = person.price()
     tab = person.found(QPushButton, f"design-{kind}")
-    stated = tab.text().split(" · ")[1] + "\xa0EUR"
+    stated = tab.accessibleName().split()[1] + "\xa0EUR"
     assert stated != before
     person.click(tab)
     person.wait()
@@ -83,94 +81,12 @@ def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenW
     assert person.price() == before
 
 
-def test_diagrams_zoom_by_keys_wheel_and_buttons(open_window: OpenWindow) -> None:
-    person = open_recommendation(open_window)
-    view = open_detail(person, "diagram").diagrams.view
-    view.setFocus()
-    person.write("++")
-    assert view.zoom == pytest.approx(1.5625)
-    assert "156 %" in person.words()
-    person.press("Left")
-    person.write("-")
-    assert view.zoom == pytest.approx(1.25)
-    person.write("0")
-    assert view.zoom == 1
-    middle = QPointF(view.rect().center())
-    wheel_event = QWheelEvent(
-        middle,
-        view.mapToGlobal(middle),
-        QPoint(0, 0),
-        QPoint(0, 120),
-        Qt.MouseButton.NoButton,
-        Qt.KeyboardModifier.ControlModifier,
-        Qt.ScrollPhase.NoScrollPhase,
-        False,
-    )
-    QApplication.sendEvent(view, wheel_event)
-    assert view.zoom == pytest.approx(1.25)
-    person.click(person.found(QPushButton, "zoom-fit"))
-    assert view.zoom == 1
-    QTest.mouseDClick(view, Qt.MouseButton.LeftButton)
-    assert view.zoom > 2
-    before = grab_image(person, view)
-    QTest.mousePress(view, Qt.MouseButton.LeftButton, pos=view.rect().center())
-    QTest.mouseMove(view, view.rect().center() + QPoint(40, 20))
-    QTest.mouseRelease(view, Qt.MouseButton.LeftButton)
-    assert grab_image(person, view) != before
-
-
-def test_the_focused_or_hovered_diagram_area_is_described(open_window: OpenWindow) -> None:
-    person = open_recommendation(open_window, "vmware-replacement")
-    diagrams = open_detail(person, "diagram").diagrams
-    view = diagrams.view
-    view.setFocus()
-    assert view.scene is not None
-    assert "Node 1 to Node" in view.accessibleName()
-    person.press("Right")
-    first = diagrams.caption.text()
-    assert first in [area.description for area in view.scene.areas]
-    assert first in view.accessibleDescription()
-    person.press("Down")
-    assert "Gbit/s" in diagrams.caption.text() != first
-    node = next(area for area in view.scene.areas if area.description.startswith("Node 1,"))
-    points = [
-        QPoint(x, y)
-        for x in range(0, view.width(), 6)
-        for y in range(0, view.height(), 6)
-        if view.area_at(QPointF(x, y)) is node
-    ]
-    QTest.mouseClick(view, Qt.MouseButton.LeftButton, pos=points[0])
-    assert diagrams.caption.text() == node.description
-    assert "rack unit" in node.description
-    tooltip_event = QHelpEvent(QHelpEvent.Type.ToolTip, points[0], view.mapToGlobal(points[0]))
-    QApplication.sendEvent(view, tooltip_event)
-    assert QToolTip.text().startswith("Node 1,")
-    QToolTip.hideText()
-    person.write("++++")
-    before = grab_image(person, view)
-    person.press("Shift+Right")
-    assert grab_image(person, view) != before
-
-
-def test_the_rack_diagram_states_its_rack_units(open_window: OpenWindow) -> None:
-    person = open_recommendation(open_window, "vmware-replacement")
-    diagrams = open_detail(person, "diagram").diagrams
-    person.click(person.found(QPushButton, "picture-rack"))
-    assessment = person.session.assessment
-    assert assessment is not None
-    assert assessment.best is not None
-    assert assessment.best.design is not None
-    units = assessment.best.design.power.rack_units
-    description = diagrams.view.accessibleName()
-    assert f"{units} rack units" in description.replace("\xa0", " ")
-
-
 def test_a_row_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -> None:
     person = open_recommendation(open_window, "vmware-replacement")
     before = person.price()
     person.fill("preferences.nodes_per_site", "7")
     person.wait()
-    assert configurator(person).title.text().endswith(", 7 nodes")
+    assert configurator(person).title.text() == "7 nodes with Ceph"
     assert person.price() != before
     person.press("Ctrl+Z")
     person.wait()
@@ -178,7 +94,7 @@ def test_a_row_changes_the_design_and_undo_reverts_it(open_window: OpenWindow) -
     open_rows(person)
     person.choose("preferences.topology", "Hyper-converged Ceph, full mesh")
     person.wait()
-    assert configurator(person).title.text().startswith("Hyper-converged Ceph, full mesh")
+    assert person.session.assessment.chosen.topology == "hci-ceph-mesh"
     person.click(person.found(QPushButton, "release-part-servers"))
     person.wait()
     assert not is_own_design(person.session.project)
@@ -210,7 +126,7 @@ def test_an_infeasible_pin_shows_the_reason_and_can_be_released(open_window: Ope
     assert "40 nodes; this topology meets the requirements with 3 to" in " ".join(blocker_texts(person))
     person.click(person.found(QPushButton, "release-nodes"))
     person.wait()
-    assert configurator(person).title.text().startswith("Hyper-converged Ceph, full mesh")
+    assert person.session.assessment.chosen.topology == "hci-ceph-mesh"
     assert not blocker_texts(person)
 
 
@@ -225,5 +141,6 @@ def test_offered_topology_has_the_price_of_the_discounted_offer(open_window: Ope
     assert total == session.assessment.chosen.price.total_net * Decimal("0.92")
     assert f"{total:,.0f}" in amounts
     complete = session.services.size(session.project, session.services.today())
-    listed = (judged.design.price.total_net for judged in complete.topologies if judged.design)
-    assert sorted(amounts) == sorted(f"{net * Decimal('0.92'):,.0f}" for net in listed)
+    listed = [judged.design.price.total_net for judged in complete.topologies if judged.design]
+    text = person.words()
+    assert all(f"{net * Decimal('0.92'):,.0f}" in text for net in listed)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -77,8 +78,7 @@ class DrillDriver:
 
 
 def click_point(device: DeviceButton) -> QPoint:
-    route = device.route
-    return route[0] + QPoint(0, 4 if route[1].y() > route[0].y() else -4) if route else QPoint(8, 12)
+    return QPoint(min(8, device.width() // 2), min(12, device.height() // 2))
 
 
 OpenDrill = Callable[..., DrillDriver]
@@ -97,8 +97,9 @@ def test_failures_are_toggled_with_the_mouse(play: OpenDrill) -> None:
     table = drill.tool.failure_view.failure_table
     assert "100 VMs keep running." in drill.words()
     drill.switch("node-2")
-    assert [drill.device(key).state.is_off for key in ("node-1", "node-2", "node-2/drive-1")] == [False, True, True]
-    assert "taken over" in drill.device("node-1").accessibleDescription()
+    assert [drill.device(key).isChecked() for key in ("node-1", "node-2")] == [False, True]
+    assert drill.device("node-2/drive-1").accessibleDescription() == "is down"
+    assert re.match(r"\d+ \+ \d+.VMs", drill.device("node-1").accessibleDescription())
     assert "Yes, after a brief outage" in drill.words()
     assert [str(table.records.all_records()[row].title) for row in table.selected_rows()] == ["One node"]
     drill.click(drill.tool.failure_view.consequences.details_button)
@@ -110,14 +111,14 @@ def test_failures_are_toggled_with_the_mouse(play: OpenDrill) -> None:
     assert drill.tool.failure.devices == ("node-3", "cable-1", "node-1/drive-2")
     drill.row("One network card")
     failed = [button.placement for button in drill.tool.failure_view.board.buttons if button.isChecked()]
-    assert [placement.network for placement in failed] == ["ceph"] * 2
+    assert [placement.key.partition("-")[0] for placement in failed] == ["cable"] * 2
     assert "Power off the affected node" in drill.words()
     drill.row("Backup server")
     assert [button.placement.key for button in drill.tool.failure_view.board.buttons if button.isChecked()] == [
         "backup"
     ]
     drill.press("Esc")
-    assert not any(button.state.is_off for button in drill.tool.failure_view.board.buttons)
+    assert not any(button.isChecked() for button in drill.tool.failure_view.board.buttons)
     assert not table.selected_rows()
     drill.person.press("Esc")
     assert drill.person.window.tools.current is None
@@ -127,7 +128,11 @@ def test_keyboard_and_screen_reader(play: OpenDrill, monkeypatch: pytest.MonkeyP
     drill = play("small-company-ha")
     announcements = []
     monkeypatch.setattr(screen_reader, "announce", lambda text, about="": announcements.append(text))
-    drill.press("Right", "Right", "Right", "Down", "Space")
+    while drill.person.focus().objectName() != "node-1":
+        drill.press("Right")
+    while drill.person.focus().objectName() != "node-1/drive-1":
+        drill.press("Down")
+    drill.press("Space")
     assert announcements[-1].startswith("Node 1, drive 1. Can we keep working? Yes.")
     drill.press("Tab")
     assert drill.person.focus() is drill.tool.failure_view.consequences.details_button
@@ -149,12 +154,9 @@ def test_every_device_that_can_fail_is_clickable(play: OpenDrill, example: str) 
     assert {button.placement.key for button in buttons} == {key for key in devices if site_number(key) in (None, 1)}
     for button in buttons:
         assert button.parentWidget().childAt(button.mapToParent(click_point(button))) is button, button.placement
-        assert ("cable" in button.placement.key) == bool(button.placement.route)
     if example == "fleet":
-        backup_cables = [button.placement for button in buttons if button.placement.network == "backup"]
-        assert [cable.owners[0] for cable in backup_cables] == ["backup"] * 2
         drill.row("Branch 1: One node")
-        assert drill.device("2:node-1").state.is_off
+        assert drill.device("2:node-1").isChecked()
 
 
 def test_a_remedy_is_listed_and_downtime_follows_edited_rules(play: OpenDrill) -> None:

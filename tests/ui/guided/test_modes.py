@@ -243,7 +243,7 @@ def test_an_implausible_total_shows_its_unit_and_is_questioned(open_window: Open
         edit.setFocus()
         person.write(text)
     person.press("Tab")
-    assert disk.text() == "4 GiB"
+    assert disk.text() == "4 GB"
     assert "Did you mean 4 TiB?" in person.words()
     person.found(QPushButton, "sum-correct").click()
     assert sum(group.count * group.disk for group in person.session.project.workload.groups) == 4096 * GIB

@@ -265,11 +265,9 @@ def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow)
         person.go(StepId.DESIGN)
         page = configurator(person)
         assert page.terms_button.isVisible()
-        assert {"ceph", "topology"} <= {term.id for term in page.terms_button.terms}
-        for key in ("topologies", "findings"):
-            buttons = [button for button in open_detail(person, key).findChildren(GlossaryButton) if button.isVisible()]
-            assert buttons
-            assert all(button.terms for button in buttons)
+        assert {"ceph", "node"} <= {term.id for term in page.terms_button.terms}
+        buttons = open_detail(person, "topologies").findChildren(GlossaryButton)
+        assert any(button.isVisible() and button.terms for button in buttons)
         open_overview(person)
 
 

@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
 
 from tests.support.days import DAY
 from tests.support.ui import fakes
-from tests.support.ui.at_configurator import open_detail
 from tests.support.ui.at_offer import click_tab
 from tests.support.ui.person import Person
 from wizard.app import build_services
@@ -109,7 +108,6 @@ def test_keep_a_backup_at_another_place(newcomer: Person) -> None:
     assert _count_backup_servers(newcomer) == 2
     newcomer.go(StepId.DESIGN)
     newcomer.wait()
-    open_detail(newcomer, "findings")
     assert "The daily copy needs" in newcomer.words()
 
 

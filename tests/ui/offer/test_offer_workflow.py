@@ -8,7 +8,8 @@ from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId
-from wizard.model.values.text import ENGLISH
+from wizard.flow.project.answers import with_answer
+from wizard.model.values.text import ENGLISH, Text
 from wizard.ui.branding.tool import BrandingTool
 
 pytestmark = pytest.mark.slow
@@ -45,25 +46,24 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
 
 
 def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:
+    person.session.apply_change(with_answer(person.session.project, "backup.wanted", False), Text("Backup"))
     open_review(person)
     click_button(person, "offer-warnings")
-    click_button(person, "aside-default.node_failures")
-    path = next(
-        field_path for field_path in person.paths() if field_path.startswith("offer.set_aside.default.node_failures")
-    )
+    (key,) = [finding.key for finding in person.session.make_offer().findings if finding.level == "warning"]
+    click_button(person, "aside-recovery.backup_interval_minutes")
+    path = next(field_path for field_path in person.paths() if field_path.startswith(f"offer.set_aside.{key}"))
     person.fill(path, "Tills ")
     wait_for_remedies(person)
     person.write("work alone")
     wait_for_remedies(person)
     assert [accepted.reason for accepted in person.session.make_offer().accepted] == ["Tills work alone"]
-    assert "Automatic restart, little data lost" not in person.words()
     warning = str(person.session.make_offer().accepted[0].finding.text)
     person.go(StepId.DESIGN)
     assert warning not in person.words()
     person.go(StepId.OFFER)
     person.press("Ctrl+Z")
     wait_for_remedies(person)
-    assert "Automatic restart, little data lost" in person.words()
+    assert not person.session.make_offer().accepted
 
 
 def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) -> None:

@@ -43,7 +43,6 @@ def test_extension_has_the_figures_and_diagrams_of_a_new_design(show: Show) -> N
     person = show("server-check")
     page = open_rows(person)
     assert all(widget.isVisible() for widget in (page.load, page.picture.board))
-    assert open_detail(person, "diagram").diagrams.isVisible()
     assert visible_figures(person) >= {"cores", "memory", "storage"}
 
 
@@ -66,7 +65,8 @@ def test_blockers_come_first_until_they_are_resolved(show: Show) -> None:
         is_blocked = case in BLOCKED
         blockers = [f"✕ {finding.text}" for finding in person.session.assessment.chosen.blockers]
         assert sorted(blocker_texts(person)) == sorted(blockers)
-        assert (configurator(person).notices.rows[0].property("level") == "blocker") == is_blocked
+        first = configurator(person).notices.rows[0]
+        assert (first.isVisible() and first.property("level") == "blocker") == is_blocked
         assert configurator(person).lead.text() == str(person.session.assessment.chosen.explanation)
         open_detail(person, "calculations")
         assert len(blocker_texts(person)) == len(blockers)

@@ -371,7 +371,7 @@ def test_the_panel_is_hidden_in_a_narrow_window(open_window: OpenWindow) -> None
 def test_every_step_can_be_rendered(qapp: QApplication, theme: Theme, tmp_path: Path) -> None:
     options = Namespace(languages=["de"], modes=["light"], sizes=["1366x768"], steps=["1", "6"], full=True)
     render_screenshots(qapp, theme, fakes.services(), sample.project(), tmp_path, options)
-    views = ("all-rows", "sizing", "alternatives", "diagram", "rack", "findings", "pinned")
+    views = ("all-rows", "sizing", "alternatives", "pinned")
     assert {path.name.removesuffix("-de-light-1366x768.png") for path in tmp_path.glob("*.png")} == {
         "1-workload",
         "1-workload-unfolded",

@@ -243,14 +243,16 @@ def test_opening_another_project_shows_no_differences(open_window: OpenWindow) -
 
 @pytest.mark.slow
 def test_the_more_findings_button_opens_all_findings(open_window: OpenWindow) -> None:
-    person = open_with_real_engine(open_window)
+    person = open_with_real_engine(
+        open_window, topology="hci-ceph-mesh", nodes_per_site=4, vm_gbps=1, memory_per_node="64 GiB", drives_per_node=1
+    )
     more_button = person.found(QPushButton, "more-findings")
     assert more_button.text().split()[0].isdigit()
     more_button.setFocus()
     QTest.keyClick(more_button, Qt.Key.Key_Space)
     assert person.window.view.step is StepId.DESIGN
     person.rest()
-    assert configurator(person).views.cards["findings"].isVisible()
+    assert configurator(person).more_warnings.isChecked()
 
 
 @pytest.mark.slow

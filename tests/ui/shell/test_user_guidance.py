@@ -153,10 +153,10 @@ def test_the_configurator_does_not_move_when_further_prices_arrive(open_window: 
     tab = person.found(QPushButton, "design-performance")
     person.rest()
     before = page.columns.geometry(), page.tabs.geometry()
-    assert tab.text() == "Performance · …"
+    assert tab.text() == "Performance …"
     release.set()
     wait_for_prices(person)
-    assert tab.text() == "Performance · 155,837"
+    assert tab.accessibleName() == "Performance, 155,837"
     assert (page.columns.geometry(), page.tabs.geometry()) == before
 
 

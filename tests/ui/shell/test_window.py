@@ -242,23 +242,6 @@ def test_sites_are_renamed_everywhere(open_window: OpenWindow) -> None:
 
 
 @pytest.mark.slow
-def test_sites_are_drawn_as_they_are_entered(open_window: OpenWindow) -> None:
-    person = open_window()
-    person.open_site_details()
-    page = person.window.view.stack.currentWidget()
-    assert not page.map.isVisible()
-    for _ in range(2):
-        person.click(person.table("sites").add_button)
-        person.press("Return")
-    person.click(person.table("site_links").add_button)
-    assert "latency unknown" in page.map.accessibleDescription()
-    person.cell("site_links", 0, 2, "1.5")
-    assert "Site 1 to Site 2: 1.5 ms, bandwidth unknown" in page.map.accessibleDescription()
-    assert page.map.isVisible()
-    assert page.map.height() > 40
-
-
-@pytest.mark.slow
 def test_switching_to_german_keeps_answers_and_parses_decimal_commas(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -321,12 +304,12 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     person.session.open(sample.project(), None)
     person.go(StepId.DESIGN)
     person.wait()
-    assert "Hyper-converged Ceph" in person.words()
+    assert "4 nodes with Ceph" in person.words()
     open_detail(person, "calculations").table.setFocus()
     person.press("Down")
     assert "Drives\n6" in person.words()
-    open_detail(person, "topologies")
-    assert person.words().count("excluded") == 10
+    fold = open_detail(person, "topologies").comparison.fold
+    assert (fold.button.accessibleName().split()[0], fold.is_open) == ("10", False)
     select_button = person.found(QPushButton, "take-hci-ceph-mesh")
     configurator(person).ensureWidgetVisible(select_button)
     person.click(select_button)

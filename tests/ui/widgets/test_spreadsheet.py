@@ -218,12 +218,12 @@ def test_totals_stay_visible_and_are_applied_once(open_window: OpenWindow) -> No
     for _ in range(2):
         person.press("Return")
         assert sum(group.count for group in person.session.project.workload.groups) == 14
-        assert (guests.text(), disk.text()) == ("14", "2 TiB")
+        assert (guests.text(), disk.text()) == ("14", "2 TB")
     # Changing the language rebuilds the fields, which then show the project's values.
     person.session.set_language("de")
     person.rest()
     assert person.found(QLineEdit, "sum-guests").text() == "14"
-    assert person.found(QLineEdit, "sum-disk").text() == "2 TiB"
+    assert person.found(QLineEdit, "sum-disk").text() == "2 TB"
 
 
 @pytest.mark.slow

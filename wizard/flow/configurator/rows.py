@@ -15,7 +15,7 @@ from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.model.inputs.design_parts import DesignPartKind, part_of_pin
 from wizard.model.inputs.pins import BACKUP_PINS, HARDWARE_PINS, NODE_PINS
 from wizard.model.labels.names import (
-    DRIVE_INTERFACES,
+    BRIEF_DRIVE_KINDS,
     STORAGE_LABELS,
     join_texts,
     join_with_and,
@@ -147,7 +147,7 @@ def brief_part_name(part: Part, *, with_vendor: bool = False, is_alone: bool = T
     """
     if isinstance(part, Drive):
         size = Text("{size:number} TB", size=Fraction(part.bytes, TB))
-        return Text("{name} {detail}", name=size, detail=DRIVE_INTERFACES[part.kind]) if is_alone else size
+        return Text("{name} {detail}", name=size, detail=BRIEF_DRIVE_KINDS[part.kind]) if is_alone else size
     if isinstance(part, Gpu):
         return Text("{name}", name=part.full_name)
     if isinstance(part, Cpu):

@@ -19,7 +19,7 @@ from wizard.flow.project.site_layout import (
     site_layout,
     site_names,
 )
-from wizard.flow.results.outcome import budget_shortfall, estimate_price, offered_solution, offered_solution_name
+from wizard.flow.results.outcome import budget_shortfall, estimate_price, offered_headline, offered_solution
 from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.project import Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -163,7 +163,7 @@ def _budget_summary(project: Project, assessment: Assessment | None) -> Text | N
 
 
 def _design_summary(project: Project, assessment: Assessment | None) -> Text | None:
-    return None if assessment is None else offered_solution_name(assessment)
+    return None if assessment is None else offered_headline(assessment)
 
 
 def _offer_summary(project: Project, assessment: Assessment | None) -> Text | None:

@@ -109,6 +109,9 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
 
     options = [ComparedDesign(option=option.name) for option in project.options]
     chosen = options if project.comparison is None else project.comparison
+    if options and project.comparison is None and first.design is None:
+        # Hardware that was changed by hand stands beside the design before these changes.
+        chosen = [*options, ComparedDesign(standard=project.preferences.standard or DEFAULT_STANDARD)]
     others = [design for design in chosen if design != first.design and (design.standard or design in options)]
     if others or project.comparison is not None:
         yield from map(build, list(dict.fromkeys(others))[: MAX_COMPARED - 1])

@@ -18,6 +18,7 @@ from wizard.model.values.rulebook import Rulebook
 from wizard.persistence.rulebook import bundled_rulebook
 
 _MAX_MESH_CABLES = 200
+_MAX_VMS_PLACED_AT_ONCE = 300
 _DRILL_CACHE = EqualityCache[tuple[Rulebook, Design, Answers], FailureDrill](maxsize=2)
 
 
@@ -46,6 +47,17 @@ def simulate_failure(project: Project, design: Design, device: str) -> Failure |
         return None
     drill = build_drill(project, design)
     return drill.simulate((device,)) if device in drill.devices else None
+
+
+def normal_operation(project: Project, design: Design) -> Failure | None:
+    """Return where the VMs run while every device works."""
+    return build_drill(project, design).simulate(()) if can_drill(design) else None
+
+
+def quick_normal_operation(project: Project, design: Design) -> Failure | None:
+    """Return where the VMs run, unless placing so many would hold up the window."""
+    vms = sum(group.count for group in project.workload.groups)
+    return normal_operation(project, design) if vms <= _MAX_VMS_PLACED_AT_ONCE else None
 
 
 def with_drill_results(project: Project, assessment: Assessment, only: Design | None = None) -> Assessment:

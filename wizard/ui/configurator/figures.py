@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from fractions import Fraction
 from typing import Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout
+from PySide6.QtWidgets import QHBoxLayout, QLabel
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.pin_scope import PinScope
@@ -18,9 +18,10 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.loads import Load, fastest_growth, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.results.runway import RESOURCE_LABELS, first_limit, runway_label
+from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
-from wizard.ui.widgets.results.figure_button import ElidedLabel, FigureButton
+from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.results.load_bar import LoadBar
 
 _VALUE_MARGIN: Final = 6
@@ -33,15 +34,12 @@ class LoadButton(FigureButton):
         """Put the bar between the name and the figures."""
         self.bar = LoadBar()
         self.name.setProperty("role", "")
-        self.name.setFixedWidth(104)
         self.value.setProperty("role", "small")
-        self.remark.setProperty("role", "amount")
-        self.remark.setFixedWidth(52)
-        for label in (self.value, self.remark):
-            label.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.value.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.remark.hide()
         row = QHBoxLayout(self)
-        row.setContentsMargins(3, 3, 3, 3)
-        for widget, stretch in ((self.name, 0), (self.bar, 1), (self.value, 0), (self.remark, 0)):
+        row.setContentsMargins(0, 3, 0, 3)
+        for widget, stretch in ((self.name, 0), (self.bar, 1), (self.value, 0)):
             row.addWidget(widget, stretch)
 
     def show_load(self, load: Load, growth: Fraction, limit: Fraction, format_value: Callable[[int], str]) -> None:
@@ -56,13 +54,13 @@ class LoadButton(FigureButton):
         available = format_value(load.there)
         unit = available.lstrip("0123456789.,’'")
         amounts = tr("{needed} of {available}", needed=needed.removesuffix(unit), available=available)
-        self.show_figure(amounts, tr("{share:percent}", share=Fraction(round(100 * share), 100)) if load.there else "")
+        self.show_figure(amounts)
         level = ""
         if share > 1:
             level = "blocker"
         elif share > limit:
             level = "warning"
-        set_style_property(self.remark, "level", level)
+        set_style_property(self.value, "level", level)
 
 
 class LoadCard(Card):
@@ -71,31 +69,28 @@ class LoadCard(Card):
     def __init__(self) -> None:
         super().__init__()
         self.heading = create_label("", "heading")
-        self._legend = create_label("", "caption", widget=ElidedLabel())
-        self._legend.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        self.header.addWidget(self.heading)
-        self.header.addWidget(self._legend, 1)
+        self.caption = create_label("", "caption", wrap=True)
         self.body.setSpacing(2)
-        self.body.addLayout(self.header)
+        self.add(self.heading)
+        self.add(self.caption)
         self.body.addSpacing(4)
         labels = {str(key): label for key, label in RESOURCE_LABELS.items() if key != "backup"}
         labels |= {storage_figure_key(medium): label for medium, label in POOL_LABELS.items()}
         self.buttons = {key: LoadButton(key, localise(label)) for key, label in labels.items()}
-        self.runway = create_label("", "caption", wrap=True)
-        for widget in (*self.buttons.values(), self.runway):
-            self.add(widget)
+        for button in self.buttons.values():
+            self.add(button)
 
     def show_design(self, assessment: Assessment, whole: Design, formatter: Formatter, scope: PinScope) -> None:
         """Show the loads of the cluster that the hardware rows describe."""
         (_, years) = growth_parameters(assessment)
         (_, design) = shown_site(whole, scope)
         loads = resource_loads(design)
-        failures = design.compute.failures_tolerated
-        title = tr("Load with {n:node|nodes} down", n=failures) if design.compute.plans_failure else tr("Load")
-        self.heading.setText(title)
-        self._legend.setText(
-            tr("today · in {n:year|years} · limit", n=years) if fastest_growth(assessment) and years else ""
-        )
+        caption = Text("Load today")
+        if fastest_growth(assessment) and years:
+            caption = Text("Load today and in {n:year|years}", n=years)
+        if design.compute.plans_failure:
+            caption = Text("{load}, with {n:node|nodes} down", load=caption, n=design.compute.failures_tolerated)
+        self.caption.setText(localise(caption))
         pools = {storage_figure_key(load.medium): load for load in pool_loads(design) if design.storage.specified}
         shown = {"cores": loads["cores"], "memory": loads["memory"], **pools}
         limits = {"cores": assessment.max_core_fill, "memory": assessment.max_memory_fill}
@@ -105,23 +100,23 @@ class LoadCard(Card):
         for key, button in self.buttons.items():
             button.setVisible(key in shown)
             if key in shown:
-                format_value = formatter.number if key == "cores" else formatter.size
+                format_value = formatter.number if key == "cores" else formatter.language.rough_size
                 rate, _ = growth_parameters(assessment, "storage" if key in pools else "memory")
                 button.show_load(
                     shown[key], (1 + rate) ** years, limits.get(key, assessment.max_storage_fill), format_value
                 )
-        values = [self.buttons[key].value for key in shown]
-        width = max(value.fontMetrics().horizontalAdvance(value.text()) for value in values) + _VALUE_MARGIN
-        for value in values:
-            value.setFixedWidth(width)
+        _align([self.buttons[key].name for key in shown])
+        _align([self.buttons[key].value for key in shown])
         shared = (runway for runway in whole.runway if runway.resource == "backup")
         first = first_limit(pool for runway in (*design.runway, *shared) for pool in runway.stated_pools)
-        text = ""
+        self.heading.setText(tr("Load"))
+        self.heading.setToolTip("")
         if first is not None and first.until is not None and design.storage.specified and not whole.blockers:
-            text = tr(
-                "The capacity lasts until {day:month}. First to run out: {what}.",
-                day=first.until,
-                what=runway_label(first),
-            )
-        self.runway.setText(text)
-        self.runway.setVisible(bool(text))
+            self.heading.setText(tr("Enough until {day:month}", day=first.until))
+            self.heading.setToolTip(tr("First to run out: {what}.", what=runway_label(first)))
+
+
+def _align(labels: Sequence[QLabel]) -> None:
+    width = max(label.fontMetrics().horizontalAdvance(label.text()) for label in labels) + _VALUE_MARGIN
+    for label in labels:
+        label.setFixedWidth(width)

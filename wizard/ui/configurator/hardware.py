@@ -51,6 +51,8 @@ _COUNT_WIDTH = 34
 _SIZE_WIDTH = 76
 _MIN_SITE_WIDTH = 80
 _MARK_WIDTH = 14
+_MAIN_FIELDS_WIDTH = 290
+_ALL_ROWS_WIDTH = 520
 _COUNT_NAMES: Final = {
     "nodes_per_site": Text("Nodes per site"),
     "sockets": Text("Processors per node"),
@@ -149,19 +151,22 @@ class HardwareCard(Card):
         self.more_button = create_button("", "link", name="more-hardware")
         self.more_button.setCheckable(True)
         self.more_button.toggled.connect(self._on_more_toggled)
-        grid = QGridLayout()
-        grid.setVerticalSpacing(3)
+        self.compare_button = create_button(tr("Compare"), "link", name="compare-edits")
+        self.compare_button.clicked.connect(session.comparison_requested)
+        self.header.addWidget(self.compare_button)
+        self.header.addWidget(self.more_button)
+        self._separators = {kind: create_separator() for kind in self.headers if kind != "servers"}
+        self._grid = grid = QGridLayout()
         grid.setHorizontalSpacing(4)
         grid.setColumnStretch(2, 1)
         for kind, header in self.headers.items():
             if kind != "servers":
-                grid.addWidget(create_separator(), grid.rowCount(), 0, 1, 3)
+                grid.addWidget(self._separators[kind], grid.rowCount(), 0, 1, 3)
             grid.addWidget(header, grid.rowCount(), 0, 1, 3)
             for number, row in enumerate(HARDWARE_ROWS):
                 if row.part == kind:
                     self._add_row(grid, number, row)
         self.body.addLayout(grid)
-        self.body.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignLeft)
         self.body.setSpacing(2)
         self.body.addStretch(1)
 
@@ -195,6 +200,7 @@ class HardwareCard(Card):
                 self._details[row.key], all(pin in (*_COUNT_NAMES, "memory_per_node", "erasure") for pin in row.pins)
             )
         controls.addWidget(release)
+        controls.addStretch(0)
         release.setProperty("row", number)
         release.setAccessibleName(tr("Reset: {name}", name=row.label))
         release.clicked.connect(self._on_release)
@@ -227,15 +233,22 @@ class HardwareCard(Card):
             or bool(pins.gpu)
             or any(group.gpu for group in session.project.workload.groups)
         )
-        rows = {row.key for row in HARDWARE_ROWS if self._shows_all or row.key in _MAIN_ROWS or pins.pinned(row.pins)}
+        rows = {row.key for row in HARDWARE_ROWS if self.shows_all or row.key in _MAIN_ROWS or pins.pinned(row.pins)}
         self._show_rows(rows | {"gpu"} if has_gpu else rows - {"gpu"}, details.get("array"))
         self._show_parts(design)
         self._show_message()
 
     @property
-    def _shows_all(self) -> bool:
+    def shows_all(self) -> bool:
         """Without a design, the rows are the only way to one."""
         return self.more_button.isChecked() or (self.editing.design is None and not self._session.busy)
+
+    @property
+    def needed_width(self) -> int:
+        """The width at which no value of the shown rows is cut off."""
+        if self.shows_all:
+            return _ALL_ROWS_WIDTH
+        return _MAIN_FIELDS_WIDTH + max(self.labels[key].sizeHint().width() for key in _MAIN_ROWS)
 
     def _show_rows(self, keys: Set[str], array: Text | None) -> None:
         for row in HARDWARE_ROWS:
@@ -246,11 +259,15 @@ class HardwareCard(Card):
         for widget in (self._array_label, self.array):
             widget.setVisible("storage" in keys and array is not None)
         for pin in _FURTHER_PINS:
-            self.fields[pin].setVisible(self._shows_all or (pin == "sockets" and self.editing.values().get(pin, 1) > 1))
-        self._details["drives"].setVisible(self._shows_all or array is not None)
-        self.more_button.setText(tr("Fewer rows") if self._shows_all else tr("Topology, models and ports …"))
+            self.fields[pin].setVisible(self.shows_all)
+        for key in ("memory", "backup"):
+            self._details[key].setVisible(self.shows_all)
+        self._details["drives"].setVisible(self.shows_all or array is not None)
+        self._grid.setVerticalSpacing(3 if self.shows_all else 8)
+        self.more_button.setText(tr("Less") if self.shows_all else tr("More …"))
         self.more_button.setVisible(self.editing.design is not None)
-        self.more_button.setAccessibleName(self.more_button.text())
+        self.more_button.setAccessibleName(tr("Topology, models and ports"))
+        self.compare_button.setVisible(self.editing.design is not None and not self.shows_all)
 
     def _on_more_toggled(self) -> None:
         self.show_design(self.editing.design)
@@ -271,7 +288,11 @@ class HardwareCard(Card):
                 amount = format_amount(subtotals[part], assessment)
                 if project.offer.discount_percent:
                     amount = tr("{amount} before discount", amount=amount)
-            header.show_part(amount, is_chosen=is_users_choice(project, kind, session.pin_scope))
+            is_chosen = is_users_choice(project, kind, session.pin_scope)
+            header.show_part(amount, is_chosen=is_chosen, is_brief=not self.shows_all)
+            if kind != "servers":
+                for widget in (header, self._separators[kind]):
+                    widget.setVisible(is_chosen or self.shows_all)
 
     def _show_values(self, design: Design | None) -> None:
         scope = self._session.pin_scope
@@ -288,8 +309,10 @@ class HardwareCard(Card):
             if isinstance(field, StepperField):
                 field.refresh()
             elif (part := parts.get(values[pin]) if isinstance(values.get(pin), str) else None) is not None:
-                is_alone = pin != "drive" or not self._shows_all
+                is_alone = pin != "drive" or not self.shows_all
                 name = brief_part_name(part, with_vendor=pin in ("switch", "backup_platform"), is_alone=is_alone)
+                if pin == "cpu" and not self.shows_all and values.get("sockets", 1) > 1:
+                    name = Text("{n} × {part}", n=values["sockets"], part=name)
                 field.show_name(localise(name), current_language().translate(part.full_name))
             else:
                 field.show_name("" if pin in values else existing.get(pin, ""))

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.guided.steps import StepId
@@ -27,9 +26,7 @@ _MIN_HEIGHT: Final = 38
 
 
 class NoticeRow(QFrame):
-    """A finding or remark, with buttons that include a priced fix or accept the risk."""
-
-    accept_requested = Signal(object)
+    """A finding or remark, with buttons that include a priced fix."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -40,8 +37,6 @@ class NoticeRow(QFrame):
         self.setMinimumHeight(_MIN_HEIGHT)
         self.text = create_label("", wrap=True)
         self.fix_buttons = [create_button("") for _ in range(_MAX_REMEDIES)]
-        self.accept_button = create_button(tr("Accept risk …"), "link")
-        self.accept_button.clicked.connect(self._on_accept)
         self.availability_button = create_button(tr("Choose under Availability …"), "link")
         self.availability_button.clicked.connect(self._on_open_availability)
         self.availability_button.hide()
@@ -52,18 +47,14 @@ class NoticeRow(QFrame):
             button.clicked.connect(self._on_fix)
             row.addWidget(button)
         row.addWidget(self.availability_button)
-        row.addWidget(self.accept_button)
 
     def show_text(self, level: Level, text: str, finding: Finding | None = None) -> None:
-        """Show a text; a warning that is a finding can be accepted."""
+        """Show a text, with the source of its finding."""
         self.finding = finding
         set_style_property(self, "level", str(level))
         self.text.setText(f"✕ {text}" if level is Level.BLOCKER else text)
         self.text.setAccessibleName(f"{localise(LEVEL_LABELS[level])}: {text}")
         self.setToolTip(escape_tooltip(format_source_name(finding.source)) if finding else "")
-        self.accept_button.setVisible(finding is not None and level is Level.WARNING)
-        self.accept_button.setObjectName(f"accept-{finding.rule}" if finding else "")
-        self.accept_button.setAccessibleDescription(text)
         design = offered_solution(self._session.assessment)
         is_chosen_there = finding is not None and design is not None and is_mended_on_availability(finding, design)
         self.availability_button.setVisible(is_chosen_there and level is Level.WARNING)
@@ -88,14 +79,9 @@ class NoticeRow(QFrame):
     def _on_open_availability(self) -> None:
         self._session.step_requested.emit(StepId.AVAILABILITY)
 
-    def _on_accept(self) -> None:
-        self.accept_requested.emit(self.finding)
-
 
 class NoticeRows(QWidget):
     """A list of notices that reuses its rows."""
-
-    accept_requested = Signal(object)
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -109,7 +95,6 @@ class NoticeRows(QWidget):
         """Show these levels and texts, each with its finding if it has one."""
         while len(self.rows) < len(notices):
             self.rows.append(NoticeRow(self._session))
-            self.rows[-1].accept_requested.connect(self.accept_requested)
             self._column.addWidget(self.rows[-1])
         for row, notice in zip(self.rows, notices, strict=False):
             row.show_text(*notice)

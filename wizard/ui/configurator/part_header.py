@@ -33,19 +33,25 @@ class PartHeader(QWidget):
         self.subtotal = create_label("", "amount")
         self.row = QHBoxLayout(self)
         self.row.setContentsMargins(0, 0, 0, 0)
-        for widget in (create_label(name, "heading"), self.state, self.release_button):
+        self._name = name
+        self.title = create_label(name, "heading")
+        for widget in (self.title, self.state, self.release_button):
             self.row.addWidget(widget)
         self.row.addStretch(1)
         self.row.addWidget(self.subtotal)
         self.setFixedHeight(CONTROL_HEIGHT if kind == "servers" else _HEIGHT)  # only that one holds the list of sites
 
-    def show_part(self, subtotal: str, *, is_chosen: bool) -> None:
-        """Show a part's price, and whether the user has chosen it."""
-        state = tr("automatic") if subtotal else ""
-        self.state.setText(tr("Your choice") if is_chosen else state)
+    def show_part(self, subtotal: str, *, is_chosen: bool, is_brief: bool) -> None:
+        """Show whether the user has chosen a part, and unless ``is_brief`` its price."""
+        is_card_heading = is_brief and self._kind == "servers"
+        self.title.setText(tr("Hardware") if is_card_heading else self._name)
+        self.title.setVisible(not (is_card_heading and is_chosen))
+        self.state.setText(tr("Your choice") if is_chosen else tr("automatic"))
+        self.state.setVisible(is_chosen or (bool(subtotal) and not is_brief))
         set_style_property(self.state, "fixed", is_chosen)
         self.release_button.setVisible(is_chosen)
         self.subtotal.setText(subtotal)
+        self.subtotal.setVisible(not is_brief)
 
     def _on_release(self) -> None:
         self.release_requested.emit(self._kind)

@@ -10,6 +10,7 @@ from PySide6.QtGui import QKeySequence, QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.configurator.tabs import DesignTab, design_tabs
+from wizard.flow.results.changes import signed_number
 from wizard.flow.results.options import keep_option, rename_option, selected_option, unused_option_name
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.model.inputs.project import MAX_OPTIONS, Project
@@ -103,17 +104,23 @@ class DesignTabs(QWidget):
         self._rows[-1].addWidget(button, 1, Qt.AlignmentFlag.AlignTop)
 
     def show_prices(self, prices: Mapping[str, PricedChange]) -> None:
-        """Show the totals that the other tabs lead to, as far as they are known."""
+        """Show what the other tabs add to the total, as far as they are known."""
         for button, tab in zip(self.buttons, self._tabs, strict=False):
-            amount = remarked = "…"
+            amount = "…"
+            remark = ""
             if tab.is_offered or tab.key in prices:
                 assessment = self._assessment if tab.is_offered else prices[tab.key].assessment
                 amount = _format_total(assessment)
                 remark = _remark_on(assessment)
-                remarked = f"{amount} ({remark})" if remark else amount
+            total = f"{amount} ({remark})" if remark else amount
+            if tab.is_offered:
+                amount = ""
+            elif tab.key in prices and prices[tab.key].difference_net is not None:
+                amount = localise(signed_number(round(prices[tab.key].difference_net or 0)))
             title = _short_title(tab)
-            button.show_texts(f"{title} · {remarked}", f"{title} · {amount}", title)
-            button.setAccessibleName(f"{localise(tab.title)}, {remarked}")
+            priced = f"{title} {amount}".strip()
+            button.show_texts(f"{priced} ({remark})" if remark else priced, priced, title)
+            button.setAccessibleName(f"{localise(tab.title)}, {total}")
             button.setToolTip(escape_tooltip("\n".join(filter(None, (button.accessibleName(), localise(tab.hint))))))
 
     def _on_toggled(self) -> None:

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from functools import partial
 from itertools import pairwise
 
 from PySide6.QtCore import QSignalBlocker, Qt, QTimer
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QSplitter, QVBoxLayout, QWidget
 
-from wizard.documents.drawings.system.picture import drill_picture, shows_all_clusters, site_number
+from wizard.documents.drawings.system.picture import View, shows_all_clusters, site_number
 from wizard.documents.drill_labels import DRILL_QUESTIONS, REMEDY_HEADING, drill_answers
-from wizard.documents.formatting import Formatter, truncate_line
+from wizard.documents.formatting import truncate_line
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.design import Design
 from wizard.model.results.failures import Device, Failure, simulated_site_label
@@ -19,8 +18,7 @@ from wizard.ui.drill.failure_table import FailureTable
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text import screen_reader
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card, ComboBox, create_button, create_label, not_none, set_style_property
-from wizard.ui.widgets.graphics.drawing import measure_text_width
+from wizard.ui.widgets.base import Card, ComboBox, create_button, create_label, set_style_property
 from wizard.ui.widgets.results.device_board import DeviceBoard
 from wizard.ui.widgets.scroll import ScrollPage
 
@@ -77,9 +75,9 @@ class ConsequencesPanel(ScrollPage):
 class FailureView(QSplitter):
     """Diagram and consequences above the failure table. A larger fleet is drawn one site at a time."""
 
-    def __init__(self, formatter: Formatter) -> None:
+    def __init__(self) -> None:
         super().__init__(Qt.Orientation.Vertical)
-        self._formatter = formatter
+        self._failure: Failure | None = None
         self._design: Design | None = None
         self._devices: dict[str, Device] = {}
         self.board = DeviceBoard()
@@ -112,6 +110,7 @@ class FailureView(QSplitter):
         """Show a design whose failures have been simulated."""
         self._design = design
         self._devices = devices
+        self._failure = None
         labels = []
         for cluster in design.clusters:
             if design.is_standby_site(cluster.site):
@@ -136,17 +135,16 @@ class FailureView(QSplitter):
 
     def _distribute_height(self) -> None:
         """Give the diagram and consequences the height they need, and the table the rest."""
-        board_height = (
-            not_none(self.board.widget()).height()
-            + _BOARD_PADDING
-            + (0 if self.site_combo.isHidden() else self.site_combo.height())
-        )
+        board_height = round(self.board.scene.height) + _BOARD_PADDING
+        if not self.site_combo.isHidden():
+            board_height += self.site_combo.height()
         upper = min(max(board_height, _ANSWERS_HEIGHT), self.height() - _MIN_TABLE_HEIGHT)
         self.setSizes([upper, self.height() - upper - self.handleWidth()])
 
     def show_failure(self, failure: Failure) -> None:
         """Show a failure in all three widgets."""
-        self.board.show_failure(failure)
+        self._failure = failure
+        self._draw_site()
         self.consequences.show_failure(failure)
         self.failure_table.select_failure(failure)
 
@@ -157,6 +155,5 @@ class FailureView(QSplitter):
     def _draw_site(self) -> None:
         if self._design is None:
             return
-        cluster = self.site_combo.currentIndex() + 1
-        arrange = partial(drill_picture, self._design, self._devices, cluster, self._formatter, measure_text_width)
-        self.board.show_picture(arrange, self._formatter)
+        cluster = max(self.site_combo.currentIndex(), 0)
+        self.board.show_design(self._design, View("drill", self._failure, True, cluster, devices=self._devices))

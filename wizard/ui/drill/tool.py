@@ -64,7 +64,7 @@ class DrillTool(ToolDialog):
         self.add_section(self._build_header())
         yield
         self.failure_view, self._pages, self._why_card = (
-            FailureView(self._formatter),
+            FailureView(),
             QStackedWidget(),
             ExplanationPopup(self),
         )

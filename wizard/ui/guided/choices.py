@@ -3,19 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QEvent, Qt, Signal
 from PySide6.QtWidgets import QApplication, QGridLayout, QHBoxLayout, QVBoxLayout
 
-from wizard.documents.drawings.overview import describe_groups, machine_groups, machine_list_height, machine_list_scene
-from wizard.documents.formatting import Formatter
 from wizard.model.sales.self_assessment import Concession, DesignChoice
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label, set_style_property
-from wizard.ui.widgets.graphics.drawing import SceneWidget
+from wizard.ui.widgets.graphics.small_picture import SmallPicture
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MIN_CARD_WIDTH: Final = 280
@@ -38,7 +34,7 @@ class ChoiceCard(Card):
         # The button stays once its choice is selected, so that it keeps the focus.
         self.select_button = create_button(tr("Select"))
         self.select_button.clicked.connect(lambda: self.chosen.emit(self.key))
-        self.picture = SceneWidget(tr("Topology diagram"))
+        self.picture = SmallPicture()
         self._failures = QVBoxLayout()
         self._failures.setSpacing(2)
         budget_row = QHBoxLayout()
@@ -52,7 +48,7 @@ class ChoiceCard(Card):
         self.body.addLayout(self._failures)
         self.body.addStretch(1)
 
-    def show_choice(self, choice: DesignChoice, picture_height: float, *, is_selected: bool) -> None:
+    def show_choice(self, choice: DesignChoice, *, is_selected: bool) -> None:
         """Show a choice; ``picture_height`` is in points, and the same for all cards."""
         self.key = choice.key
         estimate = choice.estimate
@@ -67,9 +63,8 @@ class ChoiceCard(Card):
         self.price.setObjectName("estimated-price" if is_selected else "")
         self._budget_note.setText(localise(estimate.budget_note))
         set_style_property(self._budget_note, "level", "good" if estimate.fits else "warning")
-        groups = machine_groups(choice.machines, Formatter(i18n.current_language(), estimate.currency))
-        self.picture.show_scene(partial(machine_list_scene, groups, height=picture_height))
-        self.picture.setAccessibleDescription(describe_groups(groups))
+        if choice.design is not None:
+            self.picture.show_design(choice.design, choice.vms)
         clear_layout(self._failures)
         for failure in choice.failures:
             self._failures.addSpacing(6)
@@ -99,10 +94,8 @@ class ChoiceCards(ResponsiveColumns):
             self.cards.append(ChoiceCard())
             self.cards[-1].chosen.connect(self.chosen)
             self.add(self.cards[-1])
-        formatter = Formatter(i18n.current_language(), choices[0].estimate.currency)
-        height = max(machine_list_height(machine_groups(choice.machines, formatter)) for choice in choices)
         for card, choice in zip(self.cards, choices, strict=False):
-            card.show_choice(choice, height, is_selected=choice.key == selected_key)
+            card.show_choice(choice, is_selected=choice.key == selected_key)
         for number, card in enumerate(self.cards):
             card.setVisible(number < len(choices))
         self.arrange_widgets()

@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any, Final
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.drawings.site_map import site_map_alt_text, site_map_scene
+from wizard.documents.drawings.system.picture import View
 from wizard.flow.project.answers import get_answer, propose_site_link, validated_copy
 from wizard.flow.project.site_layout import (
     SITE_TARGET_PATHS,
@@ -19,6 +20,7 @@ from wizard.flow.project.site_layout import (
     site_names,
     with_link_value,
 )
+from wizard.flow.results.drill import quick_normal_operation
 from wizard.flow.results.sites import describe_layout_result
 from wizard.model.inputs.project import Project, SiteLink
 from wizard.model.inputs.workload import GuestGroup
@@ -29,7 +31,6 @@ from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import CARD_GAP, Card, create_label, set_style_property
@@ -42,7 +43,7 @@ from wizard.ui.widgets.fields.form import (
     unknown_placeholder,
 )
 from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields
-from wizard.ui.widgets.graphics.drawing import SceneWidget
+from wizard.ui.widgets.results.device_board import DeviceBoard
 from wizard.ui.widgets.site_layout import GroupSitesCard, SiteLayoutCard, create_sites_table
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 from wizard.ui.widgets.tables.table import RowsTable
@@ -101,7 +102,7 @@ def _link_columns() -> tuple[EditableColumn, ...]:
 
 
 class SitesPage(Page):
-    """Adds rooms, a standby site and branches, each with its own card; the links and the map are shown on request."""
+    """Adds rooms, a standby site and branches, each with its own card; the links are shown on request."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(
@@ -125,6 +126,10 @@ class SitesPage(Page):
         yield self.groups
         yield self._build_branches()
         yield self._build_details()
+        self.picture = DeviceBoard(has_buttons=False)
+        self.picture.setFocusPolicy(Qt.FocusPolicy.NoFocus)
+        self._picture_card = self.create_card("", self.picture)
+        yield self._picture_card
 
     def _build_rooms_card(self) -> Card:
         grid = FieldGrid()
@@ -189,9 +194,6 @@ class SitesPage(Page):
         return line
 
     def _build_details(self) -> QWidget:
-        self.map_card = Card(tr("Site map"))
-        self.map = SceneWidget(tr("Sites and links"))
-        self.map_card.add(self.map)
         self.links = RowsTable(
             self.session, "site_links", Text("Links"), _link_columns(), self._new_link, allow_duplicate=False
         )
@@ -199,9 +201,7 @@ class SitesPage(Page):
         self.register_refreshable(self.links)
         card = Card(tr("Links"), tr("Leave unknown values empty: an unknown round-trip time is not zero."))
         card.add(self.links)
-        self.details = FoldedSection(
-            tr("Sites, links and map"), "site-details", self.map_card, card, other_answers=self._describe_links
-        )
+        self.details = FoldedSection(tr("Sites and links"), "site-details", card, other_answers=self._describe_links)
         self.details.toggled.connect(self.refresh)
         self.register_refreshable(self.details)
         return self.details
@@ -211,9 +211,8 @@ class SitesPage(Page):
         return [Text("{n:link|links}", n=count)] if count else []
 
     def refresh_in_steps(self) -> WorkSteps:
-        """Show the controls of the project's layouts, and redraw the map."""
+        """Show the controls of the project's layouts and their design."""
         project = self.session.project
-        language = i18n.current_language()
         layouts = site_layouts(project)
         self._rooms.setVisible("rooms" in layouts)
         self._witness.setVisible(bool(site_names(project, "witness")))
@@ -226,10 +225,6 @@ class SitesPage(Page):
             self.guests.refresh()
         self._show_result()
         yield from super().refresh_in_steps()
-        self.map_card.setVisible(bool(project.sites))
-        self.map.setAccessibleDescription(site_map_alt_text(project, language))
-        if project.sites and self.details.is_open:
-            self.map.show_scene(lambda measure, width: site_map_scene(project, language, measure, width))
         yield
         set_visual_tab_order(self)
 
@@ -259,6 +254,15 @@ class SitesPage(Page):
         self.result.setVisible(text is not None)
         self.refresh_dimmers()
         set_style_property(self.result, "level", "" if fits else "warning")
+        self._show_picture()
+
+    def _show_picture(self) -> None:
+        design = self.session.assessment.chosen if self.session.assessment else None
+        self._picture_card.setVisible(design is not None and bool(self.session.project.sites))
+        project = self.session.assessed_project
+        if project is not None and design is not None and self._picture_card.isVisible():
+            self.picture.show_design(design, View("page", quick_normal_operation(project, design)))
+            self.picture.setMinimumHeight(round(self.picture.scene.height))
 
     def _new_link(self) -> SiteLink | None:
         return propose_site_link(self.session.project)

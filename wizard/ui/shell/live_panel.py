@@ -11,13 +11,10 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
 
-from wizard.documents.drawings.scene import Scene, TextMeasurer, scaled_scene
-from wizard.documents.drawings.system.picture import design_picture
-from wizard.documents.drawings.system.shapes import system_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.changes import figure_changes, figure_loads, storage_figure_key
-from wizard.flow.results.outcome import describe_choice, offered_solution, offered_solution_name
+from wizard.flow.results.outcome import describe_choice, offered_headline, offered_solution
 from wizard.flow.results.sites import describe_site_recovery
 from wizard.flow.results.verdict import (
     unpriced_items_note,
@@ -45,7 +42,8 @@ from wizard.ui.widgets.base import (
     suspend_layout,
 )
 from wizard.ui.widgets.glossary import GlossaryButton
-from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, SceneWidget
+from wizard.ui.widgets.graphics.drawing import SceneWidget
+from wizard.ui.widgets.graphics.small_picture import SmallPicture
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.results.dimmer import UPDATING, Dimmer
 from wizard.ui.widgets.results.explainer import FigureExplainer
@@ -122,7 +120,7 @@ class SizingPanel(ScrollArea):
         self.previous_topology = create_label("", "change", wrap=True)
         self.previous_topology.setObjectName("panel-before")
         self.message = create_label("", "quiet", wrap=True)
-        self.picture = SceneWidget(tr("Picture of the design"))
+        self.picture = SmallPicture()
         self.figures_box = QWidget()
         self.price_box = QWidget()
         self._build_figures(QVBoxLayout(self.figures_box))
@@ -230,7 +228,7 @@ class SizingPanel(ScrollArea):
         self.load_caption.setVisible("cores" in keys)
 
     def _show_headline(self, assessment: Assessment | None) -> None:
-        name = offered_solution_name(assessment) if assessment else None
+        name = offered_headline(assessment) if assessment else None
         self.terms_button.set_texts(*((name, *_FIGURE_LABELS.values()) if name is not None else ()))
         if assessment is not None and name is not None:
             self.topology.setText(localise(name))
@@ -254,15 +252,7 @@ class SizingPanel(ScrollArea):
         self._show_only_figures(_figure_keys(design))
         self._show_findings(design.findings)
         self._show_loads(design, formatter)
-        self._show_picture(design, formatter)
-
-    def _show_picture(self, design: Design, formatter: Formatter) -> None:
-        def draw(measure: TextMeasurer, width: float) -> Scene:
-            picture = design_picture(design, formatter, measure, int(width * PIXELS_PER_POINT), "brief")
-            self.picture.setAccessibleDescription(picture.description)
-            return scaled_scene(system_scene(picture, formatter, measure), 1 / PIXELS_PER_POINT)
-
-        self.picture.show_scene(draw)
+        self.picture.show_design(design, assessment.demand.guests)
 
     def _show_loads(self, design: Design, formatter: Formatter) -> None:
         """Show the utilisation after the planned failure, or in normal operation if none is planned."""

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QToolButton, QVBoxLayout, QWidget
 
 from wizard.flow.guided.questions import SurveyQuestion
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep, shown_step, shown_steps
+from wizard.ui.configurator.views import OVERVIEW
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.exports import ExportController
 from wizard.ui.offer.review.tab import ReviewTab
@@ -372,7 +373,8 @@ class ProjectView(QWidget):
         self.go_to_step(StepId.DESIGN)
         self.scheduler.run_remaining()
         if isinstance(page := self.pages[StepId.DESIGN], RecommendationPage):
-            page.views.open_view("findings")
+            page.views.open_view(OVERVIEW)
+            page.more_warnings.setChecked(True)
 
     # --- layout -----------------------------------------------------------------------------------------------------
 

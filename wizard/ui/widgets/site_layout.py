@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.drawings.site_map import site_layout_scene
+from wizard.documents.drawings.site_layouts import site_layout_scene
 from wizard.flow.project.answers import get_answer, remove_sites, rename_site, with_answer
 from wizard.flow.project.site_layout import (
     SiteLayout,

@@ -2,34 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from itertools import pairwise
+from collections.abc import Mapping
 from typing import Final
 
-from PySide6.QtCore import QPoint, QPointF, QRect, QRectF, Qt, Signal
-from PySide6.QtGui import QFocusEvent, QKeyEvent, QPainter, QPaintEvent, QPen, QRegion, QResizeEvent
+from PySide6.QtCore import QRect, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QPainter, QPaintEvent, QPen, QResizeEvent
 from PySide6.QtWidgets import QAbstractButton, QFrame, QWidget
 
 from wizard.documents.drawings.scene import Scene
-from wizard.documents.drawings.system.geometry import CLICK_TOLERANCE, PlacedDevice
-from wizard.documents.drawings.system.picture import SystemPicture
-from wizard.documents.drawings.system.shapes import DeviceState, device_state, system_scene
+from wizard.documents.drawings.system.backup import ADD_COPY_KEY
+from wizard.documents.drawings.system.canvas import PlacedDevice
+from wizard.documents.drawings.system.picture import SystemPicture, View, design_picture
 from wizard.documents.formatting import Formatter
+from wizard.model.results.design import Design
 from wizard.model.results.failures import Failure
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.text.i18n import escape_tooltip, tr
+from wizard.ui.text.i18n import current_language, escape_tooltip, tr
 from wizard.ui.widgets.base import set_checked_silently
 from wizard.ui.widgets.graphics.drawing import draw_scene, measure_text_width
 from wizard.ui.widgets.scroll import ScrollArea
 
 _HORIZONTAL_KEYS: Final[Mapping[int, int]] = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}
 _VERTICAL_KEYS: Final[Mapping[int, int]] = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}
-_MARGIN: Final = 4
 _MAX_NAMED_VMS: Final = 20
-_MAX_UNSCALED_WIDTH: Final = 700
-"""A wider overview is enlarged, so that it fills a large window."""
-_MAX_SCALE: Final = 1.6
+_MIN_SCALE: Final = 0.75
+"""Smaller type is hard to read, so a tall picture scrolls instead."""
+_MIN_SIZE: Final = QSize(320, 200)
 
 
 class DeviceButton(QAbstractButton):
@@ -37,38 +36,30 @@ class DeviceButton(QAbstractButton):
 
     focused = Signal()
 
-    def __init__(self, placement: PlacedDevice, scale: float, parent: QWidget) -> None:
+    def __init__(self, placement: PlacedDevice, parent: QWidget) -> None:
         super().__init__(parent)
         self.placement = placement
-        self.state = DeviceState()
-        self.setCheckable(True)
+        self.setCheckable(placement.key != ADD_COPY_KEY)
         self.setObjectName(placement.key)
-        self.setAccessibleName(tr("{device} fails", device=placement.name))
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
-        box = placement.box
-        self.setGeometry(QRect(*(round(scale * length) for length in box)).translated(_MARGIN, _MARGIN))
-        self.route = [QPoint(x - box.x, y - box.y) * scale for x, y in placement.route]
-        """The corners of a cable."""
-        if self.route:
-            region = QRegion()
-            reach = CLICK_TOLERANCE
-            for start, end in pairwise(self.route):
-                region = region.united(QRect.span(start, end).adjusted(-reach, -reach, reach, reach))
-            self.setMask(region)
-            self.lower()
 
-    def show_failure(self, failure: Failure | None, formatter: Formatter) -> None:
-        """Tell screen readers and the tooltip what a failure does to this device."""
-        self.state = state = device_state(self.placement, failure, formatter)
-        set_checked_silently(self, state.is_failed)
-        status = [tr("is down"), *state.lines] if state.is_off else state.lines
-        self.setAccessibleDescription(", ".join(status or self.placement.lines))
-        nodes = (node for node in failure.nodes if node.device in self.placement.keys) if failure else ()
-        names = [name for node in nodes for name in node.taken_names]
+    def show_device(self, placement: PlacedDevice, failure: Failure | None) -> None:
+        """Tell screen readers and the tooltip what the device is, and what a failure does to it."""
+        self.placement = placement
+        key = placement.key
+        has_failed = failure is not None and key in failure.devices
+        is_down = (
+            failure is not None and not has_failed and any(part in failure.dark for part in (key, placement.owner))
+        )
+        set_checked_silently(self, has_failed)
+        self.setAccessibleName(tr("{device} fails", device=placement.name) if self.isCheckable() else placement.name)
+        self.setAccessibleDescription(tr("is down") if is_down else placement.status)
+        nodes = () if failure is None else failure.nodes
+        names = [name for node in nodes if node.device == key for name in node.taken_names]
         taken_over = ", ".join(names[:_MAX_NAMED_VMS]) + (" …" if len(names) > _MAX_NAMED_VMS else "")
-        self.setToolTip(escape_tooltip("\n".join(filter(None, (self.placement.name, *state.lines, taken_over)))))
+        self.setToolTip(escape_tooltip("\n".join(filter(None, (placement.name, placement.status, taken_over)))))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Treat Enter as a click and pass arrow keys on to the board."""
@@ -91,16 +82,11 @@ class DeviceButton(QAbstractButton):
             return
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-            painter.setPen(QPen(theme.colour("focus"), 3 if self.hasFocus() else 1.5))
-            if self.route:
-                painter.setOpacity(0.4)
-                painter.setPen(QPen(theme.colour("focus"), 2 * CLICK_TOLERANCE - 2))
-                painter.drawPolyline([QPointF(point) for point in self.route])
-            else:
-                painter.drawRoundedRect(QRectF(self.rect()).adjusted(1.5, 1.5, -1.5, -1.5), 4, 4)
+            painter.setPen(QPen(theme.colour("focus"), 2 if self.hasFocus() else 1.2))
+            painter.drawRoundedRect(QRectF(self.rect()).adjusted(1, 1, -1, -1), 6, 6)
 
 
-class _Canvas(QWidget):
+class _Surface(QWidget):
     """Paints the scene below the buttons."""
 
     def __init__(self) -> None:
@@ -112,96 +98,86 @@ class _Canvas(QWidget):
     def paintEvent(self, event: QPaintEvent) -> None:
         with QPainter(self) as painter:
             painter.setRenderHints(QPainter.RenderHint.Antialiasing | QPainter.RenderHint.TextAntialiasing)
-            painter.translate(_MARGIN, _MARGIN)
             painter.scale(self.scale, self.scale)
             visible = painter.transform().inverted()[0].mapRect(QRectF(event.rect()))
             draw_scene(painter, self.scene, visible)
 
 
 class DeviceBoard(ScrollArea):
-    """The picture, a single Tab stop.
+    """The picture, as large as its room allows, and a single Tab stop.
 
     Left and Right move between devices, Up and Down through their drives and cables.
     """
 
     device_toggled = Signal(str)
 
-    def __init__(self, *, is_overview: bool = False) -> None:
-        """An overview takes the height of its picture instead of scrolling, and has no buttons for cables."""
+    def __init__(self, *, has_buttons: bool = True) -> None:
         super().__init__()
-        self._is_overview = is_overview
-        self.setAccessibleName(tr("Devices"))
+        self._has_buttons = has_buttons
+        self.setAccessibleName(tr("Picture of the design"))
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        self._canvas = _Canvas()
-        self.setWidget(self._canvas)
-        for widget in (self.viewport(), self._canvas):
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
+        self.setFrameShape(QFrame.Shape.NoFrame)
+        self._surface = _Surface()
+        self.setWidget(self._surface)
+        for widget in (self.viewport(), self._surface):
             widget.setAutoFillBackground(False)
-        if is_overview:
-            self.setAlignment(Qt.AlignmentFlag.AlignHCenter | Qt.AlignmentFlag.AlignTop)
-            self.setFrameShape(QFrame.Shape.NoFrame)
-            self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
-            self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.buttons: list[DeviceButton] = []
         self.picture: SystemPicture | None = None
-        self._source: tuple[Callable[[int], SystemPicture], Formatter] | None = None
-        self._failure: Failure | None = None
         self._focus_index = 0
 
     @property
     def scene(self) -> Scene:
         """What is painted."""
-        return self._canvas.scene
+        return self._surface.scene
 
-    def show_picture(self, arrange: Callable[[int], SystemPicture], formatter: Formatter) -> None:
-        """Show the picture that ``arrange`` returns for a width."""
-        self._source = arrange, formatter
-        self._arrange()
+    def sizeHint(self) -> QSize:
+        """Ask for little: the picture takes the room that it is given."""
+        return _MIN_SIZE
 
-    def show_failure(self, failure: Failure | None) -> None:
-        """Show which devices are off and where the VMs run."""
-        self._failure = failure
-        if self.picture is None or self._source is None:
-            return
-        _, formatter = self._source
-        self._canvas.scene = system_scene(self.picture, formatter, measure_text_width, failure)
-        self._canvas.update()
-        for button in self.buttons:
-            button.show_failure(failure, formatter)
+    def minimumSizeHint(self) -> QSize:
+        return _MIN_SIZE
+
+    def show_design(self, design: Design, view: View) -> None:
+        """Draw a design."""
+        self.picture = picture = design_picture(design, Formatter(current_language(), ""), measure_text_width, view)
+        self._surface.scene = picture.scene
+        description = picture.description
+        if self._has_buttons:
+            description += " " + tr("Arrow keys select a device, drive or cable; Space switches it off or on.")
+            self._show_buttons(picture.devices, view.state if view.shows_failure else None)
+        self.setAccessibleDescription(description)
+        self._fit()
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """Lay the devices out for the new width."""
+        """Scale the picture to the new size."""
         super().resizeEvent(event)
-        if event.size().width() != event.oldSize().width():
-            self._arrange()
+        self._fit()
 
-    def _arrange(self) -> None:
-        if self._source is None:
+    def _fit(self) -> None:
+        scene = self.scene
+        if not scene.shapes:
             return
-        width = self.width() - 2 * _MARGIN
-        scale = 1.0
-        if self._is_overview:
-            scale = min(max(width / _MAX_UNSCALED_WIDTH, 1.0), _MAX_SCALE)
-        else:
-            width -= 2 * theme.SCROLL_BAR_WIDTH
-        picture = self._source[0](int(width / scale))
-        if (picture, scale) == (self.picture, self._canvas.scale):
-            return
-        self.picture = picture
-        self._canvas.scale = scale
-        keys = tr("Arrow keys select a device, drive or cable; Space switches it off or on.")
-        self.setAccessibleDescription(f"{picture.description} {keys}".strip())
-        self._replace_buttons(picture)
-        self.show_failure(self._failure)
-        scene = self._canvas.scene
-        self._canvas.resize(round(scale * scene.width) + 2 * _MARGIN, round(scale * scene.height) + 2 * _MARGIN)
-        if self._is_overview:
-            self.setMinimumHeight(self._canvas.height())
+        fitting_height = max(self.height() / scene.height, _MIN_SCALE)
+        self._surface.scale = scale = min(self.viewport().width() / scene.width, fitting_height)
+        self._surface.resize(int(scale * scene.width), int(scale * scene.height))
+        self._surface.update()
+        for button in self.buttons:
+            button.setGeometry(QRect(*(round(scale * length) for length in button.placement.box)))
 
-    def _replace_buttons(self, picture: SystemPicture) -> None:
+    def _show_buttons(self, devices: tuple[PlacedDevice, ...], failure: Failure | None) -> None:
+        if [button.placement.key for button in self.buttons] != [device.key for device in devices]:
+            self._replace_buttons(devices)
+        for button, device in zip(self.buttons, devices, strict=True):
+            button.show_device(device, failure)
+
+    def _replace_buttons(self, devices: tuple[PlacedDevice, ...]) -> None:
         old_buttons = self.buttons
-        devices = (device for device in picture.devices if not (self._is_overview and device.kind == "cable"))
-        self.buttons = [self._create_button(device) for device in devices if device.key]
+        self.buttons = [self._create_button(device) for device in devices]
+        # A small device may lie on a large one, as a drive does on its node.
+        for button in sorted(self.buttons, key=lambda button: -button.placement.box.area):
+            button.raise_()
         self._focus_index = max(0, min(self._focus_index, len(self.buttons) - 1))
         if self.buttons and any(button.hasFocus() for button in old_buttons):
             self.buttons[self._focus_index].setFocus()
@@ -210,13 +186,15 @@ class DeviceBoard(ScrollArea):
             button.deleteLater()
 
     def _create_button(self, placement: PlacedDevice) -> DeviceButton:
-        button = DeviceButton(placement, self._canvas.scale, self._canvas)
-        button.toggled.connect(self._on_button_toggled)
+        button = DeviceButton(placement, self._surface)
+        # A screen reader toggles a checkable button without clicking it.
+        signal = button.toggled if button.isCheckable() else button.clicked
+        signal.connect(self._on_button_clicked)
         button.focused.connect(self._on_button_focused)
         button.show()
         return button
 
-    def _on_button_toggled(self) -> None:
+    def _on_button_clicked(self) -> None:
         self.device_toggled.emit(self.sender().objectName())
 
     def _on_button_focused(self) -> None:
@@ -241,12 +219,10 @@ class DeviceBoard(ScrollArea):
             super().keyPressEvent(event)
             return
         current = self.buttons[self._focus_index]
-        owner = next(
-            (button for button in self.buttons if (button.placement.key,) == current.placement.owners[:1]), current
-        )
-        ring = [owner, *(button for button in self.buttons if button.placement.owners[:1] == (owner.placement.key,))]
+        owner = next((button for button in self.buttons if button.placement.key == current.placement.owner), current)
+        ring = [owner, *(button for button in self.buttons if button.placement.owner == owner.placement.key)]
         if event.key() in _HORIZONTAL_KEYS or len(ring) == 1:
-            ring = [button for button in self.buttons if not button.placement.owners]
+            ring = [button for button in self.buttons if not button.placement.owner]
             current = owner
         self._focus_button(ring[(ring.index(current) + (0 if self.hasFocus() else step)) % len(ring)])
 

@@ -1,0 +1,25 @@
+"""The small picture of a design, for the live panel and the choices of a self-assessment."""
+
+from __future__ import annotations
+
+from wizard.documents.drawings.scene import Scene, TextMeasurer, scaled_scene
+from wizard.documents.drawings.system.picture import small_picture
+from wizard.documents.formatting import Formatter
+from wizard.model.results.design import Design
+from wizard.ui.text.i18n import current_language, tr
+from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, SceneWidget
+
+
+class SmallPicture(SceneWidget):
+    """Takes the height that its design needs."""
+
+    def __init__(self) -> None:
+        super().__init__(tr("Picture of the design"))
+
+    def show_design(self, design: Design, vms: int) -> None:
+        def draw(measure: TextMeasurer, width: float) -> Scene:
+            picture = small_picture(design, Formatter(current_language(), ""), measure, width * PIXELS_PER_POINT, vms)
+            self.setAccessibleDescription(picture.description)
+            return scaled_scene(picture.scene, 1 / PIXELS_PER_POINT)
+
+        self.show_scene(draw)
