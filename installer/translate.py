@@ -146,7 +146,10 @@ def _data_file_strings() -> Iterator[tuple[str, Iterable[str]]]:
     yield "statements", _nested_strings(statements, "text")
     catalogue = bundled_catalogue()
     yield "catalogue", (catalogue.title, catalogue.label)
-    yield "catalogue", (name for part in catalogue.parts.values() for name in (part.name, part.full_name))
+    yield (
+        "catalogue",
+        (name for part in catalogue.parts.values() for name in (part.name, part.full_name, part.short_name) if name),
+    )
     for path in examples:
         yield "templates", _nested_strings(json.loads(path.read_text(encoding="utf-8")), "title", "name")
     yield "countries", english_country_names().values()

@@ -13,7 +13,8 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import witness_location
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING
-from wizard.model.parts.catalogue import NO_PRICE
+from wizard.model.parts.article import Article
+from wizard.model.parts.catalogue import NO_PRICE, Part
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.parts.servers import server_label
@@ -136,6 +137,14 @@ def _numbered_keys(lines: Iterable[_LineId]) -> dict[_LineId, str]:
     return keys
 
 
+def _with_wording(article: Article, part: Part, listed: Part | None) -> Article:
+    """Add the catalogue's words for a part, unless it has become a product of the partner's."""
+    if listed is None or listed.name != part.name or part.sold_as or not (listed.short_name or listed.example):
+        return article
+    example = "" if part.number or part.ean else listed.example
+    return replace(article, short_name=listed.short_name, example=example)
+
+
 def _build_line(position: str, key: str, item: BillItem, location: str | None, context: Context) -> BillLine:
     """Return an item at its catalogue price; a part that the catalogue does not list is priced on request."""
     part = item.part
@@ -165,7 +174,7 @@ def _build_line(position: str, key: str, item: BillItem, location: str | None, c
         purchase_net=price.purchase_net,
         at_cost=price.at_cost,
         on_request=listed is None,
-        article=item.article or part.article,
+        article=_with_wording(item.article or part.article, part, listed),
         sources=item.sources,
         key=key,
         location=location,

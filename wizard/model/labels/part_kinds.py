@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import BRIEF_DRIVE_KINDS, join_texts, join_with_and
 from wizard.model.parts.catalogue import (
     Adapter,
     Array,
@@ -31,6 +32,7 @@ from wizard.model.parts.catalogue import (
 )
 from wizard.model.values.text import Text
 
+_NUMBER: Final = re.compile(r"\d+(?:\.\d+)?")
 _DRIVE_KINDS: Final = {"nvme": Text("NVMe SSD"), "sata-ssd": Text("SATA SSD"), "hdd": Text("Hard disk")}
 _CARD_KINDS: Final = {"ethernet": Text("Network card"), "fc": Text("Fibre Channel card"), "sas": Text("SAS card")}
 _PLAIN_KINDS: Final[dict[type[Part], Text]] = {
@@ -50,8 +52,8 @@ class _Kind(NamedTuple):
     figure: Text | None = None
 
 
-def describe_part_kind(part: Part) -> Text | None:
-    """Return the kind of a part, with its main figure; None if the name says all.
+def describe_part_kind(part: Part, name: str = "") -> Text | None:
+    """Return the kind of a part with its main figure, unless ``name`` has that; None if its name says all.
 
     Examples
     --------
@@ -62,7 +64,7 @@ def describe_part_kind(part: Part) -> Text | None:
     kind = _server_part_kind(part) or _network_part_kind(part)
     if kind is None:
         return _PLAIN_KINDS.get(type(part))
-    if kind.figure is None:
+    if kind.figure is None or set(_NUMBER.findall(str(kind.figure))) <= set(_NUMBER.findall(name)):
         return kind.noun
     return Text("{kind}, {figure}", kind=kind.noun, figure=kind.figure)
 
@@ -92,9 +94,11 @@ def _server_part_kind(part: Part) -> _Kind | None:
 def _network_part_kind(part: Part) -> _Kind | None:
     match part:
         case Adapter():
-            return _kind_with_ports(_CARD_KINDS[part.ports.medium], part.ports)
-        case Switch(main_ports=Ports() as main):
-            return _kind_with_ports(Text("Switch"), main)
+            ports = Text("{ports} {connector}", ports=describe_ports([part.ports]), connector=part.ports.connector)
+            is_ethernet = part.ports.medium == "ethernet"
+            return _Kind(_CARD_KINDS[part.ports.medium], ports if is_ethernet else describe_ports([part.ports]))
+        case Switch() if part.ports:
+            return _Kind(Text("Switch"), describe_ports(part.ports))
         case Cable():
             return _Kind(Text("Cable"))
         case Array():
@@ -106,11 +110,11 @@ def _drive_kind(noun: Text, size: int) -> _Kind:
     return _Kind(noun, Text("{size:label}", size=size))
 
 
-def _kind_with_ports(noun: Text, ports: Ports) -> _Kind:
-    return _Kind(noun, Text("{n} × {gbps} Gbit/s", n=ports.count, gbps=ports.gbps))
+def describe_ports(ports: Iterable[Ports]) -> Text:
+    return join_with_and([Text("{n} × {gbps} Gbit/s", n=group.count, gbps=group.gbps) for group in ports])
 
 
-def summarise_machine(parts: Iterable[tuple[Part, int]], *, with_ports: bool = False) -> Text:
+def summarise_machine(parts: Iterable[tuple[Part, int]]) -> Text:
     """Return the cores, memory and data drives of a machine with these parts.
 
     Examples
@@ -118,11 +122,11 @@ def summarise_machine(parts: Iterable[tuple[Part, int]], *, with_ports: bool = F
     >>> from wizard.persistence.catalogues import bundled_catalogue
     >>> parts = bundled_catalogue().parts
     >>> str(summarise_machine([(parts["epyc-9555p"], 1), (parts["ram-rdimm-64"], 10), (parts["hdd-20tb"], 4)]))
-    '64 cores, 640 GiB, 4 × 20 TB'
+    '64 cores, 640 GiB of memory, 4 × 20 TB HDD'
     """
-    cores = memory = 0
-    drives = Counter[int]()
-    ports = Counter[int]()
+    cores = 0
+    memory = 0
+    drives = Counter[tuple[int, str]]()
     for part, count in parts:
         match part:
             case Cpu():
@@ -130,14 +134,26 @@ def summarise_machine(parts: Iterable[tuple[Part, int]], *, with_ports: bool = F
             case MemoryModule():
                 memory += count * part.size
             case Drive():
-                drives[part.bytes] += count
-            case Adapter() if with_ports and part.ports.medium == "ethernet":
-                ports[part.ports.gbps] += count * part.ports.count
+                drives[part.bytes, BRIEF_DRIVE_KINDS[part.kind]] += count
     texts = []
     if cores:
         texts.append(Text("{n:core|cores}", n=cores))
     if memory:
-        texts.append(Text("{size:size}", size=memory))
-    texts += (Text("{n} × {size:label}", n=count, size=size) for size, count in drives.items())
-    texts += (Text("{n} × {gbps} Gbit/s", n=count, gbps=gbps) for gbps, count in sorted(ports.items(), reverse=True))
+        texts.append(Text("{size:size} of memory", size=memory))
+    for (size, kind), count in drives.items():
+        texts.append(Text("{n} × {size:label} {kind}", n=count, size=size, kind=kind))
     return join_texts(texts)
+
+
+def summarise_ports(parts: Iterable[tuple[Part, int]]) -> Text | None:
+    """Return the ports of the cards among some parts, the fastest first."""
+    counts = Counter[tuple[int, str]]()
+    for part, count in parts:
+        if isinstance(part, Adapter):
+            ports = part.ports
+            counts[ports.gbps, "" if ports.medium == "ethernet" else ports.connector] += count * ports.count
+    texts = []
+    for (gbps, connector), count in sorted(counts.items(), reverse=True):
+        text = Text("{n} × {gbps} Gbit/s", n=count, gbps=gbps)
+        texts.append(Text("{ports} {connector}", ports=text, connector=connector) if connector else text)
+    return join_with_and(texts) if texts else None

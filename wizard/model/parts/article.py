@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Annotated, Final, Literal
 
 from pydantic import Field
@@ -55,6 +55,10 @@ class Article:
     """Support response time of a subscription."""
     contents: tuple[str, ...] = ()
     """What a configured server contains, each with its quantity per server."""
+    short_name: str = field(default="", compare=False)
+    """What follows the kind and size in its description, if not its full name."""
+    example: str = field(default="", compare=False)
+    """A product that would do for an example part."""
     provides: Annotated[AccessoryKind | None, Field(exclude=True)] = None
     """What the article is to the server in whose block it stands, if it is one of its accessories."""
 

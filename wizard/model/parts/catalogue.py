@@ -140,6 +140,10 @@ class Part(_FrozenModel):
     """EAN (GTIN) of 8 or 12 to 14 digits."""
     sold_as: str = ""
     """Manufacturer and name of the actual product, if ``name`` denotes a product class."""
+    short_name: str = Field(default="", exclude_if=not_)
+    """What a bill prints after the part's kind and size, in place of ``name``; not used with ``sold_as``."""
+    example: str = Field(default="", exclude_if=not_)
+    """A real product of this kind with its number, printed as “for example”. It identifies nothing."""
     includes: tuple[Accessory, ...] = ()
     """Accessories included in the price."""
     warranty: str = ""
@@ -213,8 +217,10 @@ class Part(_FrozenModel):
 
     @cached_property
     def specification(self) -> Self:
-        """The part without its price, remark and availability, which belong to the vendor's catalogue."""
-        return self.model_copy(update={"price": NO_PRICE, "note": "", "available": True})
+        """The part without its price, remarks and availability, which belong to the vendor's catalogue."""
+        return self.model_copy(
+            update={"price": NO_PRICE, "note": "", "available": True, "short_name": "", "example": ""}
+        )
 
 
 class Bay(_FrozenModel):
