@@ -27,6 +27,7 @@ SOFTWARE_LABELS: Final[Mapping[str, Text]] = {
 }
 _FILL_LIMIT: Final = Text("Fill limit")
 _PARITY: Final = Text("Mirroring or parity")
+_PROTECTION: Final = ("parity", "erasure")
 _LARGEST_COUNT: Final = 2000
 """A share is written as a ratio of counts up to this, such as 19/20."""
 _TOLERANCE: Final = Fraction(1, 10**8)
@@ -186,13 +187,18 @@ def _deduct(steps: StepList, deductions: _Deductions, usable: int) -> None:
     if not usable:
         steps.multiply("storage software", Text("Too few drives or nodes"), 0)
         return
-    factors = [*deductions.factors, *filter(None, [deductions.coded])]
-    known = steps.value * prod(factor.factor / factor.divisor for factor in factors)
-    needed = usable * deductions.copies * deductions.snapshots + deductions.other_bytes
+    # The copies come first: what they leave is the figure that others call usable.
+    protection = [factor for factor in (*deductions.factors, deductions.coded) if factor and factor.key in _PROTECTION]
+    reserves = [factor for factor in deductions.factors if factor not in protection]
+    for factor in protection:
+        steps.multiply(*factor)
+    steps.divide("copies", Text("{n:copy|copies}", n=deductions.copies), deductions.copies)
+    known = steps.value * prod(factor.factor / factor.divisor for factor in reserves)
+    other = deductions.other_bytes / deductions.copies
+    needed = usable * deductions.snapshots + other
     if abs(needed / known - 1) > _TOLERANCE:
         steps.multiply("storage software", deductions.software, needed / known)
-    for factor in factors:
+    for factor in reserves:
         steps.multiply(*factor)
-    steps.subtract("other data", Text("Other data"), [Term(1, deductions.other_bytes)])
-    steps.divide("copies", Text("{n:copy|copies}", n=deductions.copies), deductions.copies)
+    steps.subtract("other data", Text("Other data"), [Term(1, other)])
     steps.divide("snapshots", Text("Snapshots"), deductions.snapshots)
