@@ -17,7 +17,7 @@ def test_the_standard_sets_the_speed_and_the_vm_network_shares_its_switches():
     assert found["ceph"][1].startswith("Our standard for Ceph")
     assert "100 Gbit/s" not in found["ceph"][1]
     assert found["production"][0] == 25
-    assert found["production"][1].startswith("Same switches as “Ceph”; 10 Gbit/s would be enough.")
+    assert found["production"][1].startswith("10 Gbit/s would be enough, but it shares the switches of “Ceph”.")
 
 
 def test_a_pinned_speed_is_as_specified():

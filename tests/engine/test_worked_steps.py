@@ -50,6 +50,8 @@ STEPS = {
         "compute.memory_needed_after_failure_bytes": 10 * (16 * GIB + 250 * MIB),
         "traffic.evacuation_gbps": 25,
         "traffic.evacuation_minutes": 1,  # 43 GB at 2.5 GB/s
+        # 10 guests of 50 IOPS with 16 KiB; 30 % are writes, which go to three copies; three nodes remain
+        "traffic.io_gbps": Fraction((350 + 150 * 3) * 16 * 1024 * 8, 3 * 10**9),
         "traffic.rebuild_link_rate": 3_140_625_000,  # 67 % × 50 % of three ports of 3.125 GB/s
         "traffic.rebuild_drive_rate": 1_800_000_000,  # 12 × 150 MB/s
         "contention.rebuild.left_gbps": Fraction("20.2"),  # each of three takes 600 MB/s

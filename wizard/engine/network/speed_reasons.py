@@ -10,8 +10,7 @@ from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps, needs_fast_ceph_ports, rebuild_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
-from wizard.model.labels.names import NETWORK_LABELS, join_texts
-from wizard.model.results.design import Traffic
+from wizard.model.labels.names import NETWORK_LABELS
 from wizard.model.values.text import Text
 
 _FIXED_REASONS: Final = {
@@ -26,13 +25,11 @@ class _Minimum(NamedTuple):
     reason: Text
 
 
-def speed_reason(
-    need: NetworkNeed, gbps: int, cluster: ResolvedCluster, traffic: Traffic | None, context: Context
-) -> Text:
-    """Return why a network runs at ``gbps``, and what that speed achieves."""
+def speed_reason(need: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> Text:
+    """Return why a network runs at ``gbps``."""
     if need.name in _FIXED_REASONS:
         return _FIXED_REASONS[need.name]
-    return join_texts((_cause(need, gbps, cluster, context), *_effects(need, traffic)), " ")
+    return _cause(need, gbps, cluster, context)
 
 
 def _cause(need: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> Text:
@@ -64,7 +61,7 @@ def _why_faster(need: NetworkNeed, gbps: int, needed_gbps: int, cluster: Resolve
     for other, kind in cluster.network.ports:
         shares_switches = stack is not None and stack is cluster.network.stack_for(other.name)
         if other is not need and shares_switches and kind.gbps == gbps and other.gbps >= gbps:
-            text = Text("Same switches as “{network}”; {gbps} Gbit/s would be enough.")
+            text = Text("{gbps} Gbit/s would be enough, but it shares the switches of “{network}”.")
             return text.filled(network=NETWORK_LABELS[other.name], gbps=needed_gbps)
     if stack is None:
         text = Text("{needed} Gbit/s would be enough, but the cards have faster ports.")
@@ -117,10 +114,3 @@ def _ceph_minimums(gbps: int, cluster: ResolvedCluster, context: Context) -> Ite
     nvme_drives = cluster.hardware.most_nvme_drives
     if needs_fast_ceph_ports(nvme_drives, context) and gbps == context.rules.whole("network.ceph_gbps_many_nvme"):
         yield _Minimum(gbps, Text("{n:NVMe drive|NVMe drives} per node can saturate a slower port.", n=nvme_drives))
-
-
-def _effects(need: NetworkNeed, traffic: Traffic | None) -> Iterator[Text]:
-    if traffic is None:
-        return
-    if need.name == CEPH_NETWORK and traffic.rebuild_minutes:
-        yield Text("A rebuild takes about {time:minutes}.", time=traffic.rebuild_minutes)

@@ -62,6 +62,8 @@ def calculate_traffic(cluster: ResolvedCluster, context: Context, ledger: Ledger
             figures |= _resync_figures(cluster, context, ledger)
         case _:
             figures["text"] = Text("The data is on shared storage: nothing has to be copied after a node failure.")
+    if cluster.shape.storage is not StorageKind.ZFS and context.demand.expected_iops:
+        figures["io_gbps"] = _record_io_load(cluster, context, ledger)
     if cluster.shape.sites > 1:
         figures |= _site_link_figures(cluster, context, ledger)
     return Traffic(**figures)
@@ -301,6 +303,22 @@ def _resync_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) 
         "rebuild_link_share": share,
         "text": Text("Once the failed node is repaired, its replicas are sent again."),
     }
+
+
+def _record_io_load(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> ExactFigure:
+    """Return the VMs' I/O on each surviving node [Gbit/s]: each read once, each write once per copy."""
+    shape = cluster.shape
+    inputs: dict[str, tuple[Any, str]] = {
+        "iops": (context.demand.expected_iops, "iops"),
+        "write_share": (context.demand.write_share, "share"),
+        "copies": (shape.copies if shape.storage is StorageKind.CEPH else 1, "copies"),
+        "nodes": (shape.survivors, "nodes"),
+        "bits": (BITS_PER_BYTE, ""),
+        "gb": (GB, ""),
+    }
+    formula = "iops * (1 + write_share * (copies - 1)) * io * bits / gb / nodes"
+    title = Text("VM read and write load on each node’s storage port")
+    return ledger.record_fraction("traffic.io_gbps", title, formula, "gbps", inputs, io="network.operation_bytes")
 
 
 def _record_site_load(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> ExactFigure:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from fractions import Fraction
+from math import ceil
 
 from wizard.model.labels.names import join_texts, short_part_name
 from wizard.model.parts.node_group import NodeGroup
@@ -28,6 +30,13 @@ class NetworkPorts:
     redundancy: Text
     reason: Text | None = None
     """Why the ports have this speed."""
+    loads: tuple[Text, ...] = ()
+    """The traffic that was calculated for them."""
+
+    @property
+    def explanation(self) -> Text:
+        """The reason for the speed, and the loads."""
+        return join_texts(filter(None, (self.reason, *self.loads)), " ")
 
     @property
     def text(self) -> Text:
@@ -77,9 +86,30 @@ def _connected_ports(design: Design, group: NodeGroup, device: str) -> Iterator[
             cards = _describe_cards(group, sorted({end.card for end in ends if end.card}))
             reason = network.speed_reason or network.because
             connector = connectors.get(gbps) or ""
-            yield NetworkPorts(network.name, len(ends), gbps, connector, cards, network.redundancy, reason)
+            loads = tuple(_describe_loads(design, network.name))
+            yield NetworkPorts(network.name, len(ends), gbps, connector, cards, network.redundancy, reason, loads)
         for gbps, ends in _cable_ends(design.assumed_cabling, device, network.name).items():
             yield _existing_ports(group, network, len(ends), gbps)
+
+
+def _describe_loads(design: Design, network: str) -> Iterator[Text]:
+    """Yield a network's traffic. A rebuild takes a share of any port, so only its duration says something."""
+    traffic = design.traffic
+    if traffic is not None and network in ("ceph", "storage") and traffic.io_gbps is not None:
+        yield Text("The VMs’ I/O needs {gbps:number} Gbit/s.", gbps=_rounded_up(traffic.io_gbps))
+    if traffic is not None and network == "ceph" and traffic.rebuild_minutes:
+        yield Text("A rebuild takes {time:minutes}.", time=traffic.rebuild_minutes)
+    if traffic is not None and network == "replication" and traffic.rebuild_minutes:
+        yield Text("Copying a node’s data takes {time:minutes}.", time=traffic.rebuild_minutes)
+    for load in design.contention:
+        # The backup leaves the nodes through the VM network, wherever its bottleneck is.
+        if network == "production" and load.causes == ("backup",) and load.minutes:
+            text = Text("The backup uses {gbps:number} Gbit/s for {time:minutes}.")
+            yield text.filled(gbps=_rounded_up(load.load_gbps), time=load.minutes)
+
+
+def _rounded_up(gbps: Fraction) -> Fraction:
+    return Fraction(ceil(gbps * 10), 10)
 
 
 def _cable_ends(runs: Sequence[CableRun], device: str, network: str) -> dict[int, list[PortEnd]]:
