@@ -30,7 +30,9 @@ def _cluster_lines(cluster: Design, assessment: Assessment, language: Language) 
         yield ""
     for ports in dict.fromkeys(ports for kind in node_ports(cluster) for ports in kind.networks if ports.reason):
         text = Text("{network} {ports}: {reason}")
-        yield text.filled(network=NETWORK_LABELS[ports.network], ports=ports.text, reason=ports.reason).render(language)
+        yield text.filled(network=NETWORK_LABELS[ports.network], ports=ports.text, reason=ports.explanation).render(
+            language
+        )
     yield ""
 
 

@@ -50,8 +50,10 @@ from wizard.engine.network.diagram_links import diagram_links
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.speed_reasons import speed_reason
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
+from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.findings import check_size_units, check_workload_age
+from wizard.engine.requirements.usage_sizing import used_disk_bytes, used_memory_bytes
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.findings import check_backup_trays
 from wizard.engine.storage.performance import restore_write_rate
@@ -67,7 +69,7 @@ from wizard.model.parts.standby import Standby
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.bill import BillLine, NodeSet, Power, SitePower
 from wizard.model.results.cabling import CableRun
-from wizard.model.results.design import Compute, Design, Network, Quorum, Recovery, SiteDesign, Traffic
+from wizard.model.results.design import Compute, Design, InUse, Network, Quorum, Recovery, SiteDesign, Traffic
 from wizard.model.results.findings import Finding, Reason
 from wizard.model.results.location import MAIN_SITE, Location
 from wizard.model.results.pools import Storage
@@ -131,7 +133,7 @@ def build_design(
         storage=storage,
         quorum=quorum,
         recovery=recovery,
-        networks=tuple(_describe_networks(cluster, traffic, context)),
+        networks=tuple(_describe_networks(cluster, context)),
         ports_per_node=_count_ethernet_ports(cluster, ledger),
         items=cluster_items(cluster, context),
         runs=runs,
@@ -179,7 +181,7 @@ def _ports_per_network(need: NetworkNeed) -> int:
     return links
 
 
-def _describe_networks(cluster: ResolvedCluster, traffic: Traffic | None, context: Context) -> Iterator[Network]:
+def _describe_networks(cluster: ResolvedCluster, context: Context) -> Iterator[Network]:
     for need, kind in cluster.network.ports:
         scheme = redundancy_scheme(need, cluster.network)
         yield Network(
@@ -192,8 +194,16 @@ def _describe_networks(cluster: ResolvedCluster, traffic: Traffic | None, contex
             because=need.rationale,
             fallback=need.fallback,
             scheme=scheme,
-            speed_reason=speed_reason(need, kind.gbps, cluster, traffic, context),
+            speed_reason=speed_reason(need, kind.gbps, cluster, context),
         )
+
+
+def _in_use(answers: Answers) -> InUse | None:
+    if answers.reserve_percent is None:
+        return None
+    flash = used_disk_bytes(answers.by_medium.flash.groups)
+    disk = used_disk_bytes(answers.by_medium.disk.groups)
+    return InUse(used_memory_bytes(answers.groups), flash, disk)
 
 
 def as_blockers(reasons: Iterable[Reason]) -> Iterator[Finding]:
@@ -416,6 +426,7 @@ def complete_design(
         storage=figures.storage,
         quorum=figures.quorum,
         networks=figures.networks,
+        in_use=_in_use(context.answers),
         ports_per_node=figures.ports_per_node,
         backup=backup_design,
         backup_product=answers.backup.product,

@@ -52,10 +52,30 @@ def size_by_usage(groups: tuple[GuestGroup, ...], workload: Workload, rules: Rul
             disk = min(disk, ceil_exact(group.disk_used * (1 + reserve)))
         if memory == group.memory and disk == group.disk:
             return group
-        fields = dict(group) | {"memory": memory, "disk": disk, "allocated_disk": group.disk}
+        fields = dict(group) | {
+            "memory": memory,
+            "disk": disk,
+            "allocated_disk": group.disk,
+            "allocated_memory": group.memory,
+        }
         return ResizedGroup.model_construct(**fields)
 
     return tuple(resize(group) for group in groups)
+
+
+def used_memory_bytes(groups: Iterable[GuestGroup]) -> int:
+    """Return the memory of the running VMs: the measured use where that made one smaller, else what it has."""
+    total = 0
+    for group in groups:
+        is_smaller = isinstance(group, ResizedGroup) and group.memory < group.allocated_memory
+        used = group.measured.memory if is_smaller and group.measured else None
+        total += 0 if group.disks_only else group.count * (used or group.memory)
+    return total
+
+
+def used_disk_bytes(groups: Iterable[GuestGroup]) -> int:
+    """Return the space in use; a disk that was not measured counts in full."""
+    return sum(group.count * (group.disk if group.disk_used is None else group.disk_used) for group in groups)
 
 
 def may_shrink(group: GuestGroup) -> bool:

@@ -136,6 +136,7 @@ class ResizedGroup(GuestGroup):
     """A group with the memory and disk space that its measured use needs. It is never part of a project."""
 
     allocated_disk: int
+    allocated_memory: int = 0
 
 
 class Workload(InputModel):

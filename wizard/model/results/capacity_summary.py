@@ -1,4 +1,4 @@
-"""The capacity on page 1 of every document. Each figure is read from the sizing table or the backup's runway."""
+"""The capacity in every document. Each figure is read from the sizing table or the backup's runway."""
 
 from __future__ import annotations
 
@@ -8,13 +8,19 @@ from typing import NamedTuple
 
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
-from wizard.model.results.design_names import cluster_label
 from wizard.model.results.loads import used_share
-from wizard.model.results.runway import ResourceRunway, first_limit, runway_label
+from wizard.model.results.runway import ResourceRunway, first_limit
 from wizard.model.results.sizing_steps import sizing_tables
-from wizard.model.results.sizing_table import UNITS, SizingColumn
-from wizard.model.values.text import Text
+from wizard.model.results.sizing_table import UNITS, RowKey, SizingColumn
+from wizard.model.values.text import Language, Text
 from wizard.model.values.units import TIB
+
+_LIMITS = {
+    "cores": Text("the processors last until {day:month}"),
+    "memory": Text("the memory lasts until {day:month}"),
+    "storage": Text("the storage lasts until {day:month}"),
+    "backup": Text("the backup space lasts until {day:month}"),
+}
 
 
 class CapacityRow(NamedTuple):
@@ -22,46 +28,89 @@ class CapacityRow(NamedTuple):
 
     label: Text
     today: Fraction | None
+    """What the customer has or measures. For the cores, these are vCPUs."""
+    with_reserve: Fraction | None
     required: Fraction | None
     """At the end of the planning period."""
     available: Fraction | None
     load: Fraction | None
     places: int
     """The decimal places of the amounts."""
+    column: SizingColumn | None = None
 
 
 def capacity_rows(cluster: Design, assessment: Assessment) -> Iterator[CapacityRow]:
     """Yield cores, memory and each storage pool of one cluster, after its planned failure."""
-    for table in sizing_tables(cluster, assessment):
-        for column in table.columns:
-            amounts = {step.key: step.value / UNITS[column.resource] for step in column.steps}
-            load = next((step.value for step in column.steps if step.key == "load"), None)
-            required = amounts.get("required")
-            yield CapacityRow(_label(column), amounts.get("today"), required, amounts["available"], load, column.places)
+    columns = [column for table in sizing_tables(cluster, assessment) for column in table.columns]
+    in_use = _amounts_in_use(cluster)
+    for column in columns:
+        unit = UNITS[column.resource]
+        steps = {step.key: step for step in column.steps}
+        amounts = {key: step.value / unit for key, step in steps.items()}
+        today = amounts.get("today")
+        if column.resource == "cores" and today is not None:
+            today *= steps["today"].divisor
+        elif assessment.demand.reserve_percent is not None:
+            used = in_use[column.resource].pop(0) if in_use.get(column.resource) else None
+            today = None if used is None else Fraction(used, unit)
+        load = steps["load"].value if "load" in steps else None
+        figures = (today, amounts.get("today"), amounts.get("required"), amounts["available"], load)
+        yield CapacityRow(column.title, *figures, column.places, column)
 
 
-def _label(column: SizingColumn) -> Text:
+def _amounts_in_use(cluster: Design) -> dict[str, list[int | None]]:
+    """Return the bytes in use for the memory, and for each pool."""
+    use = cluster.in_use
+    if use is None:
+        return {}
+    media = [pool.medium for pool in cluster.storage.pools]
+    if len(media) <= 1:
+        return {"memory": [use.memory_bytes], "storage": [use.flash_bytes + use.disk_bytes]}
+    by_medium = {"flash": use.flash_bytes, "disk": use.disk_bytes}
+    # Which of two pools on the same drives holds how much of today's data is not recorded.
+    pools = [by_medium.get(medium or "") if media.count(medium) == 1 else None for medium in media]
+    return {"memory": [use.memory_bytes], "storage": pools}
+
+
+def describe_deductions(column: SizingColumn, language: Language) -> Iterator[Text]:
+    """Yield the figures with which a reader gets from the installed cores or memory to a row's amounts."""
     steps = {step.key: step for step in column.steps}
-    if column.resource == "cores" and "today" in steps:
-        return Text("Cores, at {n:vCPU|vCPUs} each", n=steps["today"].divisor)
-    if column.resource == "storage" and "installed" in steps:
-        raw = round(steps["installed"].value / TIB, column.places)
-        return Text("{pool} ({raw:number} raw)", pool=column.title, raw=raw)
-    return column.title
+
+    def amount(*keys: RowKey) -> str:
+        total = sum((steps[key].operand for key in keys if key in steps), Fraction(0))
+        return language.number(total / UNITS[column.resource], 1)
+
+    installed = column.format_value(steps["installed"], language)
+    software = amount("host", "storage software")
+    if "core weight" in steps:
+        weighted = column.format_value(steps["core weight"], language)
+        yield Text("The {installed} installed cores count as {n} by their throughput.", installed=installed, n=weighted)
+        yield Text("Proxmox VE and its storage take {n} of them.", n=software)
+    else:
+        yield Text("Of {installed} installed, Proxmox VE and its storage take {n}.", installed=installed, n=software)
+    if "node failure" in steps:
+        before = column.steps[column.steps.index(steps["node failure"]) - 1].value
+        lost = (before - steps["node failure"].value) / UNITS[column.resource]
+        yield Text("The failure takes {n}.", n=language.number(lost, 1))
+    if "overhead" in steps:
+        yield Text("The VMs’ overhead adds {n} to what they need.", n=amount("overhead"))
+    if "without HA" in steps:
+        yield Text("VMs without HA stay off after the failure, which frees {n}.", n=amount("without HA"))
 
 
-def backup_row(design: Design) -> CapacityRow | None:
+def backup_row(design: Design, *, has_reserve: bool) -> CapacityRow | None:
     """Return the backup location that is full first, or what a backup outside the offer must hold."""
     if (outside := design.outside_backup) is not None:
-        return CapacityRow(Text("Backup, TiB"), None, Fraction(outside.capacity_bytes, TIB), None, None, 2)
+        return CapacityRow(Text("Backup, TiB"), None, None, Fraction(outside.capacity_bytes, TIB), None, None, 2)
     runway = _backup_runway(design)
     if runway is None:
         return None
     label = Text("Off-site backup, TiB") if _is_limited_off_site(design, runway) else Text("Backup, TiB")
-    today = Fraction(runway.today, TIB)
+    planned = Fraction(runway.today, TIB)
     required = Fraction(runway.needed, TIB)
     available = Fraction(runway.available, TIB)
-    return CapacityRow(label, today, required, available, used_share(runway.needed, runway.available), 2)
+    load = used_share(runway.needed, runway.available)
+    return CapacityRow(label, None if has_reserve else planned, planned, required, available, load, 2)
 
 
 def _backup_runway(design: Design) -> ResourceRunway | None:
@@ -76,19 +125,13 @@ def _is_limited_off_site(design: Design, runway: ResourceRunway) -> bool:
     return runway.available < backup.side_by_side * (backup.usable_bytes - cache)
 
 
-def describe_planned_failure(cluster: Design) -> Text:
+def capacity_title(cluster: Design) -> Text:
     """Return the state in which a cluster's available capacity is counted."""
     if not cluster.compute.plans_failure:
-        return Text("Without a failure")
+        return Text("Capacity")
     if cluster.recovery.site_loss_survived:
-        return Text("With one site down")
-    return Text("With {n:server|servers} down", n=cluster.compute.failures_tolerated)
-
-
-def has_vms_that_stay_off(cluster: Design) -> bool:
-    """Return whether the required amounts leave out VMs without HA, which do not restart after the failure."""
-    compute = cluster.compute
-    return compute.plans_failure and compute.memory_needed_after_failure_bytes < compute.memory_needed_bytes
+        return Text("Capacity with one site down")
+    return Text("Capacity with {n:node|nodes} down", n=cluster.compute.failures_tolerated)
 
 
 def describe_first_limit(design: Design) -> Iterator[Text]:
@@ -99,20 +142,9 @@ def describe_first_limit(design: Design) -> Iterator[Text]:
         return
     if design.has_nodes and not design.storage.specified:  # The storage may be full long before.
         return
-    text = Text("The capacity lasts until {day:month}. First to run out: {what}.")
-    yield text.filled(day=first.until, what=_name_limit(design, first))
-    if first.resource != "backup":
-        return
+    limit = _LIMITS.get(first.resource, Text("the capacity lasts until {day:month}"))
+    text = Text("With the planned growth, {limit}.")
     following = first_limit(pool for pool in pools if pool.resource != "backup")
-    if following is not None and following.until is not None:
-        yield Text("Next, in {day:month}: {what}.", day=following.until, what=_name_limit(design, following))
-
-
-def _name_limit(design: Design, runway: ResourceRunway) -> Text:
-    if runway.resource == "backup":
-        return Text("Off-site backup") if _is_limited_off_site(design, runway) else runway_label(runway)
-    for site in design.per_site:
-        pools = (pool for site_runway in site.design.runway for pool in site_runway.stated_pools)
-        if any((pool.resource, pool.until) == (runway.resource, runway.until) for pool in pools):
-            return Text("{what} ({site})", what=runway_label(runway), site=cluster_label(site))
-    return runway_label(runway)
+    if first.resource == "backup" and following is not None and following.until is not None:
+        text = Text("With the planned growth, {limit}, and the nodes until {day:month}.", day=following.until)
+    yield text.filled(limit=limit.filled(day=first.until))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -174,6 +174,17 @@ class Traffic:
     site_gbps_needed: Exact | None = None
     site_gbps: Exact | None = None
     """Specified bandwidth between the sites."""
+    io_gbps: Exact | None = None
+    """The VMs' reads and writes, with their copies, on the storage port of each node that survives a failure."""
+
+
+@dataclass(frozen=True, slots=True)
+class InUse:
+    """What the VMs use today, without the reserve. What is not sized by its use counts in full."""
+
+    memory_bytes: int
+    flash_bytes: int
+    disk_bytes: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -197,6 +208,8 @@ class Design:
     """Topology diagram links between nodes (``node-1`` …), switches (part ID and number), ``qdevice`` …"""
     per_site: tuple[SiteDesign, ...] = ()
     """The design of each site of a fleet."""
+    in_use: InUse | None = field(default=None, kw_only=True)
+    """Null unless one cluster is sized by measured use."""
     traffic: Traffic | None = None
     """Null for a single node and for a fleet, whose sites each have their own."""
     cabling: tuple[CableRun, ...] = ()

@@ -1,4 +1,4 @@
-"""What a design was sized for. Every offer and bill states it."""
+"""What a design was sized for. The window and the workbook state it."""
 
 from __future__ import annotations
 
@@ -131,3 +131,25 @@ def _backup_facts(project: Project, design: Design, assumed: set[str]) -> Iterat
         Text("Backup capacity") if backup.offsite_servers is None else Text("Backup capacity on site"),
         text.filled(size=backup.usable_bytes * backup.side_by_side, time=backup.restore_all_minutes),
     )
+
+
+def describe_backup_basis(project: Project, assessment: Assessment, design: Design) -> Iterator[Text]:
+    """Yield the retention and the time of a full restore as sentences."""
+    backup = design.backup
+    stated = project.backup.keep if project.backup else None
+    retention = None if design.outside_backup is None else design.outside_backup.retention
+    if backup is not None:
+        retention = backup.retention or (None if stated is None else describe_retention(stated))
+    if retention:
+        is_assumed = any(assumption.key == "backup.keep" for assumption in assessment.assumptions)
+        text = (
+            Text("We assume these versions: {retention}.")
+            if is_assumed
+            else Text("It keeps these versions: {retention}.")
+        )
+        yield text.filled(retention=retention)
+    if backup is not None:
+        text = Text("A full restore takes {time:minutes}.")
+        if design.is_fleet:
+            text = Text("A full restore takes {time:minutes}, not counting the links between sites.")
+        yield text.filled(time=backup.restore_all_minutes)
