@@ -49,9 +49,12 @@ def drill_notices(design: Design) -> Iterator[Text]:
         yield Text("If the power fails: {consequence}", consequence=power_cut)
 
 
-def summarise_failure(failure: Failure) -> Text:
+def summarise_failure(failure: Failure, device: str, *, is_standby: bool = False) -> Text:
     """Say whether the VMs keep running, how long they pause, and whether data is lost."""
     guests = failure.guests
+    if is_standby and failure.state == "runs":
+        text = Text("If {device} fails, all VMs keep running, but the standby site may not be able to take over.")
+        return text.filled(device=device)
     text = Text("If {device} fails, all VMs keep running.")
     if failure.may_reset_all:
         text = Text("If {device} fails, all nodes may restart.")
@@ -61,12 +64,10 @@ def summarise_failure(failure: Failure) -> Text:
         text = Text("If {device} fails, {down:VM is|VMs are} down until an administrator steps in.")
     elif guests.down:
         text = Text("If {device} fails, {down:VM is|VMs are} down until it is repaired.")
-    elif guests.restart and failure.state == "manual":
-        text = Text("If {device} fails, an administrator starts {n:VM|VMs} elsewhere within {time:minutes}.")
-    elif guests.restart:
+    elif guests.restart and failure.state != "manual":
         text = Text("If {device} fails, {n:VM restarts|VMs restart} on the other nodes within {time:minutes}.")
     elif failure.state != "runs":
-        return Text("{device}: {text}", device=failure.title, text=failure.works.evidence)
+        text = Text("If {device} fails: {text}", text=join_texts((failure.works.evidence, failure.pause.evidence), " "))
     minutes = ceil_div(failure.seconds_at_most or 0, SECONDS_PER_MINUTE)
-    what = text.filled(device=failure.title, n=guests.restart, down=guests.down, time=minutes)
+    what = text.filled(device=device, n=guests.restart, down=guests.down, time=minutes)
     return join_texts((what, failure.data.evidence), " ")

@@ -49,7 +49,7 @@ def test_a_fourth_node_sizes_automatic_servers_again_within_the_standard(state):
     fourth = upgrades(STATES[state](deal_of(50)))["healing"]
     assert fourth.design.cluster_nodes == deal_of(50, preferences__nodes_per_site=4).design.cluster_nodes
     assert fourth.design.deviations == ()
-    assert "The nodes are then smaller" in str(fourth.details)
+    assert "Each node then has 32 cores" in str(fourth.details)
 
 
 @pytest.mark.parametrize("change", [STATES["by hand"], STATES["priced"], lambda deal: deal.send()])

@@ -27,7 +27,6 @@ from tests.support.ui.tool_scenes import wait_for_tool
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
-from wizard.documents.pdf.document import pdf
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, new_project
@@ -36,6 +35,7 @@ from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template, sample_files
+from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
@@ -247,7 +247,7 @@ def _save_documents(code: str) -> None:
     draft = build_full_offer(project, assessment, sizer.size, on=sample.DAY, view="internal")
     sent = freeze_revision(project, draft, locale)
     offer = build_full_offer(sent, sizer.size(sent, sample.DAY), sizer.size, on=sample.DAY)
-    content = pdf(offer, locale, None, "short")
+    content = file_content(offer, "pdf", locale, paper=Paper(edition="offer"))
     document = pypdfium2.PdfDocument(content)
     page = document[0].render(scale=1.15).to_pil().convert("RGB")
     page.quantize(_README_COLOURS).save(GUIDE_PICTURES_FOLDER / f"page-1-{code}.png", optimize=True)
@@ -255,7 +255,7 @@ def _save_documents(code: str) -> None:
     if code == "en":
         SAMPLES_FOLDER.mkdir(exist_ok=True)
         (SAMPLES_FOLDER / "offer.pdf").write_bytes(content)
-        (SAMPLES_FOLDER / "bill.pdf").write_bytes(pdf(offer, locale, None, "bill"))
+        (SAMPLES_FOLDER / "bill.pdf").write_bytes(file_content(offer, "pdf", locale, paper=Paper(edition="bill")))
 
 
 def _save_png(pixmap: QPixmap, path: Path, text: str, colours: int) -> None:

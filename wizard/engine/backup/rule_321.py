@@ -133,15 +133,16 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
     """Yield a finding for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
         text = Text(
-            "Copies of the data: {n} of {wanted} (3-2-1 rule). A second server off site, tape or removable disks "
-            "would add one.",
+            "The data exists in {n:copy|copies}, and the 3-2-1 rule asks for {wanted}. A second server off site, tape "
+            "or removable disks would add one.",
             n=rule.copies,
             wanted=rule.copies_wanted,
         )
         yield context.advice("limit", "backup.copies/too-few", text)
     if len(rule.media) < rule.media_wanted:
         text = Text(
-            "Media types: {n} of {wanted} (3-2-1 rule). Tape, removable disks or an object store would add one.",
+            "The backups are on {n:kind|kinds} of medium, and the 3-2-1 rule asks for {wanted}. Tape, removable disks "
+            "or an object store would add one.",
             n=len(rule.media),
             wanted=rule.media_wanted,
         )
@@ -149,21 +150,17 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
     if rule.offsite < rule.offsite_wanted:
         key = "backup.offsite_copies/too-few"
         text = Text(
-            "Off-site copies: {n} of {wanted} (3-2-1 rule). A fire at the backup location would destroy both the "
-            "backups and the data there."
+            "The 3-2-1 rule asks for {wanted:off-site copy|off-site copies}. A fire at the backup location would "
+            "destroy both the backups and the data there."
         )
         if "tape" in rule.media or "removable" in rule.media:
             key = "backup.offsite_copies/media-on-site"
-            text = Text(
-                "Off-site copies: {n} of {wanted} (3-2-1 rule). Take the ejected media off site, and decide who is "
-                "responsible."
-            )
-        yield context.advice("limit", key, text.filled(n=rule.offsite, wanted=rule.offsite_wanted))
+            text = Text("Take the ejected media off site, and decide who is responsible for that.")
+        yield context.advice("limit", key, text.filled(wanted=rule.offsite_wanted))
     if rule.offline < rule.offline_wanted:
         text = Text(
-            "Copies out of an attacker’s reach: {n} of {wanted}. Eject tapes, unmount disks, or have a server with "
+            "Keep {wanted:copy|copies} out of an attacker’s reach: eject tapes, unmount disks, or have a server with "
             "separate credentials pull the copies.",
-            n=rule.offline,
             wanted=rule.offline_wanted,
         )
         yield context.advice("limit", "backup.offline_copies", text)

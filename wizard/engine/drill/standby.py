@@ -132,6 +132,8 @@ class StandbyFailover:
                 Text("{n:VM is|VMs are} out of service: {names}.", n=len(down), names=abbreviate_vm_names(down))
             )
         loss = Text("A VM that starts from its replica loses the changes since the last replication.")
+        if self.standby.method == "backup-sync":
+            loss = Text("The VMs are restored from the copy of the backup, and lose all later changes.")
         return replace(
             failure,
             state="manual",

@@ -95,7 +95,7 @@ def describe_smaller_nodes(before: Design, after: Design) -> Text | None:
     new_drives = _data_drive_bytes(new)
     if new.cores >= old.cores and new.memory_bytes >= old.memory_bytes and new_drives >= _data_drive_bytes(old):
         return None
-    text = Text("The nodes are then smaller: {cores:core|cores}, {memory:size} and {drives:sold} of drives each.")
+    text = Text("Each node then has {cores:core|cores}, {memory:size} and {drives:sold} of drives.")
     return text.filled(cores=new.cores, memory=new.memory_bytes, drives=new_drives)
 
 

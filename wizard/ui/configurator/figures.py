@@ -107,8 +107,10 @@ class LoadCard(Card):
                 )
         _align([self.buttons[key].name for key in shown])
         _align([self.buttons[key].value for key in shown])
-        shared = (runway for runway in whole.runway if runway.resource == "backup")
-        first = first_limit(pool for runway in (*design.runway, *shared) for pool in runway.stated_pools)
+        # The backup has no bar here, so its limit would not explain the date.
+        first = first_limit(
+            pool for runway in design.runway if runway.resource != "backup" for pool in runway.stated_pools
+        )
         self.heading.setText(tr("Load"))
         self.heading.setToolTip("")
         if first is not None and first.until is not None and design.storage.specified and not whole.blockers:

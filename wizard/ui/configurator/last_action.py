@@ -69,6 +69,8 @@ class LastActionLine(QFrame):
         if len(changes) > _MAX_CHANGES:
             changes[_MAX_CHANGES:] = [Text("{n:further change|further changes}", n=len(changes) - _MAX_CHANGES)]
         what = join_texts(changes, "; ") if changes else session.undo_name
+        if len(changes) > _MAX_CHANGES:
+            return tr("{what}. In all: {amount}.", what=what, amount=signed_money(difference, assessment.currency))
         return tr("{what}: {amount}.", what=what, amount=signed_money(difference, assessment.currency))
 
     def _on_undo(self) -> None:

@@ -118,7 +118,7 @@ class SizingView(DetailView):
         clear_layout(self._facts)
         networks = dict.fromkeys(ports for kind in node_ports(cluster) for ports in kind.networks)
         ports = [
-            (localise(NETWORK_LABELS[link.network]), f"{localise(link.text)}. {localise(link.reason)}".strip())
+            (localise(NETWORK_LABELS[link.network]), f"{localise(link.text)}. {localise(link.explanation)}".strip())
             for link in networks
         ]
         facts = [(localise(fact.label), localise(fact.text)) for fact in basis]

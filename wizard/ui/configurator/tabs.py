@@ -29,6 +29,7 @@ KEEP_KEYS: Final = "Ctrl+Shift+K"
 COMPARE_KEYS: Final = "Ctrl+Shift+C"
 _MAX_TITLE_LENGTH: Final = 22
 _MAX_TABS_PER_ROW: Final = 6
+_MIN_TAB_WIDTH: Final = 145
 _NAME_WIDTH = 130
 _PRICE_WIDTH = 90
 _PADDING = 26
@@ -85,6 +86,7 @@ class DesignTabs(QWidget):
         """Show the tabs of an assessed project; only the offered one has a price yet."""
         self._tabs = [tab for tab in design_tabs(project, assessment) if self._includes(tab)]
         self._assessment = assessment
+        self.setMinimumWidth(_MIN_TAB_WIDTH * min(len(self._tabs), _MAX_TABS_PER_ROW))
         while len(self.buttons) < len(self._tabs):
             self._add_button()
         for number, button in enumerate(self.buttons):

@@ -67,7 +67,9 @@ class _TopologyRow(QWidget):
         column.addLayout(row)
         column.addWidget(create_separator())
 
-    def show_topology(self, assessment: Assessment, priced: PricedChange | None, offered: Topology | None) -> None:
+    def show_topology(
+        self, assessment: Assessment, priced: PricedChange | None, offered: Topology | None, *, is_chosen: bool
+    ) -> None:
         """Show the verdict, and the offer's total with this topology as far as it is known."""
         judged = assessment.judged(self.topology)
         verdict = topology_verdict(judged, assessment, priced)
@@ -75,7 +77,7 @@ class _TopologyRow(QWidget):
         can_choose = verdict is not Verdict.EXCLUDED and not keeps_servers
         design = None if priced is None else priced.design
         self._size.setText("" if design is None else localise(design_headline(design)))
-        self._verdict.setText(_describe_verdict(judged, assessment, verdict))
+        self._verdict.setText(_describe_verdict(judged, assessment, verdict, is_chosen=is_chosen))
         set_style_property(self._verdict, "level", "good" if verdict is Verdict.FITS else "warning")
         self._verdict.setVisible(bool(self._verdict.text()))
         self._size.setVisible(can_choose)
@@ -112,9 +114,17 @@ class TopologyComparison(QWidget):
         self._rows: dict[Topology, _TopologyRow] = {}
 
     def show_topologies(
-        self, assessment: Assessment, prices: Mapping[Topology, PricedChange], offered: Topology | None
+        self,
+        assessment: Assessment,
+        prices: Mapping[Topology, PricedChange],
+        offered: Topology | None,
+        *,
+        is_chosen: bool,
     ) -> None:
-        """Show every topology. One whose price shows that it cannot be built goes into the fold."""
+        """Show every topology. One whose price shows that it cannot be built goes into the fold.
+
+        Once the user has chosen a topology, none is called recommended.
+        """
         impossible = 0
         with suspend_layout_and_painting(self):
             for row in self._rows.values():
@@ -126,10 +136,11 @@ class TopologyComparison(QWidget):
                 impossible += not is_possible
                 row = self._rows.get(judged.id) or self._create_row(judged.id)
                 (self._possible if is_possible else self.fold.body).addWidget(row)
-                row.show_topology(assessment, priced, offered)
+                row.show_topology(assessment, priced, offered, is_chosen=is_chosen)
                 row.show()
             self.fold.set_title(tr("{n:topology is|topologies are} not possible", n=impossible))
-            self.fold.setVisible(impossible > 0)
+            # These topologies are those of one cluster, so a fleet's own would be listed as impossible.
+            self.fold.setVisible(impossible > 0 and offered is not Topology.FLEET)
 
     def _create_row(self, topology: Topology) -> _TopologyRow:
         row = self._rows[topology] = _TopologyRow(topology)
@@ -157,10 +168,10 @@ def _format_price(priced: PricedChange, assessment: Assessment) -> str:
     return f"{total} ({format_difference(priced)})" if priced.difference_net else total
 
 
-def _describe_verdict(judged: JudgedTopology, assessment: Assessment, verdict: Verdict) -> str:
+def _describe_verdict(judged: JudgedTopology, assessment: Assessment, verdict: Verdict, *, is_chosen: bool) -> str:
     if judged.design is not None and judged.design.missed_requirements:
         return tr("closest match")
-    if judged.id is assessment.recommended and judged.rank == 1:  # otherwise the user has chosen it
+    if judged.id is assessment.recommended and judged.rank == 1 and not is_chosen:
         return tr("recommended")
     return localise(VERDICT_LABELS[verdict]) if verdict is Verdict.OVER_BUDGET else ""
 

@@ -83,7 +83,8 @@ class ResponsiveColumns(QWidget):
     def _required_width(self, visible: list[tuple[QWidget, int]], columns: int) -> int:
         widths = [self._min_width] * columns
         for widget, _, column, span in _assign_cells(visible, columns):
-            widths[column] = max(widths[column], widget.minimumSizeHint().width() // span)
+            needed = widget.minimumWidth() or widget.minimumSizeHint().width()
+            widths[column] = max(widths[column], needed // span)
         return sum(widths) + self._grid.horizontalSpacing() * (columns - 1)
 
     def minimumSizeHint(self) -> QSize:

@@ -95,6 +95,7 @@ class Canvas:
     measure: TextMeasurer
     detail: Detail = "overview"
     failure: Failure | None = None
+    has_captions: bool = True
     shapes: list[Shape] = field(default_factory=list)
     devices: list[PlacedDevice] = field(default_factory=list)
 

@@ -15,7 +15,7 @@ _MAX_KINDS = 4
 def draw_captions(canvas: Canvas, cluster: Cluster, area: Box, notes: Iterable[Text | None]) -> float:
     """Draw the captions in the width of an area, below its upper edge; return the lower edge."""
     y = area.y + 14
-    kinds = list(words.node_kinds(cluster))
+    kinds = list(words.node_kinds(cluster)) if canvas.has_captions else []
     if len(kinds) > _MAX_KINDS:
         kinds = []
         notes = (words.summarise_nodes(cluster), *notes)

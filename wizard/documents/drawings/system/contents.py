@@ -14,6 +14,7 @@ from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.results.failures import Failure
 
 _STORAGE_NETWORKS = ("ceph", "replication", "storage")
+_MAX_MESH_NODES = 5
 _NOT_SWITCHES = ("node-", "backup", "qdevice", "tie-breaker", "lan", "site", "array", "pool")
 
 
@@ -84,6 +85,13 @@ class Cluster:
         return [run for run in self.runs if run.end.device.startswith("node-")]
 
     @property
+    def has_small_mesh(self) -> bool:
+        """Whether one cable joins each two nodes of a Ceph cluster, and they are few enough to be drawn."""
+        count = len(self.nodes)
+        is_complete = len(self.direct_runs) == count * (count - 1) // 2
+        return self.design.storage.is_ceph and 1 < count <= _MAX_MESH_NODES and is_complete
+
+    @property
     def storage_key(self) -> str:
         """The key of its external storage."""
         return self.prefix + ("pool" if any(run.end.device == "pool" for run in self.runs) else "array")
@@ -137,7 +145,8 @@ def drives_of(machine: NodeSet, design: Design) -> Drives:
     """Return the drives of a machine without those that it boots from."""
     is_flash: list[bool] = []
     for pool in machine.drive_groups:
-        is_flash += [pool.kind != "hdd"] * (pool.groups * pool.width) + [True] * pool.specials
+        specials = pool.specials if machine.role == "compute" else 0  # A backup shows the drives that hold it.
+        is_flash += [pool.kind != "hdd"] * (pool.groups * pool.width) + [True] * specials
     if not is_flash:
         is_flash = [True] * sum(drives.count for drives in machine.drives if drives.use != "boot")
     chassis = design.configuration.parts().get(machine.platform)

@@ -43,6 +43,8 @@ class View:
     cluster: int = 0
     """The index of the cluster that is drawn large."""
     can_add_copy: bool = False
+    has_captions: bool = True
+    """Whether it says what each node contains."""
     devices: Mapping[str, Device] | None = None
     """The devices of the drill. Those without a shape are listed below the picture."""
 
@@ -55,7 +57,7 @@ def site_number(key: str) -> int | None:
 
 def design_picture(design: Design, formatter: Formatter, measure: TextMeasurer, view: View) -> SystemPicture:
     """Return one cluster in full, beside its standby if it has one, and the others small below it."""
-    canvas = Canvas(formatter, measure, view.detail, view.state if view.shows_failure else None)
+    canvas = Canvas(formatter, measure, view.detail, view.state if view.shows_failure else None, view.has_captions)
     clusters = read_clusters(design, placed_vms(view.state))
     servers = read_backup_servers(design)
     large = _large_clusters(clusters, view.cluster)

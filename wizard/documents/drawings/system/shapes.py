@@ -129,6 +129,8 @@ def _describe_node(canvas: Canvas, node: Node, cluster: Cluster) -> tuple[list[T
     if guests is not None and guests.own.down:
         stopped = guests.own.down
         return [Text("{n:VM|VMs} stopped", n=stopped), Text("{n} off", n=stopped)], "red"
+    if guests is not None and guests.own.restart and not (guests.own.run or guests.taken):
+        return [Text("VMs have left"), Text("off")], "quiet"
     if guests is not None and guests.taken:
         counts = {"own": guests.own.run, "taken": guests.taken}
         return [Text("{own} + {taken:VM|VMs}", **counts), Text("{own}+{taken}", **counts)], "blue"
@@ -159,6 +161,8 @@ def draw_cross(canvas: Canvas, area: Box, role: ColourRole) -> None:
 def draw_cable_ends(canvas: Canvas, cluster: Cluster, device: str, owner: str, box: Box) -> None:
     """In the drill, put a plug on a machine's upper edge for each cable that starts there."""
     runs = [run for run in cluster.design.cabling if run.start.device == device]
+    if cluster.has_small_mesh:
+        runs = [run for run in runs if run not in cluster.direct_runs]
     if canvas.detail != "drill" or not runs:
         return
     step = min(_CABLE_STEP, (box.width - 8) / len(runs))

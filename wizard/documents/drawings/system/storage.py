@@ -18,11 +18,10 @@ from wizard.model.values.text import Text
 _USABLE: Final = Style("on-accent", "semibold", 16)
 _DETAIL: Final = Style("on-accent")
 _CABLE: Final = Style("accent")
+_STOPPED: Final = Text("stopped")
 _DRIVES_HEIGHT: Final = 38
 _ROW_HEIGHT: Final = 24
 _FOOT: Final = 12
-_MAX_LOOPS: Final = 5
-"""The largest mesh whose cables are drawn."""
 _LOOP_STEP: Final = 11
 
 
@@ -85,6 +84,10 @@ def _draw_capacities(canvas: Canvas, cluster: Cluster, area: Box, text_width: fl
         y += _ROW_HEIGHT
 
 
+def _storage_colour(canvas: Canvas, cluster: Cluster) -> ColourRole:
+    return "slate" if _describe_state(canvas, cluster) == [_STOPPED] else "accent"
+
+
 def _describe_state(canvas: Canvas, cluster: Cluster) -> list[Text]:
     """Return what a failure in this cluster leaves of its storage, if that is less than before."""
     failure = canvas.failure
@@ -92,7 +95,7 @@ def _describe_state(canvas: Canvas, cluster: Cluster) -> list[Text]:
     if failure is None or not any(key.startswith(cluster.prefix) for key in failure.devices):
         return []
     if failure.storage == "stopped":
-        return [Text("stopped")]
+        return [_STOPPED]
     if storage.is_ceph and not storage.erasure_profile and failure.copies_left < storage.copies:
         counts = {"left": failure.copies_left, "n": storage.copies}
         return [Text("Ceph runs on {left} of {n:copy|copies}", **counts), Text("{left} of {n:copy|copies}", **counts)]
@@ -113,7 +116,7 @@ def draw_cluster(canvas: Canvas, cluster: Cluster, placed: PlacedNodes) -> tuple
     unit = shapes.draw_nodes(canvas, cluster, placed, height)
     band = Box(area.x - 8, area.bottom - height, area.width + 16, height - _FOOT)
     if _is_band(cluster):
-        canvas.box(band, "accent", radius=10)
+        canvas.box(band, _storage_colour(canvas, cluster), radius=10)
         for node, box in placed:
             shapes.draw_drives(canvas, node.drives, Box(box.x + 6, band.y + 10, box.width - 12, 24), node.key)
         _draw_capacities(canvas, cluster, band._replace(y=band.y + _DRIVES_HEIGHT), width, "on-accent")
@@ -134,7 +137,7 @@ def draw_cluster(canvas: Canvas, cluster: Cluster, placed: PlacedNodes) -> tuple
 def _draw_blocks(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, band: Box, width: float) -> None:
     for index, (node, box) in enumerate(placed):
         block = Box(box.x + 6, band.y + 4, box.width - 12, band.height)
-        canvas.box(block, "accent", radius=8)
+        canvas.box(block, "slate" if canvas.is_down(node.key) else "accent", radius=8)
         shapes.draw_drives(canvas, node.drives, Box(block.x + 6, block.y + 10, block.width - 12, 24), node.key)
         texts = block._replace(y=block.y + _DRIVES_HEIGHT)
         if _has_text_inside(cluster) and index == 0:
@@ -170,7 +173,7 @@ def _draw_mesh(canvas: Canvas, cluster: Cluster, placed: PlacedNodes) -> float:
     count = len(placed)
     top = placed[0][1].bottom
     area_width = placed[-1][1].right - placed[0][1].x
-    if count > _MAX_LOOPS or count < len(cluster.nodes):
+    if not cluster.has_small_mesh or count < len(cluster.nodes):
         return canvas.paragraph((placed[0][1].x + area_width / 2, top + 20), label, _CABLE, area_width) - 12
     pairs = [(left, left + reach) for reach in range(1, count) for left in range(count - reach)]
     lanes = 0
@@ -184,6 +187,14 @@ def _draw_mesh(canvas: Canvas, cluster: Cluster, placed: PlacedNodes) -> float:
         x1 = start[1].centre + offset
         x2 = end[1].centre - offset
         role: ColourRole = "line" if canvas.is_down(start[0].key) or canvas.is_down(end[0].key) else "accent"
+        ends = {f"node-{start[0].number}", f"node-{end[0].number}"}
+        run = next(run for run in cluster.direct_runs if {run.start.device, run.end.device} == ends)
+        key = f"{cluster.prefix}cable-{run.number}"
+        if canvas.has_failed(key):
+            role = "red"
+            shapes.draw_cross(canvas, Box(x1 + 12, y - 7, 14, 14), role)
+        if canvas.detail == "drill":
+            canvas.add_device(key, Box(x1, y - 5, x2 - x1, 10), Text("Cable {n}", n=run.number), owner=start[0].key)
         is_labelled = reach == count - 1 and canvas.width_of(label) + 44 < x2 - x1
         for x, inwards in ((x1, 1), (x2, -1)):
             canvas.line((x, top), *_corner(x, y, inwards), role=role, width=2.4)

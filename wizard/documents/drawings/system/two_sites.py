@@ -154,7 +154,7 @@ def _draw_replication(canvas: Canvas, standby: Standby, sites: Sequence[_Site]) 
     right = sites[1].frame.x - 5
     y = sites[0].inner.y + 130
     canvas.arrow((left, y), (right, y), "accent")
-    what = Text("backups") if standby.method == "backup-sync" else Text("copied")
+    what = Text("from backups") if standby.method == "backup-sync" else Text("copied")
     canvas.text(((left + right) / 2, y - 10), [what], _LINK, right - left)
     y = canvas.paragraph(((left + right) / 2, y + 19), describe_interval(standby), _LINK, right - left)
     canvas.paragraph(((left + right) / 2, y + 8), Text("manual failover"), QUIET, right - left)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Final
 
 from PySide6.QtCore import QRect, QRectF, QSize, Qt, Signal
@@ -28,6 +29,7 @@ _VERTICAL_KEYS: Final[Mapping[int, int]] = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 
 _MAX_NAMED_VMS: Final = 20
 _MIN_SCALE: Final = 0.75
 """Smaller type is hard to read, so a tall picture scrolls instead."""
+_MIN_COMPACT_SCALE: Final = 0.6
 _MIN_SIZE: Final = QSize(320, 200)
 
 
@@ -39,6 +41,7 @@ class DeviceButton(QAbstractButton):
     def __init__(self, placement: PlacedDevice, parent: QWidget) -> None:
         super().__init__(parent)
         self.placement = placement
+        self._has_key_focus = False
         self.setCheckable(placement.key != ADD_COPY_KEY)
         self.setObjectName(placement.key)
         self.setAttribute(Qt.WidgetAttribute.WA_Hover)
@@ -73,12 +76,13 @@ class DeviceButton(QAbstractButton):
     def focusInEvent(self, event: QFocusEvent) -> None:
         """Notify the board that this device has the focus."""
         super().focusInEvent(event)
+        self._has_key_focus = event.reason() is not Qt.FocusReason.MouseFocusReason
         self.focused.emit()
 
     @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Mark the device that has the focus or the mouse."""
-        if not (self.hasFocus() or self.underMouse()):
+        if not ((self.hasFocus() and self._has_key_focus) or (self.underMouse() and not self.isChecked())):
             return
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -124,6 +128,9 @@ class DeviceBoard(ScrollArea):
             widget.setAutoFillBackground(False)
         self.buttons: list[DeviceButton] = []
         self.picture: SystemPicture | None = None
+        self._source: tuple[Design, View] | None = None
+        self._is_compact = False
+        self._full_height = 0.0
         self._focus_index = 0
 
     @property
@@ -140,7 +147,14 @@ class DeviceBoard(ScrollArea):
 
     def show_design(self, design: Design, view: View) -> None:
         """Draw a design."""
-        self.picture = picture = design_picture(design, Formatter(current_language(), ""), measure_text_width, view)
+        self._source = design, view
+        self._is_compact = False
+        picture = self._draw(design, view)
+        self._full_height = picture.scene.height
+        if self._needs_compact_form():
+            self._is_compact = True
+            picture = self._draw(design, replace(view, detail="page", has_captions=False))
+        self.picture = picture
         self._surface.scene = picture.scene
         description = picture.description
         if self._has_buttons:
@@ -149,17 +163,27 @@ class DeviceBoard(ScrollArea):
         self.setAccessibleDescription(description)
         self._fit()
 
+    def _draw(self, design: Design, view: View) -> SystemPicture:
+        return design_picture(design, Formatter(current_language(), ""), measure_text_width, view)
+
+    def _needs_compact_form(self) -> bool:
+        """Return whether notices leave too little height for the captions, which the hardware rows repeat."""
+        is_overview = self._source is not None and self._source[1].detail == "overview"
+        return is_overview and self.isVisible() and self.height() < _MIN_SCALE * self._full_height
+
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Scale the picture to the new size."""
         super().resizeEvent(event)
+        if self._source is not None and self._needs_compact_form() != self._is_compact:
+            self.show_design(*self._source)
         self._fit()
 
     def _fit(self) -> None:
         scene = self.scene
         if not scene.shapes:
             return
-        fitting_height = max(self.height() / scene.height, _MIN_SCALE)
+        fitting_height = max(self.height() / scene.height, _MIN_COMPACT_SCALE if self._is_compact else _MIN_SCALE)
         self._surface.scale = scale = min(self.viewport().width() / scene.width, fitting_height)
         self._surface.resize(int(scale * scene.width), int(scale * scene.height))
         self._surface.update()
