@@ -16,7 +16,8 @@ from wizard.model.values.calculation import TracedNumber
 from wizard.model.values.country import PaperSize
 from wizard.model.values.text import Language
 
-ColumnKind = Literal["text", "number", "size", "money", "share"]
+ColumnKind = Literal["text", "number", "size", "money", "share", "bar"]
+"""A ``share`` is a percentage beside a small bar; a ``bar`` is a wide one, without a figure."""
 NoteTone = Literal["plain", "advice", "warning", "blocker"]
 Cell = str | int | Fraction | Decimal | None
 UNKNOWN_MARK = "–"
@@ -36,6 +37,8 @@ class Heading:
     kept_blocks: int = 0
     """Number of following blocks that share its page, if they fit on one."""
     is_numbered: bool = True
+    aside: str = ""
+    """Quiet text at the right end of its line."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +46,9 @@ class Paragraph:
     """A paragraph of body text."""
 
     text: str
-    style: Literal["body", "strong", "lead", "small", "eyebrow", "opening", "plain"] = "body"
+    style: Literal["body", "strong", "lead", "small", "note", "eyebrow"] = "body"
+    emphasis: str = ""
+    """A part of the text that is bold."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,12 +80,19 @@ class Fact:
 
 
 @dataclass(frozen=True, slots=True)
+class PriceBox:
+    """The total in large type, with the amounts that it consists of, and the tax below it."""
+
+    total: KeyFigure
+    parts: tuple[KeyFigure, ...] = ()
+    taxes: tuple[Fact, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class FactList:
     """A vertical list of labels and values."""
 
     facts: tuple[Fact, ...]
-    is_compact: bool = False
-    """Put each label above its value, three in a row."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +108,7 @@ class Column:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A table row. A ``group`` or ``subgroup`` row spans all columns."""
+    """A table row. The title of a ``group`` or ``subgroup`` spans the empty cells after it."""
 
     cells: tuple[Cell, ...]
     role: Literal["body", "group", "subgroup", "subtotal", "total"] = "body"
@@ -104,13 +116,13 @@ class Row:
     links: tuple[str | None, ...] = ()
     """The link target of each cell, such as the calculation of a figure."""
     note: str = ""
-    """A second line in one cell; in a plain table it takes the link of that cell. A heading has it on the right."""
+    """A second, quiet line in one cell."""
     keep_with_previous: bool = False
     """Whether no page may begin with this row. That always holds for a sum, and after a heading."""
 
     @property
     def is_heading(self) -> bool:
-        """Whether the row spans all columns."""
+        """Whether the row is the title of those that follow."""
         return self.role in ("group", "subgroup")
 
     def stays_with(self, previous: Row) -> bool:
@@ -129,9 +141,10 @@ class Table:
     """The row header column; by default the first wide text column."""
     caption: str = ""
     plain: bool = False
-    """Use no fills, directly below a heading; the weights then apply to all columns."""
+    """Take the widths of all columns from their weights, so that stacked tables share one grid."""
     dense: bool = False
-    """Use less space between the rows, wrap the titles of narrow columns, and let the row header use empty cells."""
+    """Use less space between the rows, and wrap the titles of narrow columns."""
+    is_ruled: bool = True
 
     @property
     def row_header_column(self) -> int:
@@ -215,24 +228,16 @@ class LetterOpening:
 
 
 @dataclass(frozen=True, slots=True)
-class ItemList:
-    """Short statements below each other."""
+class Panel:
+    """Short statements below a title."""
 
+    title: str
     items: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Panel:
-    """A column under its own title, if it has one. Its tables are plain, and its key figures are stacked."""
-
-    title: str
-    blocks: tuple[Paragraph | ItemList | KeyFigures | Table | Figure, ...]
-    weight: float = 1.0
-
-
-@dataclass(frozen=True, slots=True)
 class SideBySide:
-    """Panels that share the width of the page by weight. They are read one after the other."""
+    """Panels that share the width of the page. They are read one after the other."""
 
     panels: tuple[Panel, ...]
 
@@ -257,7 +262,7 @@ class CoverBlock:
     label: str
     facts: tuple[Fact, ...]
     figures: tuple[KeyFigure, ...]
-    sums: Table
+    price: PriceBox | None
     small_print: tuple[str, ...]
 
 
@@ -265,6 +270,7 @@ Block = (
     Heading
     | Paragraph
     | KeyFigures
+    | PriceBox
     | FactList
     | Table
     | Figure
@@ -287,7 +293,6 @@ class Document:
     title: str
     author: str
     subject: str
-    running_title: str
     footer: str
     page_template: str
     """``Page {page} of {pages}`` in the reader's language."""
@@ -295,7 +300,7 @@ class Document:
     language: Language
     blocks: tuple[Block, ...]
     stamp: str = ""
-    """Text shown on every page next to the running title, such as a “not binding” notice."""
+    """A warning at the top of every page, such as “Draft”."""
     paper_size: PaperSize = "a4"
 
 
@@ -308,6 +313,8 @@ def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:
     match kind:
         case "size":
             return language.size(int(cell))
+        case "bar":
+            return ""
         case "share":
             return f"{language.number(cell * 100, 0)} %"
         case "money":

@@ -16,18 +16,19 @@ from wizard.documents import fonts
 from wizard.documents.drawings.scene import PALETTE, ColourRole, TextMeasurer, Weight
 from wizard.model.values.country import PaperSize
 
-TOP_MARGIN = 68.0
-BOTTOM_MARGIN = 62.0
-TEXT_WIDTH = A4[0] - 2 * 56.7
-"""The same on every paper: that of A4 with margins of 20 mm."""
-CELL_PADDING = 4.0
+TOP_MARGIN = 42.0
+BOTTOM_MARGIN = 48.0
+TEXT_WIDTH = A4[0] - 2 * 51.0
+"""The same on every paper: that of A4 with margins of 18 mm."""
+CELL_PADDING = 3.5
 """Space between the text of a cell and its edge."""
 
 SMALL_SIZE = 8.0
 BODY_SIZE = 9.0
-LEAD_SIZE = 11.0
+LEAD_SIZE = 10.0
+HEADING_SIZE = 12.0
 FIGURE_SIZE = 14.0
-CHAPTER_SIZE = 18.0
+CHAPTER_SIZE = 20.0
 TITLE_SIZE = 28.0
 """The type scale. No other size is used on a page, except in scaled drawings."""
 
@@ -78,46 +79,42 @@ class _TextStyle:
 
 
 _STYLES: Mapping[str, _TextStyle] = {
-    "body": _TextStyle(BODY_SIZE, 13.5, space_after=6),
-    "strong": _TextStyle(BODY_SIZE, 13.5, "semibold", space_before=4, space_after=2),
-    "lead": _TextStyle(LEAD_SIZE, 16, role="quiet", space_after=8),
-    "small": _TextStyle(SMALL_SIZE, 10.5, role="quiet", space_after=5),
+    "body": _TextStyle(BODY_SIZE, 13, space_after=6),
+    "strong": _TextStyle(BODY_SIZE, 13, "semibold", space_before=4, space_after=2),
+    "lead": _TextStyle(LEAD_SIZE, 15, space_after=8),
+    "small": _TextStyle(SMALL_SIZE, 11.5, role="quiet", space_after=5),
+    "note": _TextStyle(SMALL_SIZE, 11.5, role="quiet", space_after=1),
     "h1": _TextStyle(FIGURE_SIZE, 18, "semibold", space_before=18, space_after=6),
-    "h2": _TextStyle(LEAD_SIZE, 15, "semibold", space_before=13, space_after=5),
+    "h2": _TextStyle(HEADING_SIZE, 16, "semibold", space_before=16, space_after=4),
     "cell": _TextStyle(BODY_SIZE, 12),
     "cell-quiet": _TextStyle(BODY_SIZE, 12, role="quiet"),
     "cell-strong": _TextStyle(BODY_SIZE, 12, "semibold"),
     "cell-group": _TextStyle(BODY_SIZE, 12, "semibold", "accent"),
-    "cell-link": _TextStyle(BODY_SIZE, 12, role="accent"),
     "figure-cell": _TextStyle(BODY_SIZE, 12, "tabular", align_right=True),
     "figure-strong": _TextStyle(BODY_SIZE, 12, "tabular-semibold", align_right=True),
-    "figure-link": _TextStyle(BODY_SIZE, 12, "tabular", "accent", align_right=True),
     "figure-quiet": _TextStyle(BODY_SIZE, 12, "tabular", "quiet", align_right=True),
-    "head": _TextStyle(SMALL_SIZE, 10.5, "semibold", "quiet"),
-    "head-right": _TextStyle(SMALL_SIZE, 10.5, "semibold", "quiet", align_right=True),
+    "figure-group": _TextStyle(BODY_SIZE, 12, "tabular-semibold", "accent", align_right=True),
+    "head": _TextStyle(SMALL_SIZE, 10.5, role="quiet"),
+    "head-right": _TextStyle(SMALL_SIZE, 10.5, role="quiet", align_right=True),
     "label": _TextStyle(BODY_SIZE, 12, role="quiet"),
     "value": _TextStyle(BODY_SIZE, 12, "tabular"),
     "value-link": _TextStyle(BODY_SIZE, 12, "tabular", "accent"),
     "key-label": _TextStyle(SMALL_SIZE, 10.5, role="quiet"),
     "key-value": _TextStyle(FIGURE_SIZE, 18, "tabular-semibold", "accent"),
-    "key-value-small": _TextStyle(LEAD_SIZE, 18, "tabular-semibold", "accent"),
+    "key-value-small": _TextStyle(HEADING_SIZE, 18, "tabular-semibold", "accent"),
     "note-right": _TextStyle(SMALL_SIZE, 10.5, role="accent", align_right=True),
     "key-note": _TextStyle(SMALL_SIZE, 10.5, role="quiet"),
     "caption": _TextStyle(SMALL_SIZE, 10.5, role="quiet", space_before=4, space_after=10),
     "note-label": _TextStyle(BODY_SIZE, 12, "semibold"),
     "inputs": _TextStyle(BODY_SIZE, 12, "tabular"),
-    "eyebrow": _TextStyle(BODY_SIZE, 13, "semibold", "accent", space_before=20, space_after=3),
-    "front-long": _TextStyle(FIGURE_SIZE, 18, "semibold", space_after=6),
-    "front-1": _TextStyle(CHAPTER_SIZE, 23, "semibold", space_after=6),
-    "front-2": _TextStyle(LEAD_SIZE, 15, "semibold", space_before=17, space_after=4),
-    "opening": _TextStyle(LEAD_SIZE, 16, space_after=10),
-    "plain-text": _TextStyle(BODY_SIZE, 12.5, space_after=5),
-    "box": _TextStyle(LEAD_SIZE, 12.5, "tabular"),
-    "plain": _TextStyle(BODY_SIZE, 12.5),
-    "plain-strong": _TextStyle(BODY_SIZE, 12.5, "semibold"),
-    "plain-quiet": _TextStyle(BODY_SIZE, 12.5, role="quiet"),
-    "plain-figure": _TextStyle(BODY_SIZE, 12.5, "tabular", align_right=True),
-    "plain-figure-strong": _TextStyle(BODY_SIZE, 12.5, "tabular-semibold", align_right=True),
+    "eyebrow": _TextStyle(BODY_SIZE, 13, "semibold", "accent", space_before=8, space_after=1),
+    "title": _TextStyle(CHAPTER_SIZE, 25, "semibold", space_after=6),
+    "chapter": _TextStyle(CHAPTER_SIZE, 25, "semibold", space_before=24, space_after=6),
+    "long-title": _TextStyle(FIGURE_SIZE, 18, "semibold", space_after=6),
+    "sender": _TextStyle(HEADING_SIZE, 16, "semibold"),
+    "total": _TextStyle(CHAPTER_SIZE, 24, "tabular-semibold", "accent", align_right=True),
+    "amount": _TextStyle(HEADING_SIZE, 24, "tabular-semibold"),
+    "box": _TextStyle(HEADING_SIZE, 12, "tabular"),
     "quiet-right": _TextStyle(BODY_SIZE, 12, role="quiet", align_right=True),
     "value-right": _TextStyle(BODY_SIZE, 12, align_right=True),
     "cover-title": _TextStyle(TITLE_SIZE, 34, "semibold", space_after=10),

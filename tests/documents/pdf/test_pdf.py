@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.documents import sample
 from tests.support.documents.once import pdf
-from tests.support.documents.reading import pdf_text
+from tests.support.documents.reading import pdf_text, screen_reader_lines
 from wizard.documents.offer.document import offer_document
 from wizard.documents.pdf.document import pdf as uncached_pdf
 from wizard.model.sales.offer import Offer
@@ -42,7 +42,7 @@ def test_the_same_offer_gives_the_same_bytes(code: str) -> None:
 @pytest.mark.parametrize("key", [key for key in sample.HOSTILE if key not in ("long", "words", "control")])
 def test_hostile_name_is_printed_intact(key: str) -> None:
     name = sample.HOSTILE[key]
-    text = pdf_text(pdf(sample.offer(name), ENGLISH))
+    text = unicodedata.normalize("NFKC", " ".join(screen_reader_lines(pdf(sample.offer(name), ENGLISH))))
     expected = unicodedata.normalize("NFKC", name).replace("\u200d", "")
     actual = text.replace("\u200d", "")
     assert " ".join(expected.split()) in actual
@@ -77,8 +77,8 @@ def test_pdf_has_title_language_and_outline() -> None:
         assert str(file.Root.Lang) == "de"
         with file.open_outline() as outline:
             assert [item.title.split(maxsplit=1)[1] for item in outline.root][1:3] == [
+                "Teile und Leistungen",
                 "Auslegung",
-                "Stückliste",
             ]
 
 
@@ -123,5 +123,5 @@ def test_the_customer_sees_nothing_internal() -> None:
 
 def test_example_prices_are_dated_once_and_not_marked() -> None:
     text = pdf_text(pdf(sample.offer(), ENGLISH))
-    assert "Hardware: example prices of November 2026" in text
+    assert "hardware has example prices of November 2026" in text
     assert not {"†", "‡"} & set(text)

@@ -20,12 +20,12 @@ from wizard.documents.blocks import (
     FactList,
     Figure,
     Heading,
-    ItemList,
     KeyFigure,
     KeyFigures,
     LetterOpening,
     NoteBlock,
     Paragraph,
+    PriceBox,
     SignatureBlock,
     Table,
     format_cell,
@@ -66,8 +66,8 @@ def _block_texts(block: Block, document: Document) -> Iterator[str]:
             yield from (label, text, truncate_line(source, 300))
         case Derivation():
             yield from _derivation_texts(block)
-        case ItemList(items):
-            yield from items
+        case PriceBox(total, parts, taxes):
+            yield from (part for figure in (*parts, total, *taxes) for part in (figure.label, figure.value))
         case ContentsBlock(title):
             yield from (title, *(f"{text} # page" for text in _heading_titles(document)))
         case _:

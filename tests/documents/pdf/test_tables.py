@@ -33,11 +33,10 @@ def test_short_table_is_not_split() -> None:
     assert short.split(TEXT_WIDTH, sum(row.height for row in short.visible_rows) - 1) == []
 
 
-def test_sum_rows_have_a_top_rule_and_the_total_is_shaded() -> None:
+def test_sum_rows_have_a_top_rule() -> None:
     block = Table(
         (Column("Part"), Column("Net", "money")),
         tuple(Row((role, Decimal(1)), role) for role in ("body", "subtotal", "total")),
     )
     rows = build_table(block, ENGLISH, THEME, StructElement("Table"), LinkResolver()).rows
-    assert [row.fill is not None for row in rows] == [False, False, True]
-    assert [[rule.side for rule in row.rules] for row in rows] == [["below"], ["below", "above"], ["below", "above"]]
+    assert [[rule.side for rule in row.rules] for row in rows] == [["below"], ["above"], ["above"]]

@@ -11,10 +11,10 @@ from wizard.documents.blocks import (
     Document,
     FactList,
     Figure,
-    ItemList,
     KeyFigures,
     NoteBlock,
     Paragraph,
+    PriceBox,
     Table,
 )
 from wizard.documents.offer.document import offer_document
@@ -41,8 +41,8 @@ def document_texts(document: Document) -> list[str]:
         match block:
             case Paragraph(text) | NoteBlock(_, _, text):
                 texts.append(text)
-            case ItemList(items):
-                texts += items
+            case PriceBox(total, parts, taxes):
+                texts += [part for figure in (total, *parts, *taxes) for part in (figure.label, figure.value)]
             case FactList(facts):
                 texts += [part for fact in facts for part in (fact.label, fact.value)]
             case KeyFigures(figures):

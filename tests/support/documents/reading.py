@@ -11,7 +11,7 @@ import openpyxl
 import pikepdf
 import pypdfium2
 
-from wizard.documents.blocks import Block, Heading, ItemList, SideBySide
+from wizard.documents.blocks import Block, Heading, Paragraph, SideBySide
 
 
 def pdf_pages(content: bytes) -> list[str]:
@@ -113,12 +113,12 @@ def _unicode_map(font: pikepdf.Object) -> dict[int, str]:
     return {int(code, 16): bytes.fromhex(letter).decode("utf-16-be") for code, letter in pairs}
 
 
-def flatten(blocks: Iterable[Block]) -> Iterator[Block | ItemList]:
-    """Yield blocks in reading order; a panel gives its title as a heading, and its own blocks."""
+def flatten(blocks: Iterable[Block]) -> Iterator[Block]:
+    """Yield blocks in reading order; a panel gives its title as a heading, and its items as paragraphs."""
     for block in blocks:
         if not isinstance(block, SideBySide):
             yield block
             continue
         for panel in block.panels:
             yield from [Heading(2, panel.title, "", front_matter=True)] * bool(panel.title)
-            yield from panel.blocks
+            yield from map(Paragraph, panel.items)

@@ -5,7 +5,7 @@ A heading is never left alone at the bottom of a page.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from reportlab.platypus import CondPageBreak, Flowable, Spacer
 from reportlab.platypus import PageBreak as NewPage
@@ -20,13 +20,12 @@ from wizard.documents.blocks import (
     FactList,
     Figure,
     Heading,
-    ItemList,
     KeyFigures,
     LetterOpening,
     NoteBlock,
     PageBreak,
-    Panel,
     Paragraph,
+    PriceBox,
     SideBySide,
     SignatureBlock,
     Table,
@@ -35,10 +34,9 @@ from wizard.documents.blocks import (
 from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
-from wizard.documents.pdf.columns import ColumnsFlowable, FlowableColumn
 from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
 from wizard.documents.pdf.facts import build_facts_table
-from wizard.documents.pdf.front import GUTTER, FrontPageLayout
+from wizard.documents.pdf.front import FrontPageLayout
 from wizard.documents.pdf.keep_together import (
     closing_section,
     heading_level,
@@ -64,7 +62,8 @@ _COMPOSING_SHARE = 0.1
 """Share of the total time spent on building the flowables."""
 _SOFT_BREAK_HEIGHT = TEXT_HEIGHT * 0.6
 """A soft page break is skipped if at least this much of the page is free."""
-_LONG_TITLE_LENGTH = 60
+_LONG_TITLE_LENGTH = 48
+_ASIDE_WIDTH = 300.0
 _MAX_KEPT_CODE_LINES = 40
 """A continued command may be broken after this many lines, as it could be longer than a page."""
 _MAX_TEXT_LENGTH = 4_000
@@ -75,8 +74,9 @@ _RESULT_WIDTH = 170.0
 class HeadingFlowable(Flowable):
     """A heading that is entered in the table of contents and the PDF outline."""
 
-    def __init__(self, heading: Heading, text: TaggedParagraph) -> None:
+    def __init__(self, heading: Heading, text: TaggedParagraph, aside: TaggedParagraph | None = None) -> None:
         super().__init__()
+        self.aside = aside
         self.heading = heading
         self.paragraph = text
         self.spaceBefore = text.style.spaceBefore
@@ -90,12 +90,18 @@ class HeadingFlowable(Flowable):
     def draw(self) -> None:
         """Draw the heading's paragraph."""
         self.paragraph.drawOn(self.canv, 0, 0)
+        if self.aside is not None:
+            self.aside.wrap(_ASIDE_WIDTH, self.height)
+            self.aside.drawOn(self.canv, TEXT_WIDTH - _ASIDE_WIDTH, 2)
 
 
 class StoryBuilder:
     """Builds a document's flowables and, under ``root``, its structure tree in reading order."""
 
-    def __init__(self, language: Language, look: PageTheme, progress: StagedProgress | None = None) -> None:
+    def __init__(
+        self, language: Language, look: PageTheme, progress: StagedProgress | None = None, *, has_logo: bool = False
+    ) -> None:
+        self._has_logo = has_logo
         self.language = language
         self.look = look
         self.progress = progress or silent_progress()
@@ -144,8 +150,8 @@ class StoryBuilder:
             case Heading():
                 return [self._build_heading(block)]
             case Paragraph():
-                return [self._build_paragraph(block, TEXT_WIDTH)]
-            case LetterOpening() | SideBySide() | SignatureBlock() | Table() | CodeBlock():
+                return [self._build_paragraph(block)]
+            case LetterOpening() | PriceBox() | SideBySide() | SignatureBlock() | Table() | CodeBlock():
                 return self._build_row_block(block)
             case Figure():
                 return [self._build_figure(block)]
@@ -165,55 +171,30 @@ class StoryBuilder:
                 return self._build_cover(block)
 
     def _build_row_block(
-        self, block: LetterOpening | SideBySide | SignatureBlock | Table | CodeBlock
+        self, block: LetterOpening | PriceBox | SideBySide | SignatureBlock | Table | CodeBlock
     ) -> list[Flowable]:
-        front = FrontPageLayout(self.look, self.language, self._links, self._section)
+        front = FrontPageLayout(self.look, self._section)
         match block:
             case LetterOpening():
-                return [front.build_opening(block)]
+                return [front.build_opening(block, has_logo=self._has_logo)]
+            case PriceBox():
+                return [front.build_price(block)]
             case SideBySide():
-                return [self._build_panels(block)]
+                return [FrontPageLayout(self.look, self._chapter).build_panels(block)]
             case SignatureBlock():
                 return [front.build_signature(block)]
             case Table():
-                return [front.build_table(block)] if block.plain else self._build_table(block)
+                return self._build_table(block)
             case CodeBlock():
                 return [self._build_code(block)]
 
-    def _build_paragraph(self, block: Paragraph, width: float) -> Flowable:
-        style = "plain-text" if block.style == "plain" else block.style
-        return self._paragraph(truncate_line(block.text, _MAX_TEXT_LENGTH), style, width, self._section.add("P"))
-
-    def _build_panels(self, block: SideBySide) -> Flowable:
-        free_width = TEXT_WIDTH - GUTTER * (len(block.panels) - 1)
-        width_per_weight = free_width / sum(panel.weight for panel in block.panels)
-        columns = []
-        x = 0.0
-        for panel in block.panels:
-            width = panel.weight * width_per_weight
-            columns.append(FlowableColumn(x, width, list(self._build_panel(panel, width))))
-            x += width + GUTTER
-        is_titled = any(panel.title for panel in block.panels)
-        space_before = self.look.style("front-2").spaceBefore if is_titled else 0
-        return ColumnsFlowable(columns, space_before, space_after=4)
-
-    def _build_panel(self, panel: Panel, width: float) -> Iterator[Flowable]:
-        if panel.title:
-            self._section = self._chapter.add("Sect")
-            yield self._paragraph(panel.title, "front-2", width, self._section.add("H2"))
-        front = FrontPageLayout(self.look, self.language, self._links, self._section, width)
-        for block in panel.blocks:
-            match block:
-                case Paragraph():
-                    yield self._build_paragraph(block, width)
-                case ItemList():
-                    yield front.build_list(block)
-                case KeyFigures():
-                    yield front.build_figures(block)
-                case Table():
-                    yield front.build_table(block)
-                case Figure():
-                    yield self._build_figure(block)
+    def _build_paragraph(self, block: Paragraph) -> Flowable:
+        style = self.look.style(block.style)
+        emphasis = None
+        if block.emphasis:
+            emphasis = (block.emphasis, style.clone("emphasis", fontName=self.look.faces["semibold"]))
+        text = truncate_line(block.text, _MAX_TEXT_LENGTH)
+        return build_paragraph(text, style, TEXT_WIDTH, element=self._section.add("P"), emphasis=emphasis)
 
     def _build_code(self, block: CodeBlock) -> Flowable:
         """Build a command block, kept on one page with its host label if it fits."""
@@ -256,10 +237,16 @@ class StoryBuilder:
         else:
             self._section = self._chapter.add("Sect")
         element = self._section.add(f"H{block.level}")
-        style = f"front-{block.level}" if block.front_matter else f"h{block.level}"
-        if block.front_matter and len(block.text) > _LONG_TITLE_LENGTH:
-            style = "front-long"
-        return HeadingFlowable(block, self._paragraph(truncate_line(block.text, 240), style, TEXT_WIDTH, element))
+        style = f"h{block.level}"
+        if block.level == 1 and block.front_matter:
+            style = "long-title" if len(block.text) > _LONG_TITLE_LENGTH else "title"
+        elif block.level == 1 and not block.is_numbered:
+            style = "chapter"
+        text = self._paragraph(truncate_line(block.text, 240), style, TEXT_WIDTH, element)
+        aside = None
+        if block.aside:
+            aside = self._paragraph(block.aside, "quiet-right", _ASIDE_WIDTH, self._section.add("P"))
+        return HeadingFlowable(block, text, aside)
 
     def _build_table(self, block: Table) -> list[Flowable]:
         if not block.rows:
@@ -375,7 +362,7 @@ class StoryBuilder:
         self._open_chapter()
         parent = self._section
         flowables: list[Flowable] = [
-            Spacer(1, 30),
+            Spacer(1, 60),
             self._paragraph(truncate_line(cover.eyebrow, 120), "eyebrow", TEXT_WIDTH, parent.add("P")),
             self._paragraph(truncate_line(cover.title, 110), "cover-title", TEXT_WIDTH, parent.add("H1")),
             self._paragraph(truncate_line(cover.customer, 160), "cover-customer", TEXT_WIDTH, parent.add("P")),
@@ -386,7 +373,7 @@ class StoryBuilder:
         if cover.figures:
             flowables += [self._build_key_figures(KeyFigures(cover.figures)), Spacer(1, 14)]
         flowables.append(build_facts_table(FactList(cover.facts), self.look, parent, self._links))
-        flowables += [Spacer(1, 12), *self._build_table(cover.sums), Spacer(1, 4)]
+        flowables += [Spacer(1, 12), *(self._build_row_block(cover.price) if cover.price else ())]
         flowables += [self._paragraph(line, "small", TEXT_WIDTH, parent.add("P")) for line in cover.small_print]
         return [*flowables, NewPage()]
 

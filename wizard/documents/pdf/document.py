@@ -8,23 +8,26 @@ contents are filled into reserved slots at the end.
 from __future__ import annotations
 
 import io
+from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from reportlab import rl_config
-from reportlab.platypus import BaseDocTemplate, Flowable, Frame, PageTemplate
+from reportlab.platypus import BaseDocTemplate, CondPageBreak, Flowable, Frame, PageTemplate
 
 from wizard.documents import fonts
-from wizard.documents.blocks import CoverBlock, Document
+from wizard.documents.blocks import Block, CoverBlock, Document
 from wizard.documents.drawings.scene import elide_text
 from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.branding import BrandStyle, load_brand_style
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.editions import Edition
-from wizard.documents.page_theme import BOTTOM_MARGIN, SMALL_SIZE, TEXT_WIDTH, PageSize
+from wizard.documents.page_theme import BOTTOM_MARGIN, SMALL_SIZE, TEXT_WIDTH, TOP_MARGIN, PageSize
 from wizard.documents.pdf.archive import convert_to_pdfa
 from wizard.documents.pdf.attachment import Attachment
 from wizard.documents.pdf.blocks import HeadingFlowable, StoryBuilder
+from wizard.documents.pdf.front import LOGO_SIZE
 from wizard.documents.pdf.scene import draw_text
 from wizard.documents.pdf.tags import TaggedCanvas
 from wizard.documents.progress import ProgressCallback, StagedProgress
@@ -35,11 +38,7 @@ from wizard.model.values.text import Language
 _DEFAULT_STYLE = BrandStyle()
 _DRAWING_SHARE = 0.65
 """Share of the total time spent on drawing the pages."""
-_NO_LOGO_EXTRA_HEIGHT = 18
-"""Extra text height on a first page without a logo."""
 _LETTERHEAD_LINE_HEIGHT = 10
-_MAX_LOGO_SIZE = (170.0, 36.0)
-"""Width and height available for the logo on the first page."""
 
 
 def pdf(
@@ -61,8 +60,22 @@ def pdf(
         If the branding cannot be used.
     """
     brand_style = load_brand_style(brand)
-    document = offer_document(offer, language, brand_style.look.measure, edition, brand, chapters)
+    fits = partial(_fits_first_page, language, replace(brand_style, look=brand_style.look.on_paper(offer.paper_size)))
+    document = offer_document(offer, language, brand_style.look.measure, edition, brand, chapters, fits)
     return render_pdf(document, attachment, brand_style, tell)
+
+
+def _fits_first_page(language: Language, brand_style: BrandStyle, blocks: Sequence[Block]) -> bool:
+    fonts.register_fonts()
+    builder = StoryBuilder(language, brand_style.look, has_logo=brand_style.logo is not None)
+    _, page_height = _first_page_text_area(brand_style)
+    height = 0.0
+    space = 0.0
+    for flowable in builder.build_story(blocks):
+        if not isinstance(flowable, CondPageBreak):
+            height += max(space, flowable.getSpaceBefore()) + flowable.wrap(TEXT_WIDTH, page_height)[1]
+            space = flowable.getSpaceAfter()
+    return height < page_height
 
 
 def render_pdf(
@@ -76,7 +89,9 @@ def render_pdf(
     rl_config.invariant = 1
     rl_config.useA85 = 0  # ASCII85 streams are larger, slower and unnecessary.
     brand_style = replace(brand_style, look=brand_style.look.on_paper(document.paper_size))
-    builder = StoryBuilder(document.language, brand_style.look, StagedProgress(on_progress))
+    builder = StoryBuilder(
+        document.language, brand_style.look, StagedProgress(on_progress), has_logo=brand_style.logo is not None
+    )
     story = builder.build_story(document.blocks)
     target = io.BytesIO()
     builder.progress.begin_stage(_DRAWING_SHARE, len(story))
@@ -85,12 +100,9 @@ def render_pdf(
 
 
 def _first_page_text_area(brand_style: BrandStyle) -> tuple[float, float]:
-    """Return the bottom edge and height of the text area between logo and letterhead."""
+    """Return the bottom edge and height of the text area above the letterhead."""
     letterhead_height = max(_LETTERHEAD_LINE_HEIGHT * len(brand_style.letterhead) - 6, 0)
-    height = brand_style.look.page.text_height - letterhead_height
-    if brand_style.logo is None:
-        height += _NO_LOGO_EXTRA_HEIGHT
-    return BOTTOM_MARGIN + letterhead_height, height
+    return BOTTOM_MARGIN + letterhead_height, brand_style.look.page.text_height - letterhead_height
 
 
 def _text_frame(page: PageSize, bottom: float, height: float) -> Frame:
@@ -164,39 +176,27 @@ class _DocTemplate(BaseDocTemplate):
         canvas.save()
 
     def _decorate_page(self, canvas: Any, template: Any) -> None:
-        """Draw a page's header and footer; the first page has a colour band instead of the header."""
+        """Draw a page's stamp and footer, and the first page's colour band and letterhead."""
         canvas.saveState()
         with canvas.artifact("header"):
             self._draw_header(canvas)
         if canvas.page_index == 0:
             self._draw_letterhead(canvas)
         with canvas.artifact("footer"):
-            canvas.setStrokeColor(self.look.colour("line"))
-            canvas.setLineWidth(0.5)
-            canvas.line(self.paper.margin, BOTTOM_MARGIN - 20, self.paper.margin + TEXT_WIDTH, BOTTOM_MARGIN - 20)
             footer = elide_text(self.document.footer, TEXT_WIDTH - 90, SMALL_SIZE, "regular", self.look.measure)
             self._draw_footer_text(canvas, footer, self.paper.margin, "start")
             self.page_number_slots.append(canvas.reserve_slot())
         canvas.restoreState()
 
     def _draw_header(self, canvas: TaggedCanvas) -> None:
-        header_y = self.paper.height - 42
         if canvas.page_index == 0:
             canvas.setFillColor(self.look.colour("accent"))
-            canvas.rect(0, self.paper.height - 10, self.paper.width, 10, stroke=0, fill=1)
-            if not self._opens_with_stamp():
-                self._draw_stamp(canvas, header_y)
-            return
-        canvas.setStrokeColor(self.look.colour("line"))
-        canvas.setLineWidth(0.5)
-        stamp_width = self._draw_stamp(canvas, header_y)
-        title = elide_text(
-            self.document.running_title, TEXT_WIDTH - stamp_width, SMALL_SIZE, "regular", self.look.measure
-        )
-        draw_text(
-            canvas, title, self.paper.margin, header_y, self.look.faces["regular"], SMALL_SIZE, self.look, "quiet"
-        )
-        canvas.line(self.paper.margin, header_y - 7, self.paper.margin + TEXT_WIDTH, header_y - 7)
+            canvas.rect(0, self.paper.height - 8, self.paper.width, 8, stroke=0, fill=1)
+        if self.document.stamp and not (canvas.page_index == 0 and self._opens_with_stamp()):
+            stamp = elide_text(self.document.stamp, TEXT_WIDTH, SMALL_SIZE, "semibold", self.look.measure)
+            right = self.paper.margin + TEXT_WIDTH
+            face = self.look.faces["semibold"]
+            draw_text(canvas, stamp, right, self.paper.height - 28, face, SMALL_SIZE, self.look, "amber", "end")
 
     def _opens_with_stamp(self) -> bool:
         """Return whether one of the first two blocks already has the text of the stamp."""
@@ -210,9 +210,9 @@ class _DocTemplate(BaseDocTemplate):
         """Draw the partner's logo at the top of the first page and the letterhead lines above the footer."""
         if self.brand_style.logo is not None:
             width, height = self.brand_style.logo.getSize()
-            max_width, max_height = _MAX_LOGO_SIZE
+            max_width, max_height = LOGO_SIZE
             factor = min(max_width / width, max_height / height)
-            bottom = self.paper.height - 26 - height * factor
+            bottom = self.paper.height - TOP_MARGIN - height * factor
             with canvas.artifact("header"):  # The partner's name is on the page as text and is read out there.
                 canvas.drawImage(self.brand_style.logo, self.paper.margin, bottom, width * factor, height * factor)
         y = BOTTOM_MARGIN - 10 + _LETTERHEAD_LINE_HEIGHT * len(self.brand_style.letterhead)
@@ -224,17 +224,7 @@ class _DocTemplate(BaseDocTemplate):
                     canvas, text, self.paper.margin, y, self.look.faces["regular"], SMALL_SIZE, self.look, "quiet"
                 )
 
-    def _draw_stamp(self, canvas: TaggedCanvas, y: float) -> float:
-        """Draw the status stamp at the right of the header and return the width it occupies."""
-        if not self.document.stamp:
-            return 0.0
-        stamp = elide_text(self.document.stamp, TEXT_WIDTH / 2, SMALL_SIZE, "semibold", self.look.measure)
-        right = self.paper.margin + TEXT_WIDTH
-        face = self.look.faces["semibold"]
-        draw_text(canvas, stamp, right, y, face, SMALL_SIZE, self.look, "amber", "end")
-        return self.look.measure(stamp, SMALL_SIZE, "semibold") + 12
-
     def _draw_footer_text(self, canvas: TaggedCanvas, text: str, x: float, anchor: str) -> None:
         draw_text(
-            canvas, text, x, BOTTOM_MARGIN - 31, self.look.faces["tabular"], SMALL_SIZE, self.look, "quiet", anchor
+            canvas, text, x, BOTTOM_MARGIN - 20, self.look.faces["tabular"], SMALL_SIZE, self.look, "quiet", anchor
         )

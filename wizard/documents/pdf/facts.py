@@ -23,7 +23,6 @@ _HALF_LABEL_WIDTH = 146.0
 _MIN_SHORT_RUN = 4
 """Number of consecutive short facts that justifies two columns."""
 _MAX_VALUE_LENGTH = 500
-_COMPACT_COLUMNS = 3
 _MAX_UNSPLIT_ROWS = 6
 """Blocks with up to this many rows stay on one page."""
 
@@ -42,8 +41,6 @@ class _FactsLayout:
     links: LinkResolver
 
     def build_rows(self, body: StructElement) -> RowsFlowable:
-        if self.block.is_compact:
-            return _rows_flowable(list(self._compact_rows(body)))
         runs = [(is_short, list(run)) for is_short, run in groupby(self.block.facts, self._is_short)]
         if not any(is_short and len(facts) >= _MIN_SHORT_RUN for is_short, facts in runs):
             return _rows_flowable(list(self._full_width_rows(self.block.facts, body, _LABEL_WIDTH)))
@@ -54,20 +51,6 @@ class _FactsLayout:
             else:
                 rows += self._full_width_rows(facts, body, _HALF_LABEL_WIDTH)
         return _rows_flowable(rows)
-
-    def _compact_rows(self, body: StructElement) -> Iterator[LayoutRow]:
-        step = TEXT_WIDTH / _COMPACT_COLUMNS
-        width = step - 2 * CELL_PADDING
-        for start in range(0, len(self.block.facts), _COMPACT_COLUMNS):
-            cells = []
-            for number, fact in enumerate(self.block.facts[start : start + _COMPACT_COLUMNS]):
-                row = body.add("TR")
-                label = build_paragraph(
-                    fact.label, self.look.style("key-note"), width, element=row.add("TH", scope="Row")
-                )
-                value = build_paragraph(fact.value, self.look.style("cell-strong"), width, element=row.add("TD"))
-                cells.append(LayoutCell(number * step, width, (label, value)))
-            yield LayoutRow(cells, space_above=2, space_below=3)
 
     def _is_short(self, fact: Fact) -> bool:
         """Return whether a fact fits in half the width: its value on one line, and its label on about two."""
@@ -108,7 +91,7 @@ class _FactsLayout:
             truncate_line(fact.value, _MAX_VALUE_LENGTH), style, value_width, element=row.add("TD"), link=link
         )
         return [
-            LayoutCell(x + CELL_PADDING, text_width, (label,)),
+            LayoutCell(x, text_width, (label,)),
             LayoutCell(x + label_width + CELL_PADDING, value_width, (value,)),
         ]
 

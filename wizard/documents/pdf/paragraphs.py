@@ -18,7 +18,7 @@ from wizard.documents.pdf.tags import StructElement, TaggedCanvas, tag_content
 
 _LINK_PADDING = 2.0
 """Vertical padding of a link's clickable area."""
-_UNIT_SPACE = re.compile(r"(?<=\d) (?=%|[GT]i?B\b|[GM]bit/s)")
+_UNIT_SPACE = re.compile(r"(?<=\d) (?=%|[GT]i?B\b|[GM]bit/s|min\b|h\b)")
 """No line breaks between a number and its unit: matches the space in "80 %", "4 TiB" and "25 Gbit/s"."""
 
 
@@ -157,9 +157,15 @@ def build_paragraph(
     colour: Color | None = None,
     link: LinkTarget | None = None,
     repeated: bool = False,
+    emphasis: tuple[str, ParagraphStyle] | None = None,
 ) -> TaggedParagraph:
-    """Return a tagged paragraph of ``content`` for a line width of ``width``."""
-    frags = _build_fragments(content, style, colour, width)
+    """Return a tagged paragraph of ``content`` for a line width of ``width``, with one part in another style."""
+    runs = [(content, style)]
+    # Right-to-left text is wrapped as a whole.
+    if emphasis is not None and emphasis[0] in content and not fonts.has_right_to_left(content):
+        before, _, after = content.partition(emphasis[0])
+        runs = [(before, style), emphasis, (after, style)]
+    frags = [frag for text, run_style in runs if text for frag in _build_fragments(text, run_style, colour, width)]
     if not frags:
         frags = [_build_fragment("", style.fontName, style, colour, broken=False)]
     paragraph = TaggedParagraph("", style, frags=frags)

@@ -9,6 +9,7 @@ from typing import Any
 from reportlab.lib.colors import Color
 from reportlab.platypus import Flowable
 
+from wizard.documents.page_theme import MIN_TEXT_HEIGHT
 from wizard.documents.pdf.paragraphs import TaggedParagraph
 from wizard.documents.pdf.tags import tag_content
 
@@ -53,12 +54,13 @@ class LayoutRow:
     """
 
     cells: Sequence[LayoutCell]
-    space_above: float = 3.2
-    space_below: float = 3.8
+    space_above: float = 3.7
+    space_below: float = 4.3
     fill: Color | None = None
     rules: Sequence[RuleLine] = ()
     align_bottom: bool = False
     keep_with_previous: bool = False
+    radius: float = 0.0
     _height: float | None = None
 
     @property
@@ -79,7 +81,7 @@ class LayoutRow:
         """Draw the background and rules; ``y`` is the bottom edge."""
         if self.fill is not None:
             canvas.setFillColor(self.fill)
-            canvas.rect(x, y, width, self.height, stroke=0, fill=1)
+            canvas.roundRect(x, y, width, self.height, self.radius, stroke=0, fill=1)
         for rule in self.rules:
             canvas.setStrokeColor(rule.colour)
             canvas.setLineWidth(rule.width)
@@ -211,9 +213,11 @@ class RowsFlowable(Flowable):
         latest_split = len(self.rows) - _MIN_LAST_PAGE_ROWS
         if _MIN_LAST_PAGE_ROWS <= latest_split < fitting < len(self.rows):
             fitting = latest_split  # Avoid leaving only one or two rows on the last page.
-        while 0 < fitting < len(self.rows) and self.rows[fitting].keep_with_previous:
-            fitting -= 1
-        return fitting
+        kept = fitting
+        while 0 < kept < len(self.rows) and self.rows[kept].keep_with_previous:
+            kept -= 1
+        # Rows that are longer than a page cannot stay together.
+        return fitting if not kept and height >= MIN_TEXT_HEIGHT else kept
 
     def _copy_with_rows(self, rows: Sequence[LayoutRow]) -> RowsFlowable:
         settings = self.settings

@@ -28,6 +28,7 @@ class SceneFigure(Flowable):
         self.look = look
         self.element = element
         self.caption = caption
+        self.spaceAfter = 0 if caption else 4
         self.scale = 1.0
         self.caption_height = 0.0
 
@@ -45,11 +46,12 @@ class SceneFigure(Flowable):
     def draw(self) -> None:
         """Draw every shape; the page's origin is at the bottom."""
         canvas: Any = self.canv
-        x, y = canvas.absolutePosition(0, self.caption_height)
+        left = (self.width - self.scene.width * self.scale) / 2
+        x, y = canvas.absolutePosition(left, self.caption_height)
         self.element.box = (x, y, x + self.scene.width * self.scale, y + self.scene.height * self.scale)
         with tag_content(canvas, self.element):
             canvas.saveState()
-            canvas.translate(0, self.caption_height)
+            canvas.translate(left, self.caption_height)
             canvas.scale(self.scale, self.scale)
             draw_scene(canvas, self.scene, self.look)
             canvas.restoreState()

@@ -6,10 +6,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from reportlab.lib.colors import Color
-
 from wizard.documents import fonts
-from wizard.documents.blocks import Block, Column, ColumnKind, Derivation, Heading, Row, Table, format_cell
+from wizard.documents.blocks import CHECKBOX, Block, Column, ColumnKind, Derivation, Heading, Row, Table, format_cell
+from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
 from wizard.documents.pdf.paragraphs import LinkTarget, build_paragraph
@@ -23,13 +22,18 @@ _SHORT_CELL_LENGTH = 160
 """The limit for a row that would otherwise not fit on a page."""
 _MAX_UNSPLIT_HEIGHT = TEXT_HEIGHT * 0.22
 """Tables up to this height are not split, to avoid fragments of a few rows."""
-_DENSE_SAVING = 1.9
+_DENSE_SAVING = 2.25
 """Padding that a dense table saves above and below each row."""
 _MIN_COLUMN_WIDTH = 34.0
 _AMOUNT_GAP = 4.0
 _BAR_WIDTH = 52.0
 _BAR_HEIGHT = 6.0
 _BAR_GAP = 6.0
+_WIDE_BAR_WIDTH = 210.0
+_WIDE_BAR_HEIGHT = 9.0
+_HEADING_GAP = 5.5
+_GRID_WIDTH = TEXT_WIDTH + 2 * CELL_PADDING
+"""The outer padding lies in the margins, so that the cells' text is flush with other text."""
 _OPERATION_GAP = 8.0
 """Separates a muted number from the column on its left, since it belongs to that on its right."""
 _MAX_UNBROKEN_WORD_WIDTH = 236.0
@@ -76,7 +80,7 @@ def build_table(
     block: Table, language: Language, look: PageTheme, element: StructElement, links: LinkResolver
 ) -> RowsFlowable:
     """Lay out a table and add its rows to ``element`` in the structure tree."""
-    widths = column_widths(block, language, TEXT_WIDTH, look)
+    widths = column_widths(block, language, _GRID_WIDTH, look)
     return _TableLayout(block, language, look, widths, links).build(element)
 
 
@@ -98,18 +102,21 @@ class _TableLayout:
         max_row_height = self.look.page.text_height - sum(header.height for header in header_rows) - 40
         rows: list[LayoutRow] = []
         for index, row in enumerate(self.block.rows):
-            layout_row = self._body_row(row, body, MAX_CELL_LENGTH)
+            layout_row = self._body_row(index, body, MAX_CELL_LENGTH)
             if layout_row.height > max_row_height:
                 body.children.pop()  # The first attempt has added the row to the structure tree.
-                layout_row = self._body_row(row, body, _SHORT_CELL_LENGTH)
+                layout_row = self._body_row(index, body, _SHORT_CELL_LENGTH)
             if self.block.dense:
-                layout_row.add_padding(-_DENSE_SAVING / 2 if row.is_heading else -_DENSE_SAVING)
+                layout_row.add_padding(-_DENSE_SAVING)
+            if row.is_heading and not (index and self.block.rows[index - 1].is_heading):
+                layout_row.space_above += _HEADING_GAP if index else _HEADING_GAP / 2
+                layout_row.add_padding(0)
             layout_row.keep_with_previous = index > 0 and row.stays_with(self.block.rows[index - 1])
             rows.append(layout_row)
         is_short = sum(row.height for row in (*header_rows, *rows)) <= _MAX_UNSPLIT_HEIGHT
         return RowsFlowable(
             rows,
-            sum(self.widths),
+            TEXT_WIDTH,
             header_rows=header_rows,
             keep_together=self.block.keep_together or is_short,
             page_height=MIN_TEXT_HEIGHT,
@@ -123,121 +130,92 @@ class _TableLayout:
             cell_element = element.add("TH", scope="Column") if column.title else element.add("TD")
             title = build_paragraph(column.title, style, width, element=cell_element, repeated=True)
             cells.append(LayoutCell(x, width, (title,)))
-        return LayoutRow(cells, rules=(RuleLine("below", self.look.colour("ink"), width=0.8),), align_bottom=True)
+        return LayoutRow(cells, rules=(RuleLine("below", self.look.colour("slate"), width=0.6),), align_bottom=True)
 
-    def _body_row(self, row: Row, body: StructElement, max_length: int) -> LayoutRow:
+    def _body_row(self, index: int, body: StructElement, max_length: int) -> LayoutRow:
+        row = self.block.rows[index]
         element = body.add("TR")
-        if row.is_heading:
-            return self._group_row(row, element)
+        title_column = 0 if row.is_heading else self.block.row_header_column
+        note_column = 0 if row.is_heading else self.block.note_column
+        spanned = self._spanned_columns(row, title_column)
         cells = []
-        note = None
         for number, (column, x, width) in enumerate(self._column_spans()):
-            cell_element = self._add_cell_element(element, number)
+            if row.is_heading and number in spanned:
+                continue
+            if number == title_column:
+                width += sum(self.widths[other] for other in spanned)
+                columns = 1 + len(spanned) if row.is_heading else 1
+                cell_element = element.add("TH", scope="Row", columns=columns)
+            else:
+                cell_element = element.add("TD")
             content = truncate_line(format_cell(row.cells[number], column.kind, self.language), max_length)
-            link = self.links.resolve(row.links[number]) if number < len(row.links) else None
-            style = self.look.style(self._cell_style(row, column, linked=link is not None))
-            is_header = number == self.block.row_header_column
-            if is_header and self.block.dense:
-                width += self._free_width(row, number)
-            text_element = cell_element.add("P") if is_header and row.note else cell_element
-            paragraph = build_paragraph(content, style, width, element=text_element, link=link)
-            cells.append(LayoutCell(x, width, [paragraph], row.anchor if number == 0 else None))
-            if is_header and row.note:
-                note = self._note_cell(truncate_line(row.note, max_length), cells[-1], cell_element)
-                cells.append(note)
-        if note is not None and note.width > cells[self.block.row_header_column].width:
-            # A note that spans further columns starts below the tallest cell, so that it covers none.
-            note.y_offset = max(cell.height() for cell in cells if cell is not note)
-        return LayoutRow(cells, rules=(*self._row_rules(row), *self._share_bars(row)), fill=self._row_fill(row))
+            link = self.links.resolve(row.links[number]) if content and number < len(row.links) else None
+            style = self.look.style(_cell_style(row, column, content, is_title=number == title_column))
+            has_note = number == note_column and bool(row.note)
+            text_element = cell_element.add("P") if has_note else cell_element
+            paragraphs = [build_paragraph(content, style, width, element=text_element, link=link)]
+            if has_note:
+                note = truncate_line(row.note, max_length)
+                note_style = self.look.style("cell-quiet" if self.block.plain else "key-note")
+                paragraphs.append(build_paragraph(note, note_style, width, element=cell_element.add("P")))
+            cells.append(LayoutCell(x, width, paragraphs, row.anchor if number == 0 else None))
+        return LayoutRow(cells, rules=(*self._row_rules(row), *self._bars(index)))
 
-    def _note_cell(self, text: str, header: LayoutCell, element: StructElement) -> LayoutCell:
-        """Return a note below the row header. In a dense table, a long one spans the columns that follow."""
-        style = self.look.style("key-note")
-        width = header.width
-        if self.block.dense and fonts.text_width(text, style.fontName, style.fontSize) > width:
-            width = sum(self.widths) - header.x - CELL_PADDING
-        paragraph = build_paragraph(text, style, width, element=element.add("P"))
-        return LayoutCell(header.x, width, [paragraph], y_offset=header.height())
-
-    def _share_bars(self, row: Row) -> Iterator[RuleLine]:
-        """Yield a bar beside each share, as two thick lines: the whole, and the part of it."""
-        middle = self.look.style("cell").leading / 2
-        for (column, x, _), share in zip(self._column_spans(), row.cells, strict=True):
-            if column.kind == "share" and isinstance(share, Fraction):
-                start = x + _BAR_GAP
-                colour = self.look.colour("red" if share > 1 else "accent")
-                background = self.look.colour("accent-soft")
-                filled_length = _BAR_WIDTH * min(float(share), 1.0)
-                yield RuleLine("within", background, width=_BAR_HEIGHT, x=start, length=_BAR_WIDTH, y_offset=middle)
-                yield RuleLine("within", colour, width=_BAR_HEIGHT, x=start, length=filled_length, y_offset=middle)
-
-    def _free_width(self, row: Row, number: int) -> float:
-        """Return the width of the empty cells that follow a cell."""
-        free_width = 0.0
-        for cell, width in zip(row.cells[number + 1 :], self.widths[number + 1 :], strict=True):
-            if cell != "":
+    def _spanned_columns(self, row: Row, number: int) -> list[int]:
+        """Return the empty cells after a row's title, whose room it takes."""
+        spanned = []
+        for other in range(number + 1, len(self.widths)):
+            if row.cells[other] != "":
                 break
-            free_width += width
-        return free_width
+            spanned.append(other)
+        return spanned
 
-    def _add_cell_element(self, row: StructElement, number: int) -> StructElement:
-        """Add a cell's structure element: a row header for the naming column, otherwise a data cell."""
-        return row.add("TH", scope="Row") if number == self.block.row_header_column else row.add("TD")
-
-    def _group_row(self, row: Row, element: StructElement) -> LayoutRow:
-        width = sum(self.widths) - 2 * CELL_PADDING
-        cell_element = element.add("TH", scope="Column", columns=len(self.widths))
-        text = format_cell(row.cells[0], "text", self.language)
-        look = self.look
-        style = look.style("cell-group" if row.role == "group" else "cell-strong")
-        if row.note:
-            note_style = look.style("figure-strong")
-            note_width = fonts.text_width(row.note, note_style.fontName, note_style.fontSize) + 1
-            title_width = width - note_width - 2 * CELL_PADDING
-            title = build_paragraph(text, style, title_width, element=cell_element.add("P"))
-            note = build_paragraph(row.note, note_style, note_width, element=cell_element.add("P"))
-            cells = [
-                LayoutCell(CELL_PADDING, title_width, (title,), row.anchor),
-                LayoutCell(CELL_PADDING + width - note_width, note_width, (note,)),
-            ]
-        else:
-            title = build_paragraph(text, style, width, element=cell_element)
-            cells = [LayoutCell(CELL_PADDING, width, (title,), row.anchor)]
-        line = RuleLine("below", look.colour("line"), width=0.35)
-        return LayoutRow(cells, fill=look.colour("accent-soft" if row.role == "group" else "surface"), rules=(line,))
-
-    def _cell_style(self, row: Row, column: Column, *, linked: bool) -> str:
-        strong = row.role != "body" or column.strong
-        if column.kind == "text":
-            if strong:
-                return "cell-strong"
-            if linked:
-                return "cell-link"
-            return "cell-quiet" if column.muted else "cell"
-        if column.muted:
-            return "figure-quiet"
-        if strong:
-            return "figure-strong"
-        return "figure-link" if linked else "figure-cell"
-
-    def _row_fill(self, row: Row) -> Color | None:
-        return self.look.colour("accent-soft") if row.role == "total" else None
+    def _bars(self, index: int) -> Iterator[RuleLine]:
+        """Yield each bar as two thick lines: the whole, or what the row above has, and the row's share."""
+        row = self.block.rows[index]
+        middle = self.look.style("cell").leading / 2
+        for number, (column, x, _) in enumerate(self._column_spans()):
+            share = row.cells[number]
+            if column.kind not in ("share", "bar") or not isinstance(share, Fraction):
+                continue
+            whole, length, height = Fraction(1), _BAR_WIDTH, _BAR_HEIGHT
+            role: ColourRole = "red" if share > 1 else "accent"
+            if column.kind == "bar":
+                above = self.block.rows[max(index - 1, 0)].cells[number]
+                whole = above if isinstance(above, Fraction) else share
+                length, height = _WIDE_BAR_WIDTH, _WIDE_BAR_HEIGHT
+                role = "accent" if row.role == "total" else "accent-mid"
+            for part, colour in ((whole, self.look.colour("vm-room")), (share, self.look.colour(role))):
+                part_length = length * min(float(part), 1.0)
+                yield RuleLine("within", colour, width=height, x=x + _BAR_GAP, length=part_length, y_offset=middle)
 
     def _row_rules(self, row: Row) -> tuple[RuleLine, ...]:
-        line = RuleLine("below", self.look.colour("line"), width=0.35)
-        if row.role == "total":
-            return line, RuleLine("above", self.look.colour("ink"), width=0.8)
-        if row.role == "subtotal":
-            return line, RuleLine("above", self.look.colour("slate"), width=0.6)
-        return (line,)
+        if row.role in ("total", "subtotal"):
+            return (RuleLine("above", self.look.colour("slate"), width=0.6),)
+        if row.role == "group":
+            return (RuleLine("below", self.look.colour("slate"), width=0.6),)
+        return (RuleLine("below", self.look.colour("line"), width=0.35),) if self.block.is_ruled else ()
 
     def _column_spans(self) -> Sequence[tuple[Column, float, float]]:
         spans = []
         x = 0.0
         for column, width in zip(self.block.columns, self.widths, strict=True):
-            spans.append((column, x + CELL_PADDING, width - 2 * CELL_PADDING))
+            spans.append((column, x, width - 2 * CELL_PADDING))
             x += width
         return spans
+
+
+def _cell_style(row: Row, column: Column, text: str, *, is_title: bool) -> str:
+    if text == CHECKBOX:
+        return "box"
+    kind = "cell" if column.kind == "text" or (is_title and row.is_heading) else "figure"
+    if row.role == "subgroup":
+        return f"{kind}-group"
+    if row.role != "body" or column.strong:
+        return f"{kind}-strong"
+    if column.muted:
+        return f"{kind}-quiet"
+    return "cell" if kind == "cell" else "figure-cell"
 
 
 def column_widths(block: Table, language: Language, width: float, look: PageTheme) -> list[float]:
@@ -245,6 +223,9 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
 
     A column of short texts gets no more than the width of its longest text.
     """
+    if block.plain:
+        total_weight = sum(column.weight for column in block.columns)
+        return [width * column.weight / total_weight for column in block.columns]
     natural = [_natural_width(block, index, column, language, look) for index, column in enumerate(block.columns)]
     widths = [need if column.kind != "text" else 0.0 for need, column in zip(natural, block.columns, strict=True)]
     open_columns = [index for index, column in enumerate(block.columns) if column.kind == "text"]
@@ -291,8 +272,8 @@ def _longest_word_width(block: Table, index: int, language: Language, look: Page
 
 
 def _column_texts(block: Table, index: int, kind: ColumnKind, language: Language) -> set[str]:
-    """Return the distinct texts of a column, without the headings that span all columns."""
-    cells = [row.cells[index] for row in block.rows if not row.is_heading]
+    """Return the distinct texts of a column, without the headings that span several."""
+    cells = [row.cells[index] for row in block.rows if index or not row.is_heading]
     return {truncate_line(format_cell(cell, kind, language), 200) for cell in cells}
 
 
@@ -306,14 +287,18 @@ def _natural_width(block: Table, index: int, column: Column, language: Language,
     if not block.dense:
         title_width = fonts.text_width(column.title, header_style.fontName, header_style.fontSize)
         widest = max(widest, min(title_width, _MAX_UNWRAPPED_HEADER_WIDTH))
-    font = look.faces["semibold" if column.kind == "text" else "tabular-semibold"]
+    rows = [row for row in block.rows if index or not row.is_heading]
+    is_bold = column.strong or any(row.role != "body" and row.cells[index] for row in rows)
+    font = look.faces["semibold" if is_bold else "regular"]
+    if column.kind != "text":
+        font = look.faces["tabular-semibold" if is_bold else "tabular"]
     size = look.style("cell").fontSize
-    bar = _BAR_WIDTH + 2 * _BAR_GAP if column.kind == "share" else 0
+    bar = {"share": _BAR_WIDTH + 2 * _BAR_GAP, "bar": _WIDE_BAR_WIDTH + _BAR_GAP}.get(column.kind, 0)
     for text in _column_texts(block, index, column.kind, language):
         widest = max(widest, fonts.text_width(text, font, size) + bar)
     gap = 0.0
     if column.muted and column.kind != "text":
         gap += _OPERATION_GAP
-    if column.kind == "money":
+    if column.kind == "money" and not block.dense:
         gap += _AMOUNT_GAP
     return widest + 2 * CELL_PADDING + 1 + gap

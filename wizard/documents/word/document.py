@@ -56,7 +56,7 @@ def _set_up_pages(file: Any, document: Document, brand_style: BrandStyle) -> Non
     section.different_first_page_header_footer = True
     for name in ("Header", "Footer"):
         file.styles[name].paragraph_format.tab_stops.add_tab_stop(Pt(TEXT_WIDTH), WD_TAB_ALIGNMENT.RIGHT)
-    add_styled_text(section.header.paragraphs[0], f"{document.running_title}\t{document.stamp}", "Header")
+    add_styled_text(section.header.paragraphs[0], f"\t{document.stamp}", "Header")
     first_header = section.first_page_header.paragraphs[0]
     logo: Any = brand_style.logo
     if logo is not None:

@@ -62,7 +62,7 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
     for row, following, row_texts in zip(block.rows, (*block.rows[1:], None), texts, strict=True):
         cells = [[(text, _cell_style(column, row))] for text, column in zip(row_texts, block.columns, strict=False)]
         if row.note:
-            cells[0 if row.is_heading else block.note_column].append((row.note, "Cell Quiet"))
+            cells[min(block.note_column, len(cells) - 1)].append((row.note, "Cell Quiet"))
         add_row(
             table,
             *cells,
@@ -74,13 +74,16 @@ def add_table_block(file: Any, block: Table, language: Language, fill: str) -> N
 
 
 def _row_texts(block: Table, row: Row, language: Language) -> list[str]:
-    if row.is_heading:
+    if row.is_heading and not any(row.cells[1:]):
         return [format_cell(row.cells[0], "text", language)]
-    return [format_cell(cell, column.kind, language) for cell, column in zip(row.cells, block.columns, strict=False)]
+    texts = [format_cell(cell, column.kind, language) for cell, column in zip(row.cells, block.columns, strict=False)]
+    if row.is_heading:  # The first column is too narrow for a title.
+        texts.insert(block.row_header_column, texts.pop(0))
+    return texts
 
 
 def _cell_style(column: Column, row: Row) -> str:
-    if row.role == "group":
+    if row.role == "subgroup" and column.kind == "text":
         return "Cell Group"
     kind = "Cell" if column.kind == "text" else "Amount"
     if row.role != "body" or column.strong:

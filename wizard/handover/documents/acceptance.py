@@ -46,10 +46,9 @@ def build_protocol_document(protocol: AsBuiltReport, language: Language) -> Docu
         title=render(_TITLE),
         author=truncate_line(protocol.vendor, _MAX_NAME_LENGTH) or "Rackwright",
         subject=render(protocol.basis),
-        running_title=truncate_line(
-            " · ".join(filter(None, (protocol.title, protocol.customer, protocol.site))), _MAX_NAME_LENGTH
+        footer=" · ".join(
+            filter(None, (render(_TITLE), language.day(protocol.date), protocol.customer, protocol.site))
         ),
-        footer=f"{render(_TITLE)} · {language.day(protocol.date)}",
         page_template=render(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
         date=protocol.date,
         language=language,

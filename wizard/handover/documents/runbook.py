@@ -263,8 +263,7 @@ def build_runbook(plan: HandoverPlan, formatter: Formatter) -> Document:
         f"{title} · {subtitle}",
         offer.vendor,
         subtitle,
-        title,
-        subtitle,
+        f"{title} · {subtitle}",
         pages,
         offer.date,
         formatter.language,
@@ -314,7 +313,7 @@ def _command_blocks(commands: ShellCommands, formatter: Formatter, *, is_check: 
     label = _host_label(commands)
     machines = commands.machines
     if len(machines) > _MAX_NAMES_IN_LABEL and not commands.in_turn:
-        label = Text("On the {n:number} machines listed above", n=len(machines))
+        label = Text("On the {n:machine|machines} listed above", n=len(machines))
         for first in range(0, len(machines), _MAX_NAMES_IN_LABEL):
             yield Paragraph(join_machine_names(machines[first : first + _MAX_NAMES_IN_LABEL], ", "), "small")
     lines = tuple(part for line in commands.lines for part in wrap_command(line))
