@@ -7,8 +7,7 @@ from decimal import Decimal
 from typing import Final, NamedTuple
 
 from wizard.documents.bill_files import csv_content
-from wizard.documents.offer.bill import block_title, line_location, unit_label
-from wizard.documents.offer.part_words import part_words
+from wizard.documents.offer.bill import block_title, example_product, line_location, unit_label
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.text import Text
@@ -24,6 +23,7 @@ REQUEST_TITLES: Final = (
     Text("Per server"),
     Text("Quantity"),
     Text("Unit"),
+    Text("For example"),
 )
 
 
@@ -40,6 +40,7 @@ class RequestRow(NamedTuple):
     per_server: Decimal | None
     quantity: Decimal
     unit: str
+    example: str
 
 
 def request_rows(source: DocumentSource) -> Iterator[RequestRow]:
@@ -47,7 +48,7 @@ def request_rows(source: DocumentSource) -> Iterator[RequestRow]:
     for block in (block for section in bill_sections(source.offer) for block in section.blocks):
         title = block_title(source, block)
         for line in block.lines:
-            words = part_words(source, line)
+            words = source.bill_titles.item(line)
             place = "" if block.location else line_location(source, line)
             yield RequestRow(
                 line.position,
@@ -60,6 +61,7 @@ def request_rows(source: DocumentSource) -> Iterator[RequestRow]:
                 line.per_server,
                 line.quantity,
                 unit_label(source, line),
+                example_product(line),
             )
 
 

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QTableView, QVBoxLayout, 
 
 from tests.support.documents import sample
 from tests.support.ui.person import Person
+from wizard.documents.formatting import Formatter
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.grid import all_rows, grid_rows
 from wizard.flow.offer.position_edits import change_position
@@ -19,6 +20,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
+from wizard.persistence.languages import language
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, COST_COLUMNS, OfferGridModel
 from wizard.ui.state.services import Services
@@ -185,6 +187,7 @@ def bill(theme: Theme, quiet: Services) -> EditableRecordsView:
     session = Session(quiet)
     session.open(sample.project(), None)
     model = OfferGridModel(session, lambda line, quantity, _: change_position(session.project, line, quantity=quantity))
+    model.load_offer(sample.offer(), Formatter(language("en"), "EUR"))
     view = EditableRecordsView(session, "Bill", model, stretch=1)
     view.show_records(sample_rows())
     for column in COST_COLUMNS:

@@ -1,17 +1,19 @@
-"""The titles of a bill's sections and blocks, as the window and every document show them."""
+"""The titles of a bill's sections, blocks and items, as the window and every document show them."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.documents.locations import location_name
+from wizard.documents.offer.part_words import PartWords, part_words
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.model.labels.names import BILL_GROUP_LABELS
 from wizard.model.labels.part_kinds import summarise_machine
-from wizard.model.parts.catalogue import Part
+from wizard.model.parts.catalogue import Part, Switch
 from wizard.model.results.bill import ServerType
 from wizard.model.sales.bill_sections import BillBlock, BillSection
 from wizard.model.sales.offer import PACKAGE_HEADING, Offer, OfferLine
@@ -41,13 +43,17 @@ class BillTitles:
         return self.location(max(located, key=lambda line: line.location_count))
 
     def block(self, block: BillBlock) -> str:
-        """Return the machines of a block, or else its heading; with its location, unless its section names that."""
+        """Return the machines of a block, or else what it holds; with its location, unless its section names that."""
+        title = self.heading(block.heading)
+        is_default = title == self.default_heading(block.heading)
+        sold = [line for line in block.lines if line.counted and line.priced]
+        switches = sum(line.quantity for line in sold if isinstance(self._parts.get(line.part), Switch))
         if block.server is not None:
             title = truncate_line(self.formatter.render(block.server.title), MAX_SENTENCE_LENGTH)
-        elif block.location is None and self._shares_heading_section_with_servers(block.lines[0]):
-            title = self.formatter.render(Text("Other items"))
-        else:
-            title = self.heading(block.heading)
+        elif is_default and switches:
+            title = self.formatter.render(Text("{n:switch|switches}", n=switches))
+        elif is_default and block.heading == "backup" and self.offer.design.backup is not None:
+            title = self.formatter.render(Text("Backup copies"))
         if block.location is None:
             return title
         return f"{self.location(block.lines[0])} · {title}"
@@ -57,23 +63,26 @@ class BillTitles:
         text = Text("For the existing {servers}", servers=server.label) if server.is_existing else server.role_name
         return truncate_line(self.formatter.render(Text("{name:title}", name=text)), MAX_SENTENCE_LENGTH)
 
-    def contents(self, block: BillBlock, *, with_ports: bool = False) -> str:
+    def contents(self, block: BillBlock) -> str:
         """Return the cores, memory and drives that a block sells for each machine; empty if it lists none."""
-        parts = self._parts
-        sold = [(parts[line.part], int(line.per_server or 0)) for line in block.lines_per_server if line.part in parts]
-        return self.formatter.render(summarise_machine(sold, with_ports=with_ports))
+        return self.formatter.render(summarise_machine(self.parts_per_server(block)))
 
-    def _shares_heading_section_with_servers(self, line: OfferLine) -> bool:
-        if line.in_location_section:
-            return False
-        return any(other.server is not None and other.section == line.section for other in self.offer.lines)
+    def parts_per_server(self, block: BillBlock) -> list[tuple[Part, int]]:
+        """Return the parts that a block sells for each machine, with their quantities."""
+        lines = [line for line in block.lines_per_server if line.part in self._parts]
+        return [(self._parts[line.part], int(line.per_server or 0)) for line in lines]
 
-    def price_per_server(self, block: BillBlock) -> str:
-        """Return the labelled price of one of a block's machines; empty if it has none."""
-        price = block.net_per_server
-        if not price:
-            return ""
-        return self.formatter.render(Text("Price per server: {amount}", amount=self.formatter.language.money(price)))
+    def item(self, line: OfferLine) -> PartWords:
+        """Return the words for a line."""
+        neighbours = self._lines_by_block.get((line.section, line.group, line.server), ())
+        return part_words(line, neighbours, self._parts, self.formatter)
+
+    @cached_property
+    def _lines_by_block(self) -> Mapping[tuple[str, str, ServerType | None], list[OfferLine]]:
+        blocks = defaultdict(list)
+        for line in self.offer.lines:
+            blocks[line.section, line.group, line.server].append(line)
+        return blocks
 
     def heading(self, key: str) -> str:
         """Return the custom title of a heading, or else its default."""

@@ -1,39 +1,18 @@
-"""What a line of the bill is, and what it is for, in a few words each."""
+"""The one description of an item: its kind, size and model, and its purpose where that matters."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
-from wizard.documents.offer.source import DocumentSource
+from wizard.documents.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.model.labels.part_kinds import describe_part_kind
-from wizard.model.parts.catalogue import (
-    Adapter,
-    Array,
-    ArrayDrive,
-    BootDevice,
-    Cable,
-    Controller,
-    Cpu,
-    Drive,
-    MemoryModule,
-    Part,
-    Platform,
-    QuorumHost,
-    Subscription,
-)
-from wizard.model.results.bill import ServerRole
+from wizard.model.parts.catalogue import Adapter, ArrayDrive, BootDevice, Cable, Drive, Part, Subscription, Switch
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
 
-_PURPOSES: Final[dict[tuple[ServerRole, type[Part]], Text]] = {
-    ("compute", Drive): Text("VM data"),
-    ("tie-breaker", Platform): Text("Extra vote for the cluster"),
-    ("qdevice", QuorumHost): Text("Extra vote for the cluster"),
-    ("storage", ArrayDrive): Text("VM data"),
-}
-"""The purposes that are shorter or more exact than the line's own reason."""
-_SELF_EVIDENT: Final = (Platform, Cpu, MemoryModule, Controller, Cable, Subscription, Array)
-"""The kinds of part whose purpose goes without saying."""
+_SELF_EVIDENT: Final = (Cable, Subscription, Switch)
+"""The parts outside a machine whose purpose goes without saying."""
 
 
 class PartWords(NamedTuple):
@@ -43,39 +22,43 @@ class PartWords(NamedTuple):
     model: str
     purpose: str
 
-
-def part_words(source: DocumentSource, line: OfferLine) -> PartWords:
-    """Return the words for a line. A custom item has only its own text."""
-    render = source.formatter.render
-    text = source.format_sentence(line.text)
-    if line.is_estimate:
-        return PartWords(kind=render(Text("Accessories and warranty")), model=render(Text("estimate")), purpose="")
-    part = None if line.own else source.parts.get(line.part)
-    reason = _purpose(line, part) if line.priced else None
-    purpose = "" if reason is None else source.format_sentence(reason)
-    kind = None if part is None else describe_part_kind(part)
-    if part is None or kind is None:
-        return PartWords(kind=text, model="", purpose=purpose)
-    # A class of parts lists several makers, of which none is meant.
-    is_class = "/" in part.vendor and text == source.formatter.part_name(part.full_name)
-    model = source.formatter.part_name(part.name) if is_class else text
-    if is_class and isinstance(part, BootDevice) and not part.mirrored:
-        model = model.partition(" (")[0]  # "(single drive)" would contradict a mirror of two.
-    return PartWords(render(kind), model, purpose)
+    @property
+    def description(self) -> str:
+        if self.kind.casefold() in self.model.casefold():
+            return self.model
+        return ", ".join(filter(None, (self.kind, self.model)))
 
 
-def _purpose(line: OfferLine, part: Part | None) -> Text | None:
-    if line.is_upgrade or line.is_spare:
-        return line.because
-    role = None if line.server is None else line.server.role
-    for (server_role, part_type), purpose in _PURPOSES.items():
-        if role == server_role and isinstance(part, part_type):
-            return purpose
-    if isinstance(part, BootDevice):
-        is_mirrored = part.mirrored or (line.per_server or 0) > 1
-        return Text("Mirrored for the system") if is_mirrored else Text("Not mirrored")
-    if isinstance(part, _SELF_EVIDENT) or line.own:
-        return None
-    if isinstance(part, Adapter) and role != "compute":
-        return None
-    return line.because
+def part_words(
+    line: OfferLine, neighbours: Sequence[OfferLine], parts: Mapping[str, Part], formatter: Formatter
+) -> PartWords:
+    """Return the words for a line among those of its block. A text that the partner typed stays as it is."""
+    part = None if line.own else parts.get(line.part)
+    purpose = ""
+    if line.priced and _purpose_matters(line, part, [parts.get(other.part) for other in neighbours]):
+        purpose = truncate_line(formatter.render(line.because), MAX_SENTENCE_LENGTH)
+    own_name = "" if part is None or line.article.short_name else part.full_name
+    kind = None if part is None else describe_part_kind(part, own_name)
+    if part is None or kind is None or line.text != Text("{name:part}", name=part.full_name):
+        return PartWords(truncate_line(formatter.render(line.text), MAX_SENTENCE_LENGTH), "", purpose)
+    model = Text("{name:part}", name=line.article.short_name or part.full_name)
+    if isinstance(part, BootDevice) and not part.mirrored and line.per_server is not None:
+        model = (
+            Text("{model}, mirrored", model=model)
+            if line.per_server > 1
+            else Text("{model}, not mirrored", model=model)
+        )
+    return PartWords(formatter.render(kind), truncate_line(formatter.render(model), MAX_SENTENCE_LENGTH), purpose)
+
+
+def _purpose_matters(line: OfferLine, part: Part | None, neighbours: Sequence[Part | None]) -> bool:
+    if line.is_upgrade or line.is_spare or isinstance(part, ArrayDrive):
+        return True
+    if line.own or line.completes_server:
+        return False
+    if isinstance(part, Drive | Switch) and sum(isinstance(other, type(part)) for other in neighbours) > 1:
+        return True
+    if line.server is None:
+        return not isinstance(part, _SELF_EVIDENT)
+    # A card that runs two speeds at once must not be replaced by one that cannot.
+    return isinstance(part, Adapter) and "slowest" in dict(line.because.values)

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from wizard.flow.prices.configured_server import node_group
 from wizard.flow.prices.supplier_quote import QuoteBlock, network_part
 from wizard.model.labels.names import join_texts
-from wizard.model.labels.part_kinds import summarise_machine
+from wizard.model.labels.part_kinds import summarise_machine, summarise_ports
 from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.catalogue import Cable, Switch
 from wizard.model.parts.configuration import Configuration
@@ -65,7 +65,8 @@ def _asked_machines(block: QuoteBlock, hardware: Configuration) -> NodeGroup | N
 
 def _describe(machines: NodeGroup) -> Text:
     parts = [(component.part, component.count) for component in machines.components()]
-    return Text("{n} × {part}", n=machines.count, part=summarise_machine(parts, with_ports=True))
+    contents = join_texts(filter(None, (summarise_machine(parts), summarise_ports(parts))))
+    return Text("{n} × {part}", n=machines.count, part=contents)
 
 
 def _compare_network_part(part: Switch | Cable, count: int, design: Design | None) -> BlockComparison:

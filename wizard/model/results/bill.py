@@ -133,6 +133,13 @@ _SERVER_ROLES: dict[ServerRole, Text] = {
     "qdevice": Text("witness (QDevice host)"),
     "storage": Text("storage system"),
 }
+_SERVER_COUNTS: dict[ServerRole, Text] = {
+    "compute": Text("{n:node|nodes}"),
+    "tie-breaker": Text("{n:witness|witnesses}"),
+    "backup": Text("{n:backup server|backup servers}"),
+    "qdevice": Text("{n:witness|witnesses}"),
+    "storage": Text("{n:storage system|storage systems}"),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,13 +173,11 @@ class ServerType:
 
     @property
     def title(self) -> Text:
-        """The title of the machines' block in a bill."""
+        """The number of the machines and what they are for."""
         if self.is_existing:
-            several = Text("For the existing {servers}, each with …")
-            one = Text("For the existing {servers}")
-            return (several if self.count > 1 else one).filled(servers=self.label)
-        text = Text("{n} × {role}, each with …") if self.count > 1 else Text("{n} × {role}, with …")
-        return text.filled(n=self.count, role=self.role_name)
+            return Text("For the existing {servers}", servers=self.label)
+        text = _SERVER_COUNTS[self.role].filled(n=self.count)
+        return text if self.cluster is None else Text("{role} ({cluster})", role=text, cluster=self.cluster)
 
 
 ESTIMATE_PREFIX = "estimate-for-"

@@ -128,8 +128,8 @@ class OfferGridModel(EditableRecordsModel[GridRow]):
         if row.block is not None and (server := row.block.server) is not None:
             return self._titles.machine(server)
         if line.kind in ("optional", "alternative", "on-demand", "lump-sum"):
-            return f"{localise(POSITION_KIND_LABELS[line.kind])}: {localise(line.text)}"
-        return localise(line.text)
+            return f"{localise(POSITION_KIND_LABELS[line.kind])}: {self._titles.item(line).description}"
+        return self._titles.item(line).description
 
     def detail(self, row: GridRow) -> str:
         """Return what follows a row's title in quiet text."""
@@ -142,7 +142,7 @@ class OfferGridModel(EditableRecordsModel[GridRow]):
 
     def _server_details(self, server: GridRow) -> Iterator[str]:
         yield self._titles.contents(not_none(server.block))
-        yield localise(server.line.text) if self._has_chassis(server) else ""
+        yield self._titles.item(server.line).description if self._has_chassis(server) else ""
 
     def _item_details(self, line: OfferLine) -> Iterator[str]:
         yield tr("per year") if line.per == "year" and line.priced else ""
