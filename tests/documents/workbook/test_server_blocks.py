@@ -31,7 +31,7 @@ from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.text import ENGLISH
 
 D = Decimal
-WARNING_CELLS = (("Bill", "C1"), ("Summary", "A2"), ("Capacity", "A2"))
+WARNING_CELLS = (("Bill", "E2"), ("Summary", "A2"), ("Capacity", "A2"))
 
 
 def two_sites():
@@ -109,16 +109,16 @@ def test_bill_has_the_sections_and_blocks_of_the_pdf():
     source = bill_source(offer, ENGLISH)
     sheets = Sheets(offer)
     cells = workbook_cells(workbook(offer, ENGLISH))["Bill"]
-    assert [cells["A4"], cells["C5"]] == ["01  Vienna", "2 × node, each with …"]
+    assert [cells["A4"], cells["C5"]] == ["01  Vienna", "Node"]
     for section in bill_sections(offer):
         assert cells[f"A{sheets.row(section.lines[0]) - 2}"] == section_title(source, section)
-        end = sheets.row(section.lines[-1]) + 1
-        assert [sheets.value("Bill", f"{column}{end}") for column in "JK"] == [section.net("once"), section.net("year")]
         for block in section.blocks:
             row = sheets.row(block.lines[0]) - 1
-            assert sheets.value("Bill", f"C{row}") == block_title(source, block)
+            assert block.server or sheets.value("Bill", f"C{row}") == block_title(source, block)
             assert sheets.value("Bill", f"E{row}") == (block.server and block.server.count)
             assert sheets.value("Bill", f"I{row}") == block.net_per_server
+            once = sum(line.net for line in block.lines if line.per == "once")
+            assert (sheets.value("Bill", f"J{row}") or 0) == once
             shares = [cells.get(f"R{sheets.row(line)}") for line in block.lines]
             assert shares == [line.per_server for line in block.lines]
 
@@ -146,7 +146,7 @@ def test_number_of_servers_changes_its_block_all_totals_and_warns():
     assert sheets.warnings() == {False}
     sheets.set("Bill", f"E{row}", 3)
     assert sheets.totals() == offer_totals(with_one_more_server(deal(), block)) != offer_totals(offer)
-    assert sheets.value("Bill", f"C{row}") == "3 × node, each with …"
+    assert sheets.value("Bill", f"J{row}") == 3 * block.net_per_server
     assert sheets.value("Bill", f"I{row}") == block.net_per_server
     assert sheets.value("Bill", f"E{sheets.row(other.lines[0])}") == other.lines[0].quantity
     assert sheets.ordered()["MEM-64"] == before["MEM-64"] + memory_of(block).per_server
@@ -203,7 +203,7 @@ def test_package_price_has_an_order_list_without_prices_or_inputs():
     assert Sheets(offer).ordered() == Sheets(offer_of(deal())).ordered()
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))
     assert {cell.value for row in book["Order list"]["H4:I99"] for cell in row} == {None}
-    titles = [row for row in book["Bill"].iter_rows() if "each with" in str(row[2].value)]
+    titles = [row for row in book["Bill"].iter_rows() if row[2].value == "2 nodes"]
     assert titles
     assert {(row[4].value, row[8].value) for row in titles} == {(None, None)}
 
@@ -248,7 +248,6 @@ def test_libreoffice_follows_the_number_of_servers(tmp_path):
     assert edited.label("Summary", "Nodes, one-off") == expected.groups[0].once_net
     undiscounted = sum(line.net for line in expected.lines if line.counted and line.per == "once")
     assert edited.label("Order list", "Total before discounts on sums", "H") == undiscounted
-    assert edited.values["Bill"][f"C{row}"] == "3 × node, each with …"
     assert all("no longer applies" in edited.values[sheet][cell] for sheet, cell in WARNING_CELLS)
 
 

@@ -48,4 +48,6 @@ def test_a_bid_has_no_renewal_quote_in_any_sheet(mode, has_renewal):
 def test_the_bill_names_vendor_and_customer():
     offer = example_offer("small-company-ha", offer=TERMS, customer={"name": "Beispiel Holzbau"})
     cells = workbook_cells(workbook(offer, ENGLISH, edition="bill"))
-    assert cells["Bill"]["A2"].startswith("Customer: Beispiel Holzbau. Vendor: Fiktiv Systemhaus.")
+    assert all(fact in cells["Bill"]["A2"] for fact in ("Beispiel Holzbau", "Fiktiv Systemhaus", "VMs"))
+    assert "inding" in cells["Bill"]["A2"]
+    assert cells["Bill"]["J1"] == offer.total_net

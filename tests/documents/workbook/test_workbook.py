@@ -121,7 +121,7 @@ def test_bill_columns_match_their_headers() -> None:
         [
             "01.0010",
             None,
-            "2U server, 24 × NVMe, 1 socket",
+            "2U server, 24 × NVMe, 1 socket · two fail",
             "srv-2u",
             10,
             "each",
@@ -137,7 +137,7 @@ def test_bill_columns_match_their_headers() -> None:
         [
             "02.0010",
             None,
-            "25 Gbit/s switch, 48 + 8 ports",
+            "25 Gbit/s switch, 48 + 8 ports · two switches, so that one may fail",
             "sw-25g-48",
             2,
             "each",

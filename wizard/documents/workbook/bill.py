@@ -16,19 +16,25 @@ from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.bill import (
     EXAMPLE_MARK,
+    amounts_of,
     describe_line,
-    example_mark,
     group_title,
+    has_own_title,
     line_kind_label,
     line_location,
-    open_items_notice,
     section_title,
     unit_label,
 )
-from wizard.documents.offer.part_words import part_words
-from wizard.documents.offer.price import price_reliability_notes, totals_scope_notes
+from wizard.documents.offer.editions import DOCUMENTS
+from wizard.documents.offer.price import (
+    describe_exclusions,
+    describe_status,
+    example_price_notes,
+    further_price_notes,
+)
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.tax import net_prices_note, tax_notes, tax_rate_label, with_vat_country
+from wizard.documents.offer.tax import tax_rate_label, with_vat_country
+from wizard.documents.offer.titles import format_number_and_date
 from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
 from wizard.documents.workbook.server_blocks import (
     BLOCK_STYLE,
@@ -50,12 +56,12 @@ from wizard.documents.workbook.writer import (
     absolute_cell,
     cell_ref,
 )
+from wizard.model.results.design_names import design_headline
 from wizard.model.sales.bill_sections import (
     BillBlock,
     BillSection,
     bill_sections,
     own_headings,
-    section_net,
     spanning_headings,
 )
 from wizard.model.sales.offer import PACKAGE_HEADING, BillGroup, Discount, Offer, OfferLine
@@ -168,6 +174,7 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     """Write the bill and return references to its cells."""
     source = book.source
     offer = book.source.offer
+    book.hide_columns(sheet, _unused_columns(offer))
     _write_header(sheet, book)
     rows = _RowTracker(_vat_rate_names(offer), _order_item_numbers(offer))
     sections = bill_sections(offer)
@@ -179,10 +186,9 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
             _write_band(sheet, book, book.render(title), rows)
         _write_group_discounts(sheet, book, group, rows)
     watch_server_quantities(sheet, book, rows.server_rows, rows.next_row - 1)
-    write_changed_servers_warning(sheet, book, 0, BillColumn.DESCRIPTION)
     bill_refs = _write_totals(sheet, book, rows)
     last_row = _write_footnotes(sheet, book, rows.next_row + 1)
-    _hide_columns(sheet, book)
+    sheet.set_portrait()
     has_servers = any(line.server for line in offer.lines)
     last_column = BillColumn.PER_SERVER if has_servers else BillColumn.VAT
     sheet.print_area(0, 0, last_row, last_column)
@@ -191,17 +197,45 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
 
 
 def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
-    """Write the notes on the whole bill, and the column titles below them."""
+    """Write the title, the parties, the status and the total, and the column titles below them."""
     source = book.source
-    notes = list(_name_parties(source))
-    notes.append(book.render(net_prices_note(source.offer)))
-    notes += totals_scope_notes(source, columns=True)
-    if source.marks_examples:
-        notes.append(book.render(Text("Example prices are marked {mark}.", mark=EXAMPLE_MARK)))
-    book.write_text(sheet, 1, 0, " ".join(notes), book.cell_format())
+    offer = source.offer
+    book.write_text(sheet, 0, 0, book.render(DOCUMENTS["bill"]), book.title_format)
+    label = book.cell_format(bold=True, align="right")
+    sheet.merge_range(0, BillColumn.QUANTITY, 0, BillColumn.UNIT_PRICE, "", label)
+    years = (_DEFINED_NAMES["years"], offer.years)
+    book.write_live_text(sheet, 0, BillColumn.QUANTITY, partial(_top_total_label, offer.currency), [years], label)
+    total_style = {"bold": True, "font_size": 11, "font_color": PALETTE["accent"]}
+    book.write_formula(sheet, 0, BillColumn.ONCE, f"={_DEFINED_NAMES['total']}", offer.total_net, **total_style)
+    book.write_across(sheet, 1, range(BillColumn.QUANTITY), "\n".join(_describe_offer(source)))
+    sheet.merge_range(1, BillColumn.QUANTITY, 1, BillColumn.YEAR, "", book.wrapped_format)
+    write_changed_servers_warning(sheet, book, 1, BillColumn.QUANTITY, text_wrap=True)
     titles = [book.render(column.title) for column in BillColumn]
     numeric_columns = [column for column in BillColumn if column.numeric]
     book.write_header_row(sheet, BILL_HEADER_ROW, titles, numeric_columns)
+
+
+def _top_total_label(currency: str, years: int | Decimal) -> Text:
+    return Text("{total}, in {currency}", total=net_total_label(years), currency=currency)
+
+
+def _describe_offer(source: DocumentSource) -> Iterator[str]:
+    """Yield who offers what to whom, and whether that is binding."""
+    offer = source.offer
+    render = source.formatter.render
+    vendor = truncate_line(offer.vendor, MAX_NAME_LENGTH)
+    customer = truncate_line(offer.project.customer.name, MAX_NAME_LENGTH)
+    if vendor and customer:
+        yield render(Text("{document} for {customer}", document=vendor, customer=customer))
+    elif vendor or customer:
+        yield vendor or render(Text("For {name}", name=customer))
+    system = design_headline(offer.design) if offer.design.has_nodes else offer.title
+    if vms := offer.assessment.demand.guests:
+        system = Text("{system}, for {n:VM|VMs}", system=system, n=vms)
+    yield f"{source.format_sentence(system)} · {format_number_and_date(source)}"
+    yield ". ".join(map(render, describe_status(source)))
+    if offer.caveat is not None:
+        yield render(offer.caveat)
 
 
 def _vat_rate_names(offer: Offer) -> dict[Decimal, str]:
@@ -220,81 +254,51 @@ def _order_item_numbers(offer: Offer) -> dict[str, int]:
     return numbers
 
 
-def _name_parties(source: DocumentSource) -> Iterator[str]:
-    """Yield who offers to whom and until when, if the workbook has no summary that says so."""
-    offer = source.offer
-    if not source.is_bill:
-        return
-    parties = (
-        (Text("Customer: {name}."), offer.project.customer.name),
-        (Text("Vendor: {name}."), offer.vendor),
-    )
-    for text, name in parties:
-        if name:
-            # The sentence has its own full stop, so that of a name such as "Acme Inc." is dropped.
-            short_name = truncate_line(name, MAX_NAME_LENGTH).rstrip(".")
-            yield source.formatter.render(text.filled(name=short_name))
-    if source.shows_prices:
-        text = Text("{number} of {day}, valid until {end}.", number=offer.number, day=offer.date, end=offer.valid_until)
-        yield source.formatter.render(text)
-
-
-def _hide_columns(sheet: Worksheet, book: WorkbookWriter) -> None:
-    """Hide the columns that are empty, repeat the section's title, or only serve formulas."""
-    lines = book.source.offer.lines
-    hidden = {BillColumn.MARK, BillColumn.LOCATION}
+def _unused_columns(offer: Offer) -> set[BillColumn]:
+    """Return the columns that are empty, repeat something, or only serve formulas."""
+    lines = offer.lines
+    has_line_discount = any(line.discount_percent for line in lines)
+    is_used = {
+        BillColumn.KIND: any(line.kind != "normal" for line in lines),
+        BillColumn.LIST_PRICE: has_line_discount,
+        BillColumn.DISCOUNT: has_line_discount
+        or bool(offer.discounts or any(group.discounts for group in offer.groups)),
+        BillColumn.YEAR: any(line.per == "year" for line in lines),
+        BillColumn.VAT: len(offer.vat_lines) > 1,
+        BillColumn.PART_NUMBER: any(line.article.number for line in lines),
+        BillColumn.EAN: any(line.article.ean for line in lines),
+        BillColumn.PER_SERVER: any(line.server for line in lines),
+    }
+    hidden = {BillColumn.PART, BillColumn.REASON, BillColumn.MARK, BillColumn.LOCATION}
     hidden.update(column for column in BillColumn if column > BillColumn.PER_SERVER)
-    if not any(line.article.number for line in lines):
-        hidden.add(BillColumn.PART_NUMBER)
-    if not any(line.article.ean for line in lines):
-        hidden.add(BillColumn.EAN)
-    if not any(line.server for line in lines):
-        hidden.add(BillColumn.PER_SERVER)
-    for column in sorted(hidden):
-        sheet.set_column(column, column, column.width, book.wrapped_format, {"hidden": True})
+    return hidden | {column for column, used in is_used.items() if not used}
 
 
 def _write_section(sheet: Worksheet, book: WorkbookWriter, section: BillSection, rows: _RowTracker) -> None:
-    """Write a section's title, blocks and subtotal, and the discounts of a heading that is all in it."""
-    offer = book.source.offer
-    _write_band(sheet, book, section_title(book.source, section), rows)
-    first = rows.next_row
+    """Write a section's blocks, and the discounts of a heading that is all in it."""
+    if has_own_title(book.source, section):
+        _write_band(sheet, book, section_title(book.source, section), rows)
     for block in section.blocks:
-        has_own_title = block.server or block.location
-        repeats_section = block is section.blocks[0] and section.heading and not has_own_title
-        _write_block(sheet, book, block, rows, titled=not repeats_section)
+        _write_block(sheet, book, block, rows)
     _write_subtotal_lines(sheet, book, section, rows)
-    for group in own_headings(section, offer):
+    for group in own_headings(section, book.source.offer):
         _write_group_discounts(sheet, book, group, rows)
-    if offer.packaged and section.heading != PACKAGE_HEADING:
-        return
-    row = rows.next_row
-    strong = {"bold": True, "top": 1}
-    _fill_row(sheet, row, book.cell_format(**strong))
-    label = book.render(Text("Subtotal {number}", number=section.number))
-    book.write_text(sheet, row, BillColumn.DESCRIPTION, label, book.cell_format(**strong, indent=1, align="left"))
-    for column, per in ((BillColumn.ONCE, "once"), (BillColumn.YEAR, "year")):
-        formula = f"={SummedRows(first, row - 1).sum_formula(column)}"
-        book.write_formula(sheet, row, column, formula, section_net(section, offer, per), **strong)
-    rows.next_row += 1
 
 
 def _write_band(sheet: Worksheet, book: WorkbookWriter, title: str, rows: _RowTracker) -> None:
-    band = book.cell_format(
-        bold=True, font_color=PALETTE["accent"], bg_color=PALETTE["accent-soft"], indent=1, align="left"
-    )
+    band = book.cell_format(bold=True, font_color=PALETTE["accent"], top=1, indent=1, align="left")
     _fill_row(sheet, rows.next_row, band)
     book.write_text(sheet, rows.next_row, BillColumn.POSITION, title, band)
+    sheet.set_row(rows.next_row, 22)
     rows.next_row += 1
 
 
-def _write_block(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, rows: _RowTracker, *, titled: bool) -> None:
-    """Write a block's title and lines. The quantities in a server block follow its number of servers."""
+def _write_block(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, rows: _RowTracker) -> None:
+    """Write a block's title with its sums, and its lines. Their quantities follow its number of servers."""
     title_row = rows.next_row
-    if titled:
-        _fill_row(sheet, title_row, book.cell_format(**BLOCK_STYLE))
-        write_block_title(sheet, book, block, title_row)
-        rows.next_row += 1
+    _fill_row(sheet, title_row, book.cell_format(**BLOCK_STYLE))
+    write_block_title(sheet, book, block, title_row)
+    rows.next_row += 1
     count_row = None
     if has_editable_count(book, block):
         count_row = title_row
@@ -305,6 +309,10 @@ def _write_block(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, rows:
         rows.line_rows[line.position] = rows.next_row
         rows.next_row += 1
     write_price_per_server(sheet, book, block, title_row, rows.line_rows)
+    lines = SummedRows(title_row + 1, rows.next_row - 1)
+    for column, amount in zip((BillColumn.ONCE, BillColumn.YEAR), amounts_of(block.lines), strict=True):
+        if isinstance(amount, Decimal):
+            book.write_formula(sheet, title_row, column, f"={lines.sum_formula(column)}", amount, **BLOCK_STYLE)
 
 
 def _write_subtotal_lines(sheet: Worksheet, book: WorkbookWriter, section: BillSection, rows: _RowTracker) -> None:
@@ -369,13 +377,7 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, rows: _
     kind = "" if line.kind == "normal" else line_kind_label(source, line)
     book.write_text(sheet, row, BillColumn.KIND, kind)
     description = describe_line(source, line, columns=True)
-    purpose = source.formatter.render(line.because)
-    if source.is_bill:
-        words = part_words(source, line)
-        if words.model and not line.is_estimate:
-            description = f"{words.kind} · {description}"
-        purpose = words.purpose
-    book.write_text(sheet, row, BillColumn.DESCRIPTION, description + example_mark(source, [line]))
+    book.write_text(sheet, row, BillColumn.DESCRIPTION, description)
     book.write_text(sheet, row, BillColumn.HEADING, line.group)
     if line.priced:
         write_line_prices(sheet, book, line, row)
@@ -385,8 +387,7 @@ def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, rows: _
             _write_rate(sheet, book, row, line.vat_percent, rows.rate_names)
     if line.position in rows.order_items:
         book.write_number(sheet, row, BillColumn.ORDER_ITEM, rows.order_items[line.position])
-    grey = book.cell_format(text_wrap=True, font_color=PALETTE["quiet"], indent=1, align="left")
-    book.write_text(sheet, row, BillColumn.REASON, purpose, grey)
+    book.write_text(sheet, row, BillColumn.REASON, source.formatter.render(line.because))
 
 
 def _write_rate(
@@ -411,10 +412,11 @@ def write_line_prices(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, r
     if line.is_included:
         return
     list_price = line.unit_net if line.list_net is None else line.list_net
-    book.write_number(sheet, row, BillColumn.LIST_PRICE, list_price, MONEY_FORMAT)
+    book.write_number(sheet, row, BillColumn.LIST_PRICE, list_price, MONEY_FORMAT, **INPUT_STYLE)
     book.write_number(sheet, row, BillColumn.DISCOUNT, line.discount_percent or ZERO, NUMBER_FORMAT, **INPUT_STYLE)
     formula = f"=ROUND({cell_ref(row, BillColumn.LIST_PRICE)}*(100-{cell_ref(row, BillColumn.DISCOUNT)})/100,2)"
-    book.write_formula(sheet, row, BillColumn.UNIT_PRICE, formula, line.unit_net)
+    # A price can be typed over its formula, so that the columns before it need not be shown.
+    book.write_formula(sheet, row, BillColumn.UNIT_PRICE, formula, line.unit_net, **INPUT_STYLE)
 
 
 def _discount_label(percent: int | Decimal) -> Text:
@@ -604,8 +606,12 @@ def _group_subtotals(offer: Offer, body: SummedRows, sheet_name: str) -> Iterato
 
 def _write_footnotes(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     source = book.source
-    style = book.cell_format(text_wrap=True, font_color=PALETTE["quiet"])
-    for note in (*tax_notes(source), *price_reliability_notes(source), *open_items_notice(source)):
-        book.write_text(sheet, row, BillColumn.DESCRIPTION, note, style)
-        row += 1
-    return row
+    columns = range(BillColumn.YEAR + 1)
+    exclusions = Text("{label}: {text}", label=Text("Not included"), text=describe_exclusions(source))
+    book.write_across(sheet, row, columns, book.render(exclusions))
+    notes = [*example_price_notes(source), *further_price_notes(source, columns=True)]
+    if source.marks_examples:
+        notes.insert(0, book.render(Text("{mark} Example price.", mark=EXAMPLE_MARK)))
+    notes.append(book.render(Text("You can change the blue figures; the sums follow.")))
+    book.write_across(sheet, row + 1, columns, " ".join(notes), font_color=PALETTE["quiet"])
+    return row + 1

@@ -32,14 +32,14 @@ class BillColumn(IntEnum):
 
     POSITION = Text("Item"), 9
     KIND = Text("Kind"), 11
-    DESCRIPTION = Text("Description"), 40
+    DESCRIPTION = Text("Description"), 60
     PART = Text("Part"), 13
     QUANTITY = Text("Quantity"), 8, True
     UNIT_LABEL = Text("Unit"), 9
     LIST_PRICE = Text("Before discount"), 11, True
     DISCOUNT = Text("Discount %"), 8, True
     UNIT_PRICE = Text("Unit price"), 11, True
-    ONCE = Text("One-off, net"), 13, True
+    ONCE = Text("One-off, net"), 14, True
     YEAR = Text("Per year, net"), 12, True
     VAT = Text("{tax:title} %", tax=TAX), 6.5, True
     REASON = Text("Reason"), 22
@@ -56,4 +56,4 @@ class BillColumn(IntEnum):
     """The quantity of a server or its parts when the file was written, to detect a change."""
     TITLE_OF_ONE = Text("Title for one server"), 30
     TITLE_OF_SEVERAL = Text("Title for several servers"), 30
-    """A block's titles, from which a formula builds the one shown. They keep names out of that formula."""
+    """Empty and hidden, like ``MARK``."""

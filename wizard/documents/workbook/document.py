@@ -60,7 +60,6 @@ _WORKBOOK_OPTIONS = {
 _BILL_SHEETS = 4
 _OFFER_SHEETS = 12
 """Estimates for the progress report, in which each sheet and each calculation is one step."""
-_MAX_VISIBLE_SHEETS = 5
 _WRITING_SHARE = 0.5
 """Share of the total time spent before the file is compressed."""
 
@@ -190,15 +189,14 @@ def _write_offer_sheets(book: WorkbookWriter) -> None:
 
 
 def _hide_technical_sheets(book: WorkbookWriter) -> None:
-    """Leave the first few commercial sheets visible. The others stay in the file, for its names and formulas."""
+    """Leave the commercial sheets visible. The others stay in the file, for its names and formulas."""
     offer = book.source.offer
-    titles = [Text("Summary"), Text("Bill"), Text("Internal costing")]
-    if offer.remedies or _has_items_outside_total(offer):
+    titles = [Text("Summary"), Text("Bill"), Text("Order list"), Text("Sizing"), Text("Internal costing")]
+    titles += (COMPARISON_TITLE, CASE_TITLE)
+    if _has_items_outside_total(offer):
         titles.append(Text("Options"))
-    titles += (COMPARISON_TITLE, CASE_TITLE, Text("Sizing"), Text("Order list"))
     sheets = {sheet.get_name(): sheet for sheet in book.file.worksheets()}
-    names = [name for name in map(book.sheet_name, titles) if name in sheets]
-    visible_names = names[:_MAX_VISIBLE_SHEETS]
+    visible_names = set(map(book.sheet_name, titles))
     for name, sheet in sheets.items():
         if name not in visible_names:
             sheet.hide()

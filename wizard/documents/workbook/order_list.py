@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.bill import article_texts, unit_label
+from wizard.documents.offer.bill import article_texts, example_product, unit_label
 from wizard.documents.workbook.bill import BillReferences, amount_column
 from wizard.documents.workbook.bill_columns import BillColumn
 from wizard.documents.workbook.writer import NUMBER_FORMAT, WorkbookWriter, Worksheet, cell_ref
@@ -17,14 +17,17 @@ _COLUMNS = (
     (BillColumn.PART_NUMBER.title, 20),
     (BillColumn.EAN.title, 16),
     (BillColumn.PART.title, 20),
-    (BillColumn.DESCRIPTION.title, 48),
+    (BillColumn.DESCRIPTION.title, 56),
     (BillColumn.QUANTITY.title, 10),
     (BillColumn.UNIT_LABEL.title, 10),
     (BillColumn.ONCE.title, 14),
     (BillColumn.YEAR.title, 14),
-    (Text("Items in the bill"), 30),
+    (Text("Items in the bill"), 24),
+    (Text("For example"), 42),
 )
-_NUMBER, _PART_NUMBER, _EAN, _PART, _DESCRIPTION, _QUANTITY, _UNIT, _ONCE, _YEAR, _POSITIONS = range(len(_COLUMNS))
+_NUMBER, _PART_NUMBER, _EAN, _PART, _DESCRIPTION, _QUANTITY, _UNIT, _ONCE, _YEAR, _POSITIONS, _EXAMPLE = range(
+    len(_COLUMNS)
+)
 _HEADER_ROW = 2
 
 
@@ -38,15 +41,24 @@ def write_order_list_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> N
         "Summed by part number over all locations, without options and alternatives. Change quantities in the bill."
     )
     book.write_text(sheet, 1, 0, book.render(note), book.cell_format())
+    lines = [line for item in items for line in item.lines]
+    is_used = {
+        _PART: False,
+        _PART_NUMBER: any(line.article.number for line in lines),
+        _EAN: any(line.article.ean for line in lines),
+        _YEAR: any(line.per == "year" for line in lines),
+        _EXAMPLE: any(map(example_product, lines)),
+    }
+    book.hide_columns(sheet, (column for column, used in is_used.items() if not used))
     titles = [book.render(title) for title, _ in _COLUMNS]
     book.write_header_row(sheet, _HEADER_ROW, titles, (_NUMBER, _QUANTITY, _ONCE, _YEAR))
     for item in items:
         _write_item(sheet, book, item, bill_refs)
     last = _HEADER_ROW + len(items)
-    sheet.autofilter(_HEADER_ROW, 0, last, _POSITIONS)
+    sheet.autofilter(_HEADER_ROW, 0, last, _EXAMPLE)
     if not book.source.offer.packaged:
         _write_totals(sheet, book, items, last + 2)
-    sheet.print_area(0, 0, last + 2, _POSITIONS)
+    sheet.print_area(0, 0, last + 2, _EXAMPLE)
     book.protect_sheet(sheet)
 
 
@@ -58,7 +70,8 @@ def _write_item(sheet: Worksheet, book: WorkbookWriter, item: OrderItem, bill_re
         _PART_NUMBER: line.article.number,
         _EAN: next((other.article.ean for other in item.lines if other.article.ean), ""),
         _PART: "" if line.completes_server else line.part,
-        _DESCRIPTION: " · ".join((source.format_sentence(line.text), *article_texts(source, line))),
+        _DESCRIPTION: " · ".join((source.bill_titles.item(line).description, *article_texts(source, line))),
+        _EXAMPLE: example_product(line),
         _UNIT: unit_label(source, line),
         _POSITIONS: book.render(abbreviate_names([other.position for other in item.lines])),
     }

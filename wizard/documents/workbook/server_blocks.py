@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import Any
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.bill import block_title
 from wizard.documents.workbook.bill_columns import BILL_HEADER_ROW, BillColumn
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     NUMBER_FORMAT,
-    PLACEHOLDER_NUMBER,
     WorkbookWriter,
     Worksheet,
     absolute_cell,
@@ -24,7 +21,7 @@ from wizard.model.sales.bill_sections import BillBlock
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
 
-BLOCK_STYLE: dict[str, Any] = {"bold": True, "bg_color": PALETTE["surface"]}
+BLOCK_STYLE: dict[str, Any] = {"bold": True, "bg_color": PALETTE["accent-soft"]}
 _CHANGES_NAME = "Server_changes"
 """The defined name of the number of server quantities that differ from the offer."""
 _CHANGED_WARNING = Text(
@@ -48,26 +45,20 @@ def has_editable_count(book: WorkbookWriter, block: BillBlock) -> bool:
 
 
 def write_block_title(sheet: Worksheet, book: WorkbookWriter, block: BillBlock, row: int) -> None:
-    """Write a block's title and, for servers, their number, which the title follows."""
+    """Write a block's title and, for servers, their number as an input."""
     style = book.cell_format(**BLOCK_STYLE, text_wrap=True, indent=1, align="left")
-    title = block_title(book.source, block)
-    book.write_text(sheet, row, BillColumn.DESCRIPTION, title, style)
+    titles = book.source.bill_titles
     server = block.server
     if server is None or not has_editable_count(book, block):
+        book.write_text(sheet, row, BillColumn.DESCRIPTION, titles.block(block), style)
         return
+    place = "" if block.location is None else titles.location(block.lines[0])
+    book.write_text(
+        sheet, row, BillColumn.DESCRIPTION, " · ".join(filter(None, (place, titles.machine(server)))), style
+    )
     book.write_number(sheet, row, BillColumn.QUANTITY, server.count, **BLOCK_STYLE | INPUT_STYLE)
     book.write_number(sheet, row, BillColumn.OFFERED_QUANTITY, server.count)
     book.write_text(sheet, row, BillColumn.UNIT_LABEL, book.render(SALES_UNIT_LABELS["piece"]), style)
-    # Hidden cells hold the title in the singular and the plural; the formula picks one and fills in the number.
-    for column, number in ((BillColumn.TITLE_OF_ONE, 1), (BillColumn.TITLE_OF_SEVERAL, PLACEHOLDER_NUMBER)):
-        resized = replace(block, server=replace(server, count=number))
-        book.write_text(sheet, row, column, block_title(book.source, resized), book.cell_format())
-    count = cell_ref(row, BillColumn.QUANTITY)
-    singular = cell_ref(row, BillColumn.TITLE_OF_ONE)
-    plural = cell_ref(row, BillColumn.TITLE_OF_SEVERAL)
-    placeholder = book.source.formatter.language.number(PLACEHOLDER_NUMBER)
-    formula = f'=IF({count}=1,{singular},SUBSTITUTE({plural},"{placeholder}",{count}))'
-    sheet.write_formula(row, BillColumn.DESCRIPTION, formula, style, title)
 
 
 def write_price_per_server(
@@ -81,8 +72,6 @@ def write_price_per_server(
     amounts = "+".join(cell_ref(line_rows[line.position], BillColumn.ONCE) for line in block.lines_per_server)
     formula = f"=IF({count}>0,ROUND(({amounts})/{count},2),0)"
     book.write_formula(sheet, row, BillColumn.UNIT_PRICE, formula, price, **BLOCK_STYLE)
-    label_format = book.cell_format(**BLOCK_STYLE, indent=1, align="left")
-    book.write_text(sheet, row, BillColumn.ONCE, book.render(Text("per server")), label_format)
 
 
 def write_server_share(
@@ -131,7 +120,7 @@ def watch_server_quantities(sheet: Worksheet, book: WorkbookWriter, server_rows:
     sheet.conditional_format(first_row, BillColumn.PER_SERVER, last_row, BillColumn.PER_SERVER, typed_over)
 
 
-def write_changed_servers_warning(sheet: Worksheet, book: WorkbookWriter, row: int, column: int) -> None:
+def write_changed_servers_warning(sheet: Worksheet, book: WorkbookWriter, row: int, column: int, **style: Any) -> None:
     """Write the warning that appears when the number of servers, or a quantity in them, is changed."""
     if any(map(_is_editable, book.source.offer.lines)):
-        book.write_warning(sheet, row, column, f"{_CHANGES_NAME}>0", _CHANGED_WARNING)
+        book.write_warning(sheet, row, column, f"{_CHANGES_NAME}>0", _CHANGED_WARNING, **style)

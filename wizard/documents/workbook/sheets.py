@@ -9,10 +9,12 @@ from typing import Any
 
 from wizard.documents.blocks import Cell
 from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.drawings.system.contents import read_clusters
+from wizard.documents.drawings.system.picture import describe_design
 from wizard.documents.offer.bill import group_title
 from wizard.documents.offer.existing_servers import describe_existing_verdict
 from wizard.documents.offer.licences import LICENCES_TITLE, itemised_licences, licence_total_label
-from wizard.documents.offer.price import example_price_notes, licence_notes, validity_notes
+from wizard.documents.offer.price import describe_status, example_price_notes, licence_notes
 from wizard.documents.offer.titles import format_contact
 from wizard.documents.workbook.bill import BillReferences, gross_total_label, net_total_label
 from wizard.documents.workbook.bill_columns import BillColumn
@@ -38,17 +40,12 @@ def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     row = 2
     for label, value in facts:
         book.write_text(sheet, row, 0, book.render(label), quiet)
-        sheet.merge_range(row, 1, row, 2, "", book.wrapped_format)
-        book.write_text(sheet, row, 1, value)
-        line_count = len(value) // 80 + 1
-        sheet.set_row(row, min(12.5 * line_count + 4, 200))
+        book.write_across(sheet, row, range(1, 3), value)
         row += 1
     row = _write_summary_totals(sheet, book, bill_refs, row + 1)
-    for note in validity_notes(book.source):
-        sheet.merge_range(row, 0, row, 2, "", book.wrapped_format)
-        book.write_text(sheet, row, 0, note, quiet)
-        row += 1
-    row = _write_licences(sheet, book, row)
+    status = ". ".join(map(book.render, describe_status(book.source)))
+    book.write_across(sheet, row, range(3), status)
+    row = _write_licences(sheet, book, row + 1)
     sheet.print_area(0, 0, row, 2)
 
 
@@ -73,12 +70,13 @@ def _summary_facts(book: WorkbookWriter) -> list[tuple[Text, str]]:
         (validity_label, source.format_date(offer.valid_until)),
         (topology_label, source.topology_title()),
     ]
+    if offer.design.has_nodes:
+        facts.append((Text("System"), describe_design(offer.design, source.formatter, read_clusters(offer.design, {}))))
     facts += [(Text("Existing servers"), verdict) for verdict in describe_existing_verdict(source)]
     facts += [(title, text) for title, text in _reference_and_terms(offer) if text]
-    facts.append((Text("Fingerprint"), offer.assessment.fingerprint))
     facts.append((Text("Prices"), " ".join(example_price_notes(source))))
     facts += [(Text("Licences"), note) for note in licence_notes(source)]
-    return facts
+    return [(label, text) for label, text in facts if text]
 
 
 def _write_licences(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:

@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.sizing import cluster_types, ports_table
+from wizard.documents.offer.sizing import cluster_types, describe_redundancy, ports_table
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INPUT_STYLE, WorkbookWriter, Worksheet, cell_ref
 from wizard.model.results.design import Design
@@ -33,14 +33,14 @@ def write_sizing_sheet(book: WorkbookWriter) -> None:
     row = 2
     for fact in sizing_basis(offer.project, offer.assessment, offer.design):
         book.write_text(sheet, row, 0, book.render(fact.label), _quiet(book))
-        _write_across(sheet, book, row, 1, book.render(fact.text))
+        book.write_across(sheet, row, range(1, len(_WIDTHS)), book.render(fact.text))
         row += 1
     if offer.design.has_nodes:
         for sites, cluster in cluster_types(source, with_standby=True):
             for table in sizing_tables(cluster, offer.assessment):
                 row = _write_table(sheet, book, table, sites, row + 1)
             row = _write_ports(sheet, book, cluster, row + 1)
-    _write_across(sheet, book, row + 1, 0, book.render(SIZING_LEGEND))
+    book.write_across(sheet, row + 1, range(len(_WIDTHS)), book.render(SIZING_LEGEND))
     sheet.print_area(0, 0, row + 1, _LAST_COLUMN)
     sheet.set_portrait()
     book.protect_sheet(sheet)
@@ -48,13 +48,6 @@ def write_sizing_sheet(book: WorkbookWriter) -> None:
 
 def _quiet(book: WorkbookWriter) -> Any:
     return book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left")
-
-
-def _write_across(sheet: Worksheet, book: WorkbookWriter, row: int, column: int, text: str) -> None:
-    sheet.merge_range(row, column, row, _LAST_COLUMN, "", book.wrapped_format)
-    book.write_text(sheet, row, column, text, book.wrapped_format)
-    line_count = len(text) // sum(_WIDTHS[column:]) + 1
-    sheet.set_row(row, 12.5 * line_count + 4)
 
 
 def _write_table(sheet: Worksheet, book: WorkbookWriter, table: SizingTable, sites: str, top: int) -> int:
@@ -123,15 +116,17 @@ def _write_step(
 
 
 def _write_ports(sheet: Worksheet, book: WorkbookWriter, cluster: Design, top: int) -> int:
-    table = ports_table(book.source, [("", cluster)])
-    titles = (column.title for column in table.columns)
+    table = ports_table(book.source, cluster)
     for position in range(_LAST_COLUMN + 1):
         sheet.write_blank(top, position, None, book.header_format())
-    for position, title in zip((0, 1, 3), titles, strict=False):
-        book.write_text(sheet, top, position, title, book.cell_format(bold=True, bottom=1, indent=1, align="left"))
+    titles = [column.title for column in table.columns]
+    for position, title in ((0, titles[0]), (1, titles[1]), (3, titles[3])):
+        book.write_text(sheet, top, position, title, book.header_format())
     for row, table_row in enumerate(table.rows, start=top + 1):
-        name, ports, reason, *_ = map(str, table_row.cells)
-        book.write_text(sheet, row, 0, name)
-        book.write_text(sheet, row, 1, ports, book.cell_format(indent=1, align="left"))
-        _write_across(sheet, book, row, 3, reason)
-    return top + len(table.rows) + 1
+        name, ports, load, reason = table_row.cells
+        book.write_text(sheet, row, 0, str(name))
+        book.write_text(sheet, row, 1, str(ports), book.cell_format(indent=1, align="left"))
+        book.write_across(sheet, row, range(3, len(_WIDTHS)), " ".join(str(text) for text in (reason, load) if text))
+    row = top + len(table.rows) + 1
+    book.write_across(sheet, row, range(len(_WIDTHS)), describe_redundancy(book.source, cluster))
+    return row + 1

@@ -6,7 +6,7 @@ from wizard.documents.request_files import REQUEST_TITLES, RequestRow, request_r
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.values.text import Text
 
-_WIDTHS = (9, 26, 26, 44, 18, 40, 8, 8, 9, 10)
+_WIDTHS = (9, 26, 26, 44, 18, 40, 8, 8, 9, 10, 40)
 _SERVERS = RequestRow._fields.index("servers")
 _PER_SERVER = RequestRow._fields.index("per_server")
 _QUANTITY = RequestRow._fields.index("quantity")

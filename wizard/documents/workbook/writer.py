@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, time
 from decimal import Decimal
 from fractions import Fraction
@@ -40,7 +40,7 @@ __all__ = [
 MONEY_FORMAT = "#,##0.00"
 INTEGER_FORMAT = "#,##0"
 NUMBER_FORMAT = "#,##0.####"
-INPUT_STYLE: dict[str, Any] = {"bg_color": "#FFF8E1", "locked": False}
+INPUT_STYLE: dict[str, Any] = {"font_color": PALETTE["blue"], "locked": False}
 """Style of the cells that the reader may edit."""
 _LOCALISED_FORMATS = (MONEY_FORMAT, INTEGER_FORMAT, NUMBER_FORMAT, "#,##0.##", "0.0 %")
 """Number formats whose separators follow the document's locale."""
@@ -100,13 +100,13 @@ class WorkbookWriter:
 
     @property
     def title_format(self) -> Format:
-        return self.cell_format(bold=True, font_size=15, font_color=PALETTE["accent"])
+        return self.cell_format(bold=True, font_size=15)
 
     def header_format(self, *, right: bool = False) -> Format:
         """Return the format of a column header."""
         alignment = {"align": "right"} if right else {"align": "left", "indent": 1}
         return self.cell_format(
-            bold=True, font_color=PALETTE["quiet"], bottom=1, text_wrap=True, valign="bottom", **alignment
+            bold=True, font_color=PALETTE["paper"], bg_color=PALETTE["accent"], text_wrap=True, **alignment
         )
 
     @property
@@ -156,15 +156,33 @@ class WorkbookWriter:
         if style is None or style.text_wrap:
             self._fit_row_height(sheet, row, column, len(clean))
 
+    def write_across(self, sheet: Worksheet, row: int, columns: range, text: str, **style: Any) -> None:
+        """Write wrapped text in merged cells, and make the row high enough for it."""
+        cell_format = self.cell_format(text_wrap=True, indent=1, align="left", **style)
+        sheet.merge_range(row, columns[0], row, columns[-1], "", cell_format)
+        sheet.write_string(row, columns[0], _UNWRITABLE_CHARACTERS.sub("", text)[:_MAX_CELL_LENGTH], cell_format)
+        width = sum(self._widths[sheet.get_name()][column] for column in columns)
+        lines = sum(ceil(len(line) / width) for line in text.splitlines())
+        self._set_line_count(sheet, row, lines)
+
+    def hide_columns(self, sheet: Worksheet, columns: Iterable[int]) -> None:
+        """Hide columns, which keep their place and their content."""
+        widths = list(self._widths[sheet.get_name()])
+        for column in sorted(columns):
+            sheet.set_column(column, column, widths[column], self.wrapped_format, {"hidden": True})
+            widths[column] = 0
+        self._widths[sheet.get_name()] = widths
+
     def _fit_row_height(self, sheet: Worksheet, row: int, column: int, length: int) -> None:
         """Size a row for its longest text, because not every spreadsheet program does so itself."""
         widths = self._widths.get(sheet.get_name())
-        if widths is None or column >= len(widths):
-            return
+        if widths is not None and column < len(widths) and widths[column]:
+            # A line is taken to hold 24 characters for every 20 units of column width.
+            self._set_line_count(sheet, row, ceil(20 * length / (24 * widths[column])))
+
+    def _set_line_count(self, sheet: Worksheet, row: int, lines: int) -> None:
         key = (sheet.get_name(), row)
-        # A line is taken to hold 23 characters for every 20 units of column width.
-        wrapped_lines = ceil(20 * length / (23 * widths[column]))
-        lines = max(1, min(wrapped_lines, _MAX_ROW_LINES))
+        lines = max(1, min(lines, _MAX_ROW_LINES))
         if lines > self._row_line_counts.get(key, 0):
             self._row_line_counts[key] = lines
             sheet.set_row(row, 12.5 * lines + 4)
@@ -261,11 +279,13 @@ class WorkbookWriter:
         parts.append(_string_literal(rest))
         return f"=CONCATENATE({','.join(parts)})"
 
-    def write_warning(self, sheet: Worksheet, row: int, column: int, condition: str, warning: Text) -> None:
+    def write_warning(
+        self, sheet: Worksheet, row: int, column: int, condition: str, warning: Text, **style: Any
+    ) -> None:
         """Write a warning that appears once ``condition``, which is false in the file as written, becomes true."""
         # A space, because XlsxWriter stores an empty result as a number without a value.
         formula = f'=IF({condition},{_string_literal(self.render(warning))}," ")'
-        sheet.write_formula(row, column, formula, self.cell_format(bold=True, font_color=PALETTE["red"]), " ")
+        sheet.write_formula(row, column, formula, self.cell_format(bold=True, font_color=PALETTE["red"], **style), " ")
 
     def write_calculated(
         self,
@@ -288,9 +308,8 @@ class WorkbookWriter:
             return
         sheet.write_url(row, column, f"internal:{cell}", self.cell_format())
         formula = f"={cell}" if unit == 1 else f"={cell}/{unit}"
-        self.write_formula(
-            sheet, row, column, formula, value_in_unit, num_format=number_format, font_color=PALETTE["accent"], **style
-        )
+        link_style = {"font_color": PALETTE["accent"], **style}
+        self.write_formula(sheet, row, column, formula, value_in_unit, num_format=number_format, **link_style)
 
 
 def absolute_cell(row: int, column: int) -> str:
