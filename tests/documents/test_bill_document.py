@@ -52,11 +52,12 @@ def test_an_ordinary_cluster_has_at_most_four_pages_and_at_most_four_sheets(name
 def test_each_line_says_what_the_part_is_and_what_it_is_for():
     offer, (content,) = files_of("vmware-replacement", "bill", "pdf")
     text = flat(content)
-    assert "01.0020 Processor, 64 cores AMD EPYC 9555P 4 × 1 4,830.00 19,320.00" in text
-    assert "Mirrored for the system" in text
-    assert f"{ENGLISH.money(offer.total_net)} EUR net over 3 years" in text
+    assert "01.0020 Processor, 64 cores, AMD EPYC 9555P 4 × 1 4,830.00 19,320.00" in text
+    assert "Boot drive, 480 GB, M.2 NVMe with PLP, mirrored" in text
+    assert "Metadata mirror for the hard disks" in text
+    assert f"Total over 3 years, net {ENGLISH.money(offer.total_net)} EUR" in text
     assert "20 × 7.68 TB 139.73" in text
-    assert "4 vCPUs per core" in text
+    assert "One core carries 4 vCPUs" in text
 
 
 @pytest.mark.parametrize("name", ["vmware-replacement", "erasure", "shops"])
@@ -133,9 +134,9 @@ def test_every_offer_states_its_basis_even_without_any_chapter():
     offer = example_offer("vmware-replacement")
     (content,) = order_contents(offer, ENGLISH, Order(kinds=("pdf",), chapters=frozenset())).values()
     text = flat(content)
-    for fact in ("100 VMs", "10 % a year", "3 years, to", "4 vCPUs per core", "Tolerated failure", "14 daily"):
+    for fact in ("100 virtual machines", "10 % a year for 3 years", "If a node fails", "14 daily"):
         assert fact in text
-    assert "From installed to required" not in text
+    assert "From raw to usable" not in text
 
 
 @pytest.mark.parametrize("edition", ["offer", "annex", "bill"])

@@ -37,10 +37,11 @@ from tests.support.documents.totals import (
 )
 from wizard.documents import fonts
 from wizard.documents.bill_files import bill_csv, bill_json
-from wizard.documents.blocks import Document, Table, format_cell
+from wizard.documents.blocks import Document, Row
 from wizard.documents.formatting import Formatter
 from wizard.documents.line_layouts import bundled_layouts, lines_csv
-from wizard.documents.offer.price import price_chapters
+from wizard.documents.offer.bill_overview import overview_table
+from wizard.documents.offer.price import parts_chapter, price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.document import render_pdf
@@ -56,34 +57,34 @@ from wizard.persistence.languages import language
 
 def price_document(offer: Offer) -> Document:
     source = DocumentSource(apply_package_price(offer), Formatter(ENGLISH, offer.currency), fonts.measure_label)
-    return Document("t", "a", "s", "r", "f", "{page} {pages}", offer.date, ENGLISH, tuple(price_chapters(source)))
+    blocks = (overview_table(source), price_box(source, with_parts=True), *parts_chapter(source))
+    return Document("t", "a", "s", "f", "{page} {pages}", offer.date, ENGLISH, blocks)
 
 
 def expected_summary_texts(offer: Offer) -> list[str]:
-    """Return the labels and amounts that the price summary must contain."""
-    money = ENGLISH.money
-    vat = " ".join(money(line.vat) for line in offer.vat_lines)
-    assert vat or not offer.vat_lines
+    """Return the amounts that the price box must contain."""
+    amounts = [offer.total_net]
     if offer.per_year_net:
-        net = f"{money(offer.once_net)} {money(offer.per_year_net)} {money(offer.total_net)}"
-    else:
-        net = money(offer.total_net)
-    texts = [f"Total, net (EUR) {net}"]
+        amounts += (offer.once_net, offer.per_year_net)
     if offer.states_tax:
-        texts += (f"Total, gross {money(offer.vat.gross)}", *(money(line.vat) for line in offer.vat_lines))
-    return texts
+        amounts += (offer.vat.gross, *(line.vat for line in offer.vat_lines))
+    return [f"{ENGLISH.money(amount)} EUR" for amount in amounts]
 
 
 def check_blocks(offer: Offer) -> None:
-    """Check the totals that close the PDF's bill."""
-    _, table, *_ = (block for block in price_document(offer).blocks if isinstance(block, Table))
-    text = " ".join(
-        format_cell(cell, column.kind, ENGLISH)
-        for row in table.rows
-        for cell, column in zip(row.cells, table.columns, strict=True)
-        if cell not in ("", None)
-    )
-    assert all(part in text for part in expected_summary_texts(offer)), text
+    """Check that both columns of amounts add up, in the overview and in the parts."""
+    overview, _, _, parts, *_ = price_document(offer).blocks
+    if apply_package_price(offer).packaged:
+        return
+    for table, first_column, role in ((overview, 2, "body"), (parts, 4, "body"), (parts, 4, "subgroup")):
+        for column, expected in enumerate((offer.once_net, offer.per_year_net), first_column):
+            rows = [row for row in table.rows if row.role == role or is_discount(row)]
+            cells = [cell for row in rows for cell in row.cells[column : column + 1]]
+            assert sum(cell for cell in cells if isinstance(cell, Decimal)) == expected
+
+
+def is_discount(row: Row) -> bool:
+    return row.role == "body" and any("Discount" in str(cell) for cell in row.cells[:2])
 
 
 def check_csv(offer: Offer) -> None:

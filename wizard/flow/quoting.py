@@ -22,7 +22,7 @@ from wizard.documents.signing import SigningCertificate, sign_pdf
 from wizard.documents.workbook.document import workbook
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.export_options import REQUEST_KINDS, FileKind, Order
-from wizard.flow.results.drill import offer_with_drill_results
+from wizard.flow.results.drill import normal_operation, offer_with_drill_results
 from wizard.model.inputs.brand import Brand
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault, with_fault_source
@@ -324,6 +324,8 @@ def file_content(
     """
     if kind not in ("csv", "json") and not is_bill(paper.edition):
         offer = offer_with_drill_results(offer)
+    elif kind in ("pdf", "docx", "svg", "png") and paper.edition == "bill" and not offer.sized.failures:
+        offer = replace(offer, placement=normal_operation(offer.project, offer.sized))
     match kind:
         case "pdf":
             return _render_pdf(offer, regional(offer, language), paper, tender=tender, on_progress=tell)

@@ -1,7 +1,6 @@
 """An offer's statements agree with each other and with its design."""
 
 import io
-import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -58,9 +57,8 @@ def test_sites_that_stand_in_for_each_other_state_storage_per_site():
     links = [{"between": ["Works", "Annex"], "rtt_ms": 40, "gbps": 1}]
     answers = {"site_links": links, "workload.groups": [servers(40, site="Works"), servers(20, site="Annex")]}
     text = text_of(offer_with(answers, "rooms"))
-    assert all(re.search(f"{site} · Ceph, 3 replicas · [^']+ usable", text) for site in ("Works", "Annex"))
-    assert "Witness in" not in text
-    assert "Witness in" in text_of(offer_with({}, "rooms"))
+    assert all(f"{site}: Capacity with 1 node down" in text for site in ("Works", "Annex"))
+    assert "Capacity with one site down" in text_of(offer_with({}, "rooms"))
 
 
 @pytest.mark.parametrize(("percent", "statement"), [(0, "No growth is planned."), (10, "% growth a year over 3")])

@@ -1,4 +1,4 @@
-"""Each figure on page 1 of bill and offer is read from the PDF and found in the record that it comes from."""
+"""The figures on page 1 and in the sizing are read from the PDF, and found in the records that they come from."""
 
 import re
 from fractions import Fraction
@@ -7,43 +7,50 @@ import pypdfium2
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
+from tests.support.documents.blocks import with_plain_spaces
 from tests.support.documents.reading import pdf_pages
 from tests.support.examples import EXAMPLES, FURTHER_PROJECTS, assess_example
+from wizard.documents.blocks import Table
+from wizard.documents.offer.document import offer_document
 from wizard.documents.pdf import pdf
 from wizard.flow.offers import make_offer
-from wizard.model.results.runway import first_limit, runway_label
+from wizard.model.results.runway import first_limit
 from wizard.model.results.sizing_steps import sizing_tables
-from wizard.model.values.text import ENGLISH, Text
+from wizard.model.sales.bill_sections import bill_sections
+from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TIB
 
 PATHS = {path.stem: path for path in (*EXAMPLES, *FURTHER_PROJECTS)}
 UNITS = {"cores": 1, "memory": GIB, "storage": TIB}
-NUMBER = r"([\d,.]+|–)"
-CAPACITY_ROW = re.compile(rf"(?<!\S){NUMBER} {NUMBER} {NUMBER} (\d+) %")
-AMOUNT = re.compile(r"(?<![\d,.])(?<!at )\d[\d,]*\.\d\d(?= [A-Z]{3})")
+CAPACITY_ROW = re.compile(r"(?<!\S)([\d,.]+) ([\d,.]+) (\d+) %")
+AMOUNT = re.compile(r"(?<![\d,.])\d[\d,]*\.\d\d(?!\d|\sT[i]?B)")
 
 
 def offer_of(name):
     return make_offer(*assess_example(PATHS[name]), on=DAY)
 
 
-def first_page(offer, edition):
-    return pdf_pages(pdf(offer, ENGLISH, edition=edition))[0]
+def pages(offer, edition):
+    return pdf_pages(pdf(offer, ENGLISH, edition=edition))
 
 
 def recorded_rows(offer):
-    """Yield today's, the required and the available amount, and the load, of each resource of each cluster."""
+    """Yield the required and the available amount, and the load, of each resource of each cluster."""
     for cluster in [site.design for site in offer.design.per_site] or [offer.design]:
         for table in sizing_tables(cluster, offer.assessment):
             for column in table.columns:
                 steps = {step.key: step.value for step in column.steps}
                 if "load" in steps:
-                    amounts = [steps[key] / UNITS[column.resource] for key in ("today", "required", "available")]
-                    yield (*amounts, steps["load"])
+                    yield (*(steps[key] / UNITS[column.resource] for key in ("required", "available")), steps["load"])
     for runway in offer.design.runway:
         if runway.resource == "backup":
-            amounts = [Fraction(size, TIB) for size in (runway.today, runway.needed, runway.available)]
+            amounts = [Fraction(size, TIB) for size in (runway.needed, runway.available)]
             yield (*amounts, Fraction(runway.needed, runway.available))
+
+
+def tables_of(offer):
+    return [block for block in offer_document(offer, ENGLISH, edition="bill").blocks if isinstance(block, Table)]
 
 
 def is_rounded_from(printed, value):
@@ -58,34 +65,61 @@ def matches(printed, recorded):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", PATHS)
-def test_bill_and_offer_print_the_capacity_of_the_sizing_table_and_the_totals_of_the_bill(name):
+def test_the_bill_prints_the_capacity_of_the_sizing_table_and_the_amounts_of_the_offer(name):
     offer = offer_of(name)
-    offer_page = first_page(offer, "offer")
-    bill_page = first_page(offer, "bill")
-    printed = CAPACITY_ROW.findall(offer_page)
+    first, *further = pages(offer, "bill")
+    printed = CAPACITY_ROW.findall(" ".join((first, *further)))
     recorded = list(recorded_rows(offer))
     assert len(printed) >= 2
-    assert CAPACITY_ROW.findall(bill_page) == printed
     assert [row for row in printed if not any(matches(row, record) for record in recorded)] == []
-    totals = {offer.once_net, offer.per_year_net, offer.total_net, offer.vat.gross}
-    assert set(AMOUNT.findall(offer_page)) <= set(map(ENGLISH.money, totals))
-    if offer.lines:
-        assert f"{ENGLISH.money(offer.total_net)} {offer.assessment.currency} net over" in bill_page
+    if not offer.lines:
+        return
+    *rows, total = tables_of(offer)[0].rows
+    rows = [row for row in rows if row.role == "body"]
+    assert sum(row.cells[2] or 0 for row in rows) == total.cells[2] == offer.once_net
+    assert sum(row.cells[3] or 0 for row in rows) == (total.cells[3] or 0) == offer.per_year_net
+    sums = {abs(cell) for row in tables_of(offer)[0].rows for cell in row.cells[2:] if cell}
+    taxes = {offer.vat.gross, *(line.vat for line in offer.vat_lines)}
+    prices = first.partition("What you get")[2].partition("inding")[0]
+    assert set(AMOUNT.findall(prices)) <= set(map(ENGLISH.money, {*sums, *taxes, offer.total_net}))
+    assert f"{ENGLISH.money(offer.total_net)} {offer.currency}" in first
+    assert f"Your {offer.assessment.demand.guests} virtual machines" in first
 
 
-def test_page_one_names_the_failure_of_a_whole_site():
-    page = first_page(offer_of("stretch"), "bill")
-    assert "With one site down" in page
-    assert "server down" not in page
+def test_page_one_names_the_parts_of_a_node_as_they_are_ordered():
+    offer = deal_of(60).offer
+    nodes = bill_sections(offer)[0].blocks[0]
+    per_node = {line.part.split("-")[0]: line.per_server for line in nodes.lines}
+    row = tables_of(offer)[0].rows[0]
+    assert row.cells[0] == f"{offer.design.nodes[0].count} nodes"
+    assert row.cells[2] == sum(line.net for line in nodes.lines)
+    assert f"{per_node['ssd']} × " in with_plain_spaces(row.cells[1])
+    assert f"{offer.design.nodes[0].memory_bytes // GIB} GiB" in with_plain_spaces(row.cells[1])
+    assert row.note.startswith("Ports: ")
+
+
+def test_the_sizing_of_two_rooms_counts_the_failure_of_a_whole_site():
+    text = " ".join(pages(offer_of("stretch"), "bill"))
+    assert "Capacity with one site down" in text
+    assert "node down" not in text
 
 
 def test_page_one_names_what_runs_out_first():
     offer = offer_of("small-company-ha")
     first = first_limit(offer.design.runway)
-    sentence = Text(
-        "The capacity lasts until {day:month}. First to run out: {what}.", day=first.until, what=runway_label(first)
+    assert first.resource == "storage"
+    assert f"the storage lasts until {first.until:%B %Y}." in pages(offer, "offer")[0]
+
+
+def test_the_stepped_bar_divides_by_the_copies_first_and_ends_at_what_is_available():
+    offer = deal_of(60).offer
+    bar = next(table for table in tables_of(offer) if table.columns[-1].kind == "bar")
+    raw, copies, *_, usable = bar.rows
+    assert (raw.cells[3], copies.cells[0], copies.cells[3]) == (1, "3 copies", Fraction(1, 3))
+    assert (
+        with_plain_spaces(usable.cells[2])
+        == f"{ENGLISH.number(Fraction(offer.design.storage.usable_bytes, TIB), 2)} TiB"
     )
-    assert " ".join(sentence.render(ENGLISH).split()) in first_page(offer, "offer")
 
 
 def test_the_bill_has_no_type_below_eight_points_and_is_mostly_set_in_nine():

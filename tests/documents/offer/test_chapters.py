@@ -23,14 +23,15 @@ from wizard.model.sales.offer import Offer, OfferView
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
+SALE_CHAPTERS = "sums bill glance scope changes"
 TECHNICAL_CHAPTERS = "request design network recovery backup drill growth"
 ANNEX_CHAPTERS = "findings assumptions calculations rules cabling"
 CHAPTERS: dict[Edition, str] = {
-    "offer": "glance findings scope bill changes costing data",
+    "offer": f"{SALE_CHAPTERS} costing data",
     "annex": f"glance {TECHNICAL_CHAPTERS} {ANNEX_CHAPTERS} search",
-    "complete": f"glance scope bill changes running costing {TECHNICAL_CHAPTERS} data {ANNEX_CHAPTERS} prices search",
-    "bill": "bill glance",
-    "self-assessment": "front glance findings",
+    "complete": f"{SALE_CHAPTERS} running costing {TECHNICAL_CHAPTERS} data {ANNEX_CHAPTERS} prices search",
+    "bill": "front bill glance",
+    "self-assessment": "front glance",
 }
 BRAND = Brand(texts={("en", kind): BrandFile(kind, f"Own {kind}".encode()) for kind in BRAND_TEXT_KINDS})
 

@@ -48,7 +48,7 @@ def first_page(case):
 
 
 def second_page(case):
-    return text_of(case, "short").partition("PageBreak")[0].partition("If something")[2]
+    return text_of(case, "short").partition("If something")[2].partition("PageBreak")[0]
 
 
 def sheets_of(case):
@@ -119,7 +119,7 @@ def test_unspecified_storage_has_no_capacity():
 def test_unequal_nodes_are_listed_separately():
     memory = [nodes.memory_bytes for nodes in offer_of("fixed-unequal").design.nodes if nodes.role == "compute"]
     assert len(set(memory)) == 2
-    assert all(f"cores, {size // 2**30} GiB, " in text_of("fixed-unequal", "offer") for size in memory)
+    assert all(f"cores · {size // 2**30} GiB · " in text_of("fixed-unequal", "offer") for size in memory)
 
 
 @pytest.mark.parametrize("case", [case for case in SOUND if case.startswith("fixed")])

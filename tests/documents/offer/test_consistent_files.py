@@ -94,7 +94,7 @@ def test_sellers_warning_is_an_exclusion_for_the_customer() -> None:
     offer = offer_for(workload=WORKLOAD, backup={"wanted": True, "s3": True})
     (warning,) = (finding for finding in offer.design.warnings if finding.rule == "s3.cache")
     pages = pdf_pages(pdf(offer, ENGLISH, edition="short"))
-    assert "Object store fees" in pages[1]
+    assert "Object store fees" in pages[0]
     assert "who charges for storage" not in " ".join(pages)
 
     project = accept_warning(offer.project, warning, "do not mention it")

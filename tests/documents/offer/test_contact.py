@@ -31,7 +31,7 @@ def test_contact_appears_on_the_cover_and_in_the_summary(code: str, title: str) 
     offer = offer_with_contact(ERIKA)
     contact_line = "Erika Beispiel · +43 1 234 56 · erika@example.org"
     text = pdf_text(pdf(offer, language(code)))
-    assert f"Systemhaus Muster {contact_line.replace(' · ', ' ')}" in text
+    assert f"Systemhaus Muster {contact_line}" in text
     assert f"Systemhaus Muster ({contact_line})" in text
     summary = next(iter(workbook_cells(workbook(offer, language(code))).values()))
     assert {title, contact_line} <= set(summary.values())

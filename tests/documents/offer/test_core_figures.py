@@ -7,19 +7,16 @@ from pathlib import Path
 import docx
 import pytest
 
-from tests.support.documents.once import pdf
-from tests.support.documents.reading import pdf_pages
 from tests.support.documents.small_offers import GROUP, offer_for
 from tests.support.examples import EXAMPLES, example_offer
-from wizard.documents.blocks import Paragraph, Table
+from wizard.documents.blocks import Table
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.sizing import sizing_chapter
 from wizard.flow.quoting import Paper, file_content
-from wizard.model.results.pools import describe_capacity, stated_pools
 from wizard.model.results.ports import node_ports
 from wizard.model.sales.offer import Offer
-from wizard.model.values.text import ENGLISH, Text
-from wizard.persistence.languages import language
+from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import TIB
 
 pytestmark = pytest.mark.slow
 CLUSTERS = [path for path in EXAMPLES if path.stem not in ("fleet", "standby-site")]
@@ -29,22 +26,18 @@ def core_blocks(offer: Offer) -> list[object]:
     return list(sizing_chapter(replace(offer_source(offer, ENGLISH, edition="short"), merge_identical_sites=True)))
 
 
-def paragraphs(offer: Offer) -> list[str]:
-    return [block.text for block in core_blocks(offer) if isinstance(block, Paragraph) and block.style == "strong"]
+def bars(offer: Offer) -> list[Table]:
+    return [block for block in core_blocks(offer) if isinstance(block, Table) and block.columns[-1].kind == "bar"]
 
 
 @pytest.mark.parametrize("path", CLUSTERS, ids=lambda path: path.stem)
-@pytest.mark.parametrize("code", ["en", "de"])
-def test_capacity_and_ports_follow_each_other(path: Path, code: str) -> None:
+def test_each_network_has_its_ports_and_a_reason(path: Path) -> None:
     offer = example_offer(path.stem)
-    locale = language(code)
-    pages = pdf_pages(pdf(offer, locale, edition="short"))
-    (first,) = (n for n, page in enumerate(pages) if Text("From installed to required").render(locale) in page)
-    page = " ".join(pages[first : first + 2])
-    texts = [describe_capacity(pool) for pool in stated_pools(offer.design.storage)]
-    texts += (ports.text for kind in node_ports(offer.design) for ports in kind.networks)
-    assert [text for text in texts if " ".join(text.render(locale).split()) not in page] == []
-    assert "BMC" in page
+    tables = (block for block in core_blocks(offer) if isinstance(block, Table))
+    ports = next(table for table in tables if table.columns[0].title == "Network")
+    (kind,) = node_ports(offer.design)
+    assert len(ports.rows) == len(kind.networks)
+    assert all(row.cells[1] and (row.cells[3] or kind.owned) for row in ports.rows)
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
@@ -61,23 +54,21 @@ def test_ports_are_those_of_the_design(path: Path) -> None:
 
 
 def test_customers_storage_system_has_no_raw_figure() -> None:
-    assert paragraphs(example_offer("san-reuse"))[0].startswith("Existing storage · raw not known")
+    assert "Raw" not in str(bars(example_offer("san-reuse")))
 
 
-def test_each_of_two_pools_has_its_own_column() -> None:
+def test_each_of_two_pools_has_its_own_bar() -> None:
     files = {**GROUP, "name": "files", "count": 1, "disk": "30 TB", "storage": "disk"}
     offer = offer_for(workload={"groups": [GROUP, files]}, preferences={"topology": "hci-ceph"})
-    assert [text.partition(":")[0] for text in paragraphs(offer)] == ["Flash", "Hard disks"]
-    titles = [column.title for block in core_blocks(offer) if isinstance(block, Table) for column in block.columns]
-    assert [title for title in titles if "TiB" in title] == ["Flash,\xa0TiB", "Hard\xa0disks,\xa0TiB"]
+    assert [bar.columns[0].title for bar in bars(offer)] == ["Flash, TiB", "Hard disks, TiB"]
 
 
 def test_fleet_states_each_type_of_site_instead_of_a_sum() -> None:
     offer = example_offer("fleet")
-    headquarters, branches = paragraphs(offer)
-    assert str(describe_capacity(offer.design.per_site[0].design.storage)) in headquarters
-    assert str(describe_capacity(offer.design.per_site[1].design.storage)) in branches
-    assert "4 more, each" in branches
+    usable = [float(bar.rows[-1].cells[2].split()[0]) for bar in bars(offer)]
+    expected = [site.design.storage.usable_bytes / TIB for site in offer.design.per_site[:2]]
+    assert usable == pytest.approx(expected, abs=0.01)
+    assert "4 more, each" in str(core_blocks(offer))
 
 
 def test_ports_that_were_not_described_have_no_figures() -> None:
@@ -91,12 +82,11 @@ def test_ports_that_were_not_described_have_no_figures() -> None:
 
 def test_hardware_without_vms_ends_at_what_is_available() -> None:
     offer = offer_for(preferences={"topology": "hci-ceph", "drives_per_node": 4})
-    table = next(block for block in core_blocks(offer) if isinstance(block, Table))
-    assert table.rows[-1].cells[0] == "Available"
+    assert bars(offer)[0].rows[-1].cells[0].startswith("Usable")
 
 
 def test_word_form_has_the_figures_as_text() -> None:
     offer = example_offer("small-company-ha")
     file = docx.Document(io.BytesIO(file_content(offer, "docx", ENGLISH, paper=Paper("short"))))
-    assert any(str(describe_capacity(offer.design.storage)) in paragraph.text for paragraph in file.paragraphs)
+    assert any(row.cells[0].text.startswith("Usable") for table in file.tables for row in table.rows)
     assert any(row.cells[0].text == "BMC" for table in file.tables for row in table.rows)

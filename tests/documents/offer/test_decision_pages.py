@@ -74,7 +74,7 @@ def test_options_have_a_checkbox_and_the_discounted_price() -> None:
 def test_vat_total_combines_two_rates(package: bool) -> None:
     offer = binding_offer(positions=[TERMS["positions"][0] | {"vat_percent": 10}], package_price=package)
     gross = offer.total_net + (offer.total_net - 4320) / 5 + 432
-    assert f"{ENGLISH.money(gross)} EUR with VAT" in page_texts(offer)[0]
+    assert f"Total, gross {ENGLISH.money(gross)} EUR" in page_texts(offer)[0]
 
 
 @pytest.mark.slow
@@ -133,7 +133,7 @@ def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
     dismissed = [{"warning": cause.key, "reason": "Copied by hand"} for cause in remedy.mends[0].causes]
     _, second, *rest = page_texts(binding_offer(set_aside=dismissed))
     assert "backups are lost. Ransomware" in second
-    assert "Reason: Copied by hand" in " ".join(rest)
+    assert "This is accepted: Copied by hand" in " ".join(rest)
 
 
 @pytest.mark.slow

@@ -13,51 +13,42 @@ from tests.support.documents.blocks import blocks_by_heading, with_plain_spaces
 from tests.support.documents.item_kinds import COSTS, TERMS
 from tests.support.documents.once import workbook
 from tests.support.flow.single_part import binding_project_with, build_single_part_offer
-from wizard.documents.blocks import Block, KeyFigures, Table
+from wizard.documents.blocks import Block, KeyFigures, PriceBox, Table
 from wizard.model.values.text import ENGLISH
 
 TABLES = {
     "bill": [
-        ("", "Nodes · 10 × 2U server, 24 × NVMe, 1 socket", "", "900.00", "", "900.00"),
-        ("", "Services · Work, 2 days; Travel", "", "2100.00", "", "2100.00"),
-        ("", "Support and maintenance · 1 × Care", "", "", "50.00", "150.00"),
-    ],
-    "items": [
-        ("01  Nodes", " · 900.00", "", "", "", ""),
+        ("Nodes", "", "", "", "900.00", ""),
         (
             "01.0010",
             "2U server, 24 × NVMe, 1 socket · 4 nodes: 3 carry the demand, 1 may fail · Mfr. no. EX-1 · "
             "List price 120.00, discount 25 %",
-            "",
             "10",
             "90.00",
             "900.00",
+            "",
         ),
-        ("02  Services", " · 1,995.00", "", "", "", ""),
-        ("02.0010", "Work · by night", "", "2 days", "900.00", "1800.00"),
+        ("Services", "", "", "", "2100.00", ""),
+        ("02.0010", "Work · by night", "2 days", "900.00", "1800.00", ""),
         (
             "02.0020",
             "Remote · Alternative to 02.0010: not included in the total, see below",
-            "",
             "2 days",
             "800.00",
             "alternative",
-        ),
-        ("02.0030", "Course · Option: not included in the total, see below", "", "1", "500.00", "optional"),
-        ("02.0040", "Hour · On demand: not included in the total, see below", "", "1 hour", "150.00", "on demand"),
-        ("02.0050", "Travel", "", "1", "300.00", "300.00"),
-        ("02.0060", "Read this", "", "", "", ""),
-        ("02.0070", "Services", "", "", "", "2100.00"),
-        ("", "Discount of 5 %, one-off (VAT 20 %)", "", "", "", "-105.00"),
-        ("03  Support and maintenance", " · 50.00 per year", "", "", "", ""),
-        (
-            "03.0010",
-            "Care · per year · Support: 5 × 9 · 3 years of support · Lead time 2 weeks",
             "",
-            "1",
-            "50.00",
-            "50.00",
         ),
+        ("02.0030", "Course · Option: not included in the total, see below", "1", "500.00", "optional", ""),
+        ("02.0040", "Hour · On demand: not included in the total, see below", "1 hour", "150.00", "on demand", ""),
+        ("02.0050", "Travel", "1", "300.00", "300.00", ""),
+        ("02.0060", "Read this", "", "", "", ""),
+        ("02.0070", "Services", "", "", "2100.00", ""),
+        ("Support and maintenance", "", "", "", "", "50.00"),
+        ("03.0010", "Care · Support: 5 × 9 · 3 years of support · Lead time 2 weeks", "1", "50.00", "", "50.00"),
+        ("", "Sum of the items", "", "", "3000.00", "50.00"),
+        ("", "Services · Discount of 5 % (VAT 20 %)", "", "", "-105.00", ""),
+        ("", "Discount of 10 % (VAT 20 %)", "", "", "-289.50", "-5.00"),
+        ("", "Sum, net, in EUR", "", "", "2605.50", "45.00"),
     ],
     # An option adds its price less 5 % and 10 %; the alternative is 200.00 cheaper than its base position.
     "options": [
@@ -84,17 +75,10 @@ def test_each_position_kind_appears_in_the_right_table(anchor: str) -> None:
 
 
 def test_the_totals_take_each_discount_and_leave_out_the_options() -> None:
-    _, totals, _ = (block for block in customer_sections()["bill"] if isinstance(block, Table))
-    assert [tuple(map(with_plain_spaces, row.cells)) for row in totals.rows] == [
-        ("Sum of the items", "3000.00", "50.00", ""),
-        ("Services · Discount of 5 % (VAT 20 %)", "-105.00", "", ""),
-        ("Discount of 10 % (VAT 20 %)", "-289.50", "-5.00", ""),
-        ("Total, net (EUR)", "2605.50", "45.00", "2740.50"),
-        ("VAT 20 % (AT)", "", "", "548.10"),
-        ("Total, gross", "", "", "3288.60"),
-        ("Optional items, net", "427.50", "", ""),
-        ("Total with all optional items, net", "", "", "3168.00"),
-    ]
+    (box,) = (block for blocks in customer_sections().values() for block in blocks if isinstance(block, PriceBox))
+    amounts = [with_plain_spaces(figure.value) for figure in (*box.parts, box.total, *box.taxes)]
+    assert amounts == ["2,605.50 EUR", "45.00 EUR", "2,740.50 EUR", "548.10 EUR", "3,288.60 EUR"]
+    assert "the net total is 3,168.00 EUR" in with_plain_spaces(customer_sections()["options"][-2].text)
 
 
 INTERNAL_TABLES = {

@@ -189,12 +189,15 @@ def test_prerequisites_have_their_values() -> None:
 
 
 def test_the_totals_close_the_bill() -> None:
-    _, totals, _ = (block for block in known_sections()["bill"] if isinstance(block, Table))
-    assert [tuple(map(with_plain_spaces, row.cells)) for row in totals.rows] == [
-        ("Total, net (EUR)", "149957.04", "1960.00", "155837.04"),
-        ("VAT 20 % (AT)", "", "", "31167.41"),
-        ("Total, gross", "", "", "187004.45"),
-    ]
+    table = next(block for block in known_sections()["bill"] if isinstance(block, Table))
+    assert tuple(map(with_plain_spaces, table.rows[-1].cells)) == (
+        "",
+        "Sum, net, in EUR",
+        "",
+        "",
+        "149957.04",
+        "1960.00",
+    )
 
 
 def test_fleet_total_includes_compute_nodes_and_shared_costs() -> None:

@@ -34,8 +34,8 @@ def offer() -> Offer:
 @pytest.mark.slow
 def test_an_offer_lists_the_pools(offer: Offer) -> None:
     blocks = offer_document(offer, ENGLISH, edition="complete").blocks
-    labels = [str(row.cells[0]) for block in blocks if isinstance(block, Table) for row in block.rows]
-    assert [label.partition(",")[0] for label in labels if "raw)" in label] == ["Flash", "Hard disks"]
+    bars = [block for block in blocks if isinstance(block, Table) and block.columns[-1].kind == "bar"]
+    assert [bar.columns[0].title for bar in bars] == ["Flash, TiB", "Hard disks, TiB"]
     assert any(
         "Hard disks are fast enough for the data of: plans." in block.text
         for block in blocks

@@ -15,6 +15,8 @@ from wizard.flow.offers import make_offer
 from wizard.model.sales.example_prices import ExampleItems, describe_example_prices
 from wizard.model.values.text import ENGLISH
 
+SUBSCRIPTIONS = [(date(2026, 1, 12), Decimal(370))]
+
 
 def printed(deal, edition="bill"):
     offer = make_offer(deal.project, deal.assessment, on=DAY)
@@ -22,15 +24,15 @@ def printed(deal, edition="bill"):
 
 
 def test_hardware_and_subscriptions_have_their_own_dates():
-    items = ExampleItems([date(2026, 8, 3), date(2026, 11, 9)], 5, [date(2026, 1, 12)])
+    items = ExampleItems([(date(2026, 8, 3), Decimal(900)), (date(2026, 11, 9), Decimal(20))], 5, SUBSCRIPTIONS)
     assert [" ".join(str(text).split()) for text in describe_example_prices(items)] == [
-        "Hardware: 2 of 5 items at example prices from August 2026 to November 2026, which no supplier has confirmed.",
-        "Subscriptions: list prices of January 2026.",
+        "2 hardware items have example prices of August 2026, which no supplier has confirmed.",
+        "Subscriptions are at the list prices of January 2026.",
     ]
 
 
 def test_own_hardware_prices_are_not_called_examples():
-    items = ExampleItems([], 5, [date(2026, 1, 12)])
+    items = ExampleItems([], 5, SUBSCRIPTIONS)
     assert "example" not in " ".join(map(str, describe_example_prices(items)))
 
 
@@ -40,8 +42,8 @@ def test_example_items_are_marked_once_other_hardware_has_its_own_price():
     memory = next(line for line in deal.offer.lines if line.part.startswith("ram-"))
     processor = next(line for line in deal.offer.lines if line.part.startswith(("epyc", "xeon")))
     text = printed(deal.apply(change_position(deal.project, memory, unit_net=Decimal(777))))
-    assert re.search(rf"{processor.position} Processor[^*]{{0,20}}\*", text)
-    assert not re.search(rf"{memory.position} Memory[^*]{{0,20}}\*", text)
+    assert re.search(rf"{processor.position} Processor[^*×]*\*", text)
+    assert re.search(rf"{memory.position} Memory[^*×]*×", text)
     assert "* Example price." in text
 
 

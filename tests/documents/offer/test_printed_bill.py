@@ -5,11 +5,12 @@ from dataclasses import replace
 
 import pytest
 
-from tests.support.documents.reading import pdf_pages
+from tests.support.deals import deal_of
+from tests.support.documents.reading import pdf_pages, pdf_text
 from tests.support.documents.signed import CUSTOMER, TERMS, binding_offer, example_offer
 from wizard.documents.blocks import Table
 from wizard.documents.offer.document import offer_document, offer_source
-from wizard.documents.offer.price import overview_blocks, price_reliability_notes
+from wizard.documents.offer.price import further_price_notes
 from wizard.documents.pdf import pdf
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
@@ -22,20 +23,34 @@ def bill_of(offer, edition="short"):
     return next(block for block in blocks if isinstance(block, Table) and block.columns[0].title == "Item")
 
 
-def headings_of(table):
-    return [(row.cells[0], row.note) for row in table.rows if row.is_heading]
-
-
 def test_a_block_has_the_quantity_and_the_price_per_server():
     offer = example_offer("small-company-ha")
     table = bill_of(offer)
     nodes = [line for line in offer.lines if line.server and line.server.role == "compute"]
     price = ENGLISH.money(sum(line.net for line in nodes) / 2)
-    assert headings_of(table)[:2] == [
-        ("01  Nodes", ENGLISH.money(sum(line.net for line in nodes))),
-        ("2 × node, each with …", f"Price per server: {price}"),
-    ]
-    assert [row.cells[3] for row in table.rows[2 : 2 + len(nodes)]] == [f"2 × {n.quantity // 2}" for n in nodes]
+    assert table.rows[0].cells == (f"2 nodes at {price} each", "", "", "", sum(line.net for line in nodes), "")
+    assert [row.cells[2] for row in table.rows[1 : 1 + len(nodes)]] == [f"2 × {n.quantity // 2}" for n in nodes]
+    assert all(row.keep_with_previous for row in table.rows[1 : 1 + len(nodes)])
+
+
+def test_a_drive_says_what_it_is_for_in_this_server():
+    offer = deal_of(60, preferences__drive="hdd-20tb").offer
+    notes = {row.note for row in bill_of(offer, "bill").rows if "SSD" in row.cells[1]}
+    assert any("DB" in note for note in notes)
+    assert not any("VM" in note for note in notes)
+
+
+def test_example_products_are_named_only_for_a_supplier_and_identify_nothing():
+    offer = deal_of(60).offer
+    named = [line for line in offer.lines if line.article.example]
+    assert len(named) >= 5
+    assert not any(line.article.number for line in named)
+    assert all(offer.has_example_price(line) for line in named)
+    request = pdf_text(pdf(offer, ENGLISH, edition="request"))
+    bill = pdf_text(pdf(offer, ENGLISH, edition="bill"))
+    for line in named:
+        assert f"for example {line.article.example}" in request
+        assert f"for example {line.article.example}" not in bill
 
 
 @pytest.mark.slow
@@ -43,18 +58,7 @@ def test_identical_branches_are_one_section_with_the_range_of_their_numbers():
     table = bill_of(example_offer("fleet"))
     titles = [row.cells[0] for row in table.rows if row.role == "group"]
     assert [title.split("  ")[0] for title in titles] == ["01", "02–07"]
-    assert "6 × node, each with …" in dict(headings_of(table))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["small-company-ha", "two-sites"])
-def test_the_overview_and_the_discounts_lead_to_the_total(name):
-    offer = binding_offer(name, groups=[{"group": "nodes", "discount_percent": 5}])
-    source = offer_source(offer, ENGLISH)
-    overview, totals, _ = (block for block in overview_blocks(source) if isinstance(block, Table))
-    items, *discounts, net = [row.cells[1] for row in totals.rows[:4]]
-    assert sum(row.cells[3] for row in overview.rows if row.cells[3]) == items
-    assert items + sum(discounts) == net == offer.once_net
+    assert any(row.cells[0].startswith("6 nodes at ") for row in table.rows)
 
 
 @pytest.mark.slow
@@ -75,7 +79,7 @@ def test_one_note_names_estimated_items_only_if_they_are_the_exception(estimated
         for group in offer.groups
     )
     offer = replace(offer, groups=groups, assessment=replace(offer.assessment, catalogue_indicative=False))
-    notes = list(price_reliability_notes(offer_source(offer, ENGLISH)))
+    notes = [note for note in further_price_notes(offer_source(offer, ENGLISH)) if note.startswith("Estimated")]
     assert notes == [f"Estimated, and not yet confirmed by a supplier: {prices}." for prices in expected]
 
 

@@ -30,11 +30,11 @@ def offer_for_country(country: str) -> Offer:
 @pytest.mark.parametrize(
     ("code", "country", "money", "words"),
     [
-        ("de", "DE", "155.837,04 EUR", ("ohne Umsatzsteuer", "größte", "22.11.2026")),
+        ("de", "DE", "155.837,04 EUR", ("Umsatzsteuer", "größte", "22.11.2026")),
         ("de", "AT", "155.837,04 EUR", ("% (AT)", "größte", "22.11.2026")),
         ("de", "CH", "EUR 155’837", ("MWST", "grösste", "Offertnummer", "22.11.2026")),
-        ("en", "GB", "EUR 155,837", ("Quotation number", "excluding VAT", "22 November 2026")),
-        ("en", "US", "155,837.04 EUR", ("Offer number", "excluding sales tax", "November 22, 2026")),
+        ("en", "GB", "EUR 155,837", ("Quotation number", "VAT", "22 November 2026")),
+        ("en", "US", "155,837.04 EUR", ("Offer number", "Sales tax", "November 22, 2026")),
     ],
 )
 def test_offer_follows_the_conventions_of_the_country(

@@ -78,7 +78,7 @@ def test_standby_servers_are_named_and_not_counted():
     offer = offer_of("rbd")
     main, standby = (site.design for site in offer.design.per_site)
     opening = next(opening_blocks(offer_source(offer, ENGLISH))).text
-    assert f"Proxmox VE cluster of {main.nodes[0].count} servers. {standby.nodes[0].count} standby servers" in opening
+    assert f"Proxmox VE cluster of {main.nodes[0].count} servers (nodes). {standby.nodes[0].count} more" in opening
     assert "Each site" not in opening
     assert scenario("rbd", "A server fails")[0] == WORK_CONTINUES
     assert "fleet" not in str(offer.title).lower()

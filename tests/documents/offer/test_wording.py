@@ -215,9 +215,8 @@ def test_fleet_failover_capacity_counts_only_sites_with_a_reserve() -> None:
 def test_identical_sites_are_described_once() -> None:
     document = example_document("fleet")
     headings = [block.text for block in document.blocks if isinstance(block, Heading)]
-    assert (
-        sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 4
-    )  # network, recovery, calculations, cabling
+    # sizing, network, recovery, calculations, cabling
+    assert sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 5
     listed = [text for text in document_texts(document) if text.startswith("Identical in each of these clusters")]
     assert len(listed) == 4
     assert all("Branch 6" in text for text in listed)
@@ -234,7 +233,7 @@ def test_requested_topology_is_not_called_the_cheapest() -> None:
         if topology.design and topology.id is not assessment.recommended
     )
     texts = document_texts(offer_document(make_offer(project, assessment, topology=other, on=DAY), ENGLISH))
-    first = next(text for text in texts if text.startswith("Chosen on request; our recommendation is: "))
+    first = next(text for text in texts if "Chosen on request; our recommendation is: " in text)
     assert "Costs" not in first
     assert not [text for text in texts if text.startswith("The cheapest") and text != str(assessment.choice)]
     assert "cheapest" not in first

@@ -82,7 +82,8 @@ def test_server_blocks_and_order_list_show_selling_prices_only(tmp_path):
     (path,) = write_files(offer, tmp_path, ENGLISH, ("xlsx",))
     book = openpyxl.load_workbook(path, data_only=True)
     prices = [block.net_per_server for section in bill_sections(offer) for block in section.blocks if block.server]
-    assert [row[8] for row in book["Bill"].values if row[9] == "per server"] == list(map(float, prices)) != []
+    titles = [row for row in book["Bill"].iter_rows(min_row=4, values_only=True) if row[4] and not row[0]]
+    assert [row[8] for row in titles] == list(map(float, prices)) != []
     assert list(book["Order list"].values)[-1][7:9] == (float(offer.once_net), float(offer.per_year_net))
     costs = {float(cost * count) for cost in (PURCHASE, CATALOGUE_COST) for count in range(1, 200)}
     assert not costs & {value for name in ("Bill", "Order list") for row in book[name].values for value in row}

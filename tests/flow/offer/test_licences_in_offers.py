@@ -89,7 +89,7 @@ def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
     with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:
         first, *others = (" ".join(page.get_textpage().get_text_range().split()) for page in pdf)
     assert "Plus an estimated 9,833 EUR for Microsoft licences over 3 years." in first
-    assert note in " ".join(others)
+    assert "Windows Server is licensed per VM" in " ".join(others)
 
 
 def licence_items(offer):

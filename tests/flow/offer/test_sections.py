@@ -75,7 +75,7 @@ def test_identical_branches_are_one_block_with_the_quantity_of_one_server():
 
 def test_parts_for_existing_servers_name_them():
     blocks = [block for one in bill_sections(offer_for(project_with("running short"))) for block in one.blocks]
-    assert str(blocks[0].server.title) == "For the existing 4 × Old host, each with …"
+    assert str(blocks[0].server.title) == "For the existing 4 × Old host"
 
 
 def test_an_accessory_joins_its_server_but_a_spare_does_not_raise_its_price():

@@ -21,8 +21,6 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.input_labels import CONVERSION_FACTORS
-from wizard.documents.offer.extras import OfferChoice, assign_letters, list_choices, remedy_label
-from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
@@ -41,11 +39,9 @@ _MAX_REASONS = 4
 
 
 def findings_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the findings chapter: warnings with their remedies, accepted findings and advice."""
+    """Yield the findings chapter: warnings, accepted findings and advice."""
     render = source.formatter.render
     rows = (*_finding_rows(source), *_deviation_rows(source))
-    if not rows and not source.has_chapter("advice"):
-        return
     yield Heading(1, render(Text("Warnings and advice")), "findings")
     if not rows:
         yield Paragraph(render(Text("All checks passed: no warnings, no advice.")))
@@ -61,56 +57,26 @@ def _finding_rows(source: DocumentSource) -> Iterator[Row]:
     """Yield the findings under a heading for each level, the most serious first."""
     offer = source.offer
     render = source.formatter.render
-    lettered_choices = list(assign_letters(list_choices(source)))
-    already_reported = _findings_on_second_page(source)
-
-    def with_remedies(findings: Iterable[Finding]) -> list[tuple[Finding, str]]:
-        new = (finding for finding in findings if finding not in already_reported)
-        return [(finding, _describe_remedies(source, finding, lettered_choices)) for finding in new]
-
-    blockers = (finding for finding in offer.findings if finding.level is Level.BLOCKER)
-    warnings = (finding for finding in offer.findings if finding.level is Level.WARNING)
-    limits = (finding for finding in offer.findings if finding.role == "limit")
-    # Prerequisites have a chapter of their own.
-    roles = ("instruction", None) if source.has_chapter("advice") else ("instruction",)
-    advice = (finding for finding in offer.findings if finding.level is Level.ADVICE and finding.role in roles)
     accepted = [
         (acceptance.finding, render(Text("Reason: {reason}", reason=acceptance.reason)))
         for acceptance in offer.accepted
         if offer.shows(acceptance.finding)
     ]
-    yield from _finding_group_rows(source, Text("To be resolved before installation"), with_remedies(blockers))
-    yield from _finding_group_rows(source, Text("Please note"), with_remedies(warnings))
+
+    def at_level(level: Level, *roles: str | None) -> list[tuple[Finding, str]]:
+        found = (finding for finding in offer.findings if finding.level is level)
+        return [(finding, "") for finding in found if not roles or finding.role in roles]
+
+    # Prerequisites have a chapter of their own.
+    yield from _finding_group_rows(source, Text("To be resolved before installation"), at_level(Level.BLOCKER))
+    yield from _finding_group_rows(source, Text("Please note"), at_level(Level.WARNING))
     yield from _finding_group_rows(source, Text("Accepted risks"), accepted)
-    yield from _finding_group_rows(source, Text("Limits of this design"), with_remedies(limits))
-    yield from _finding_group_rows(source, Text("Installation advice"), with_remedies(advice))
-
-
-def _findings_on_second_page(source: DocumentSource) -> list[Finding]:
-    """Return the findings that an edition without the technical advice reports only there, in plain language."""
-    if not source.has_decision_pages or source.has_chapter("advice"):
-        return []
-    covered_keys = {scenario.remedy for scenario in failure_scenarios(source.offer)} | {"offline"}
-    findings: list[Finding] = []
-    for remedy in source.offer.remedies:
-        if remedy.key in covered_keys:
-            findings += remedy.mends
-    return findings
-
-
-def _describe_remedies(source: DocumentSource, finding: Finding, choices: Iterable[tuple[str, OfferChoice]]) -> str:
-    """Return the choices that resolve a finding, with their prices."""
-    labels = []
-    for letter, choice in choices:
-        if choice.remedy and finding in choice.remedy.mends:
-            # Only the decision pages say what a letter stands for.
-            name = letter if source.has_decision_pages else f"({choice.title})"
-            labels.append(remedy_label(source, name, choice))
-    return " · ".join(labels)
+    yield from _finding_group_rows(source, Text("Limits of this design"), at_level(Level.ADVICE, "limit"))
+    yield from _finding_group_rows(source, Text("Installation advice"), at_level(Level.ADVICE, "instruction", None))
 
 
 def _finding_group_rows(source: DocumentSource, title: Text, findings: list[tuple[Finding, str]]) -> Iterator[Row]:
-    """Yield a heading and its findings, each followed by its detail: a remedy, or the reason for accepting it."""
+    """Yield a heading and its findings, each followed by the reason for accepting it, if any."""
     if not findings:
         return
     render = source.formatter.render

@@ -9,7 +9,6 @@ from typing import NamedTuple
 
 from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table, group_anchor, price_anchor
 from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
-from wizard.documents.offer.part_words import part_words
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_rate_label
 from wizard.model.inputs.offer_terms import KEPT_HEADING
@@ -24,17 +23,17 @@ from wizard.model.sales.bill_sections import (
     BillBlock,
     BillSection,
     bill_sections,
-    own_headings,
-    section_net,
 )
 from wizard.model.sales.offer import PACKAGE_HEADING, BillGroup, Discount, OfferLine, is_catalogue_hardware
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import TAX, Text
 
 MAX_CHOICES = 8
 """Number of extras that an offer lists to tick; enough for all remedies."""
 _MAX_NOTE_LENGTH = 600
-_MAX_TITLE_LENGTH = 160
+_MAX_TITLE_LENGTH = 200
 EXAMPLE_MARK = "*"
+_SERVICES = ("services", "training")
 _QUANTITY_TEXTS = {
     "day": Text("{n:day|days}"),
     "hour": Text("{n:hour|hours}"),
@@ -48,66 +47,121 @@ class _Cells(NamedTuple):
     """A row of the items, in the order of its columns."""
 
     position: str = ""
-    kind: str = ""
-    model: str = ""
+    description: str = ""
     quantity: str = ""
     each: Cell = ""
-    net: Cell = ""
+    once: Cell = ""
+    yearly: Cell = ""
 
 
-_COLUMNS_WITHOUT_PRICES = 4
+_COLUMNS_WITHOUT_PRICES = 3
 
 
 def items_table(source: DocumentSource) -> Table:
     """Return all items by section. A package price and a request to a supplier show no amounts."""
     offer = source.offer
     render = source.formatter.render
-    sections = [section for section in bill_sections(offer) if section.heading != PACKAGE_HEADING]
     anchors = {group.lines[0].position: group_anchor(group.key) for group in offer.groups}
     rows: list[Row] = []
-    for section in sections:
+    for section in printed_sections(source):
         rows += _section_rows(source, section, anchors)
     columns = (
-        Column(render(Text("Item"))),
-        Column(render(Text("Description")), weight=2),
-        Column(render(Text("Model")), weight=2, muted=True),
+        Column(render(Text("Item")), muted=True),
+        Column(render(Text("Description")), weight=3),
         Column(render(Text("Qty")), "number"),
         Column(render(Text("Unit price")), "money"),
-        Column(render(Text("Net")), "money"),
+        Column(render(Text("One-off")), "money"),
+        Column(render(Text("Per year")), "money"),
     )
-    has_amounts = source.shows_prices and not offer.packaged
-    column_count = len(columns) if has_amounts else _COLUMNS_WITHOUT_PRICES
-    shown_rows = (replace(row, cells=tuple(row.cells[:column_count]), links=row.links[:column_count]) for row in rows)
-    return Table(columns[:column_count], tuple(shown_rows), heading_column=1, dense=True)
+    count = _COLUMNS_WITHOUT_PRICES
+    if source.shows_prices and not offer.packaged:
+        count = len(columns) if any(line.per == "year" for line in offer.lines) else len(columns) - 1
+        for row in sum_rows(source):
+            label, once, yearly = row.cells
+            rows.append(replace(row, cells=_Cells("", str(label), once=once, yearly=yearly), keep_with_previous=True))
+    shown_rows = (replace(row, cells=tuple(row.cells[:count]), links=row.links[:count]) for row in rows)
+    return Table(columns[:count], tuple(shown_rows), heading_column=1, dense=True)
+
+
+def printed_sections(source: DocumentSource) -> list[BillSection]:
+    """Return the sections without a package price. Training follows the services under their title."""
+    titles = source.bill_titles
+    has_own_terms = any(source.shared_support.get(key) for key in _SERVICES)
+    is_merged = not has_own_terms and all(
+        titles.heading(group.key) == titles.default_heading(group.key)
+        for group in source.offer.groups
+        if group.key in _SERVICES
+    )
+    sections: list[BillSection] = []
+    for section in bill_sections(source.offer):
+        if is_merged and sections and (sections[-1].heading, section.heading) == _SERVICES:
+            *blocks, last = sections[-1].blocks
+            merged = replace(last, lines=(*last.lines, *section.lines))
+            sections[-1] = replace(sections[-1], blocks=(*blocks, merged))
+        elif section.heading != PACKAGE_HEADING:
+            sections.append(section)
+    return sections
+
+
+def sum_rows(source: DocumentSource) -> Iterator[Row]:
+    """Yield the label, the one-off and the yearly amount of each discount on a sum, and of the net sum."""
+    offer = source.offer
+    render = source.formatter.render
+    discounts: list[tuple[str, Discount]] = []
+    for group in offer.groups:
+        discounts += ((source.bill_titles.heading(group.key), discount) for discount in group.discounts)
+    discounts += (("", discount) for discount in offer.discounts)
+    if discounts:
+        once = offer.once_net + sum(discount.once_net for _, discount in discounts)
+        yearly = offer.per_year_net + sum(discount.per_year_net for _, discount in discounts)
+        yield Row((render(Text("Sum of the items")), once, yearly or ""), "subtotal")
+    for heading, discount in discounts:
+        label = _join_with_dots((heading, discount_label(source, discount)))
+        yield Row((label, -discount.once_net or "", -discount.per_year_net or ""), keep_with_previous=True)
+    title = render(Text("Sum, net, in {currency}", currency=offer.currency))
+    yield Row((title, offer.once_net, offer.per_year_net or ""), "total")
+
+
+def amounts_of(lines: Iterable[OfferLine]) -> tuple[Cell, Cell]:
+    """Return the one-off and the yearly sum of the counted lines; an empty cell for none."""
+    sold = [line for line in lines if line.counted and line.priced]
+    once = sum((line.net for line in sold if line.per == "once"), ZERO)
+    yearly = sum((line.net for line in sold if line.per == "year"), ZERO)
+    return once or "", yearly or ""
 
 
 def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping[str, str]) -> Iterator[Row]:
-    """Yield a section's title with its sums, and its blocks; ``anchors`` are link targets by position."""
-    support = source.shared_support.get(section.heading or "", "")
-    title = _join_with_dots((section_title(source, section), support))
-    yield Row(_Cells(title), "group", anchor=section_anchor(section), note=_describe_sums(source, section))
+    """Yield a section's blocks, each with its sums; ``anchors`` are link targets by position."""
+    anchor: str | None = section_anchor(section)
+    if has_own_title(source, section):
+        yield Row(_Cells(section_title(source, section)), "group", anchor=anchor)
+        anchor = None
     for block in section.blocks:
-        if not section.names(block):
-            support = source.shared_support.get(block.heading, "") if section.heading is None else ""
-            title = _join_with_dots((block_title(source, block), support))
-            yield Row(_Cells(title), "subgroup", note=source.bill_titles.price_per_server(block))
-        for row in _line_rows(source, block.lines):
-            anchor = anchors.get(str(row.cells[0]))
-            yield row if anchor is None else replace(row, anchor=anchor)
-    for group in own_headings(section, source.offer):
-        for amount in discount_amounts(source, group.discounts):
-            yield Row(_Cells(kind=amount.label, net=amount.net), keep_with_previous=True)
+        title = block_title(source, block)
+        each = block.net_per_server
+        if each and block.server is not None and block.server.count > 1:
+            title = source.formatter.render(Text("{machines} at {price:money} each", machines=title, price=each))
+        once, yearly = amounts_of(block.lines)
+        support = source.shared_support.get(block.heading, "")
+        lines = block.lines
+        promises = {line.article.promise for line in lines}
+        if len(lines) > 1 and len(promises) == 1 and (promise := promises.pop()):  # It is said once.
+            support = _join_with_dots((support, source.format_sentence(promise)))
+            lines = tuple(replace(line, article=replace(line.article, response="", warranty="")) for line in lines)
+        yield Row(_Cells(title, once=once, yearly=yearly), "subgroup", anchor=anchor, note=support)
+        anchor = None
+        for row in _line_rows(source, lines):
+            line_anchor = anchors.get(str(row.cells[0]))
+            yield replace(row, anchor=line_anchor, keep_with_previous=block.server is not None)
 
 
-def _describe_sums(source: DocumentSource, section: BillSection) -> str:
-    """Return the one-off and the yearly sum of a section; a sum of zero is left out."""
-    render = source.formatter.render
-    sums = []
-    if once := section_net(section, source.offer, "once"):
-        sums.append(render(Text("{amount:money}", amount=once)))
-    if yearly := section_net(section, source.offer, "year"):
-        sums.append(render(Text("{amount:money} per year", amount=yearly)))
-    return " + ".join(sums)
+def has_own_title(source: DocumentSource, section: BillSection) -> bool:
+    """Return whether a section says more than its blocks: a location, or the partner's title above machines."""
+    titles = source.bill_titles
+    if section.heading is None:
+        return True
+    is_renamed = titles.heading(section.heading) != titles.default_heading(section.heading)
+    return is_renamed and any(block.server for block in section.blocks)
 
 
 def section_anchor(section: BillSection) -> str:
@@ -144,17 +198,26 @@ def _line_rows(source: DocumentSource, lines: Iterable[OfferLine]) -> Iterator[R
         if line.priced and not line.counted:
             yield replace(row, note=_excluded_line_note(source, line))
             continue
-        is_yearly = line.priced and line.per == "year"
         # The contents get rows of their own, so the note does not list them.
         without_contents = replace(line, article=replace(line.article, contents=()))
         notes = (
-            source.formatter.render(Text("per year")) if is_yearly else "",
-            part_words(source, line).purpose,
+            source.bill_titles.item(line).purpose,
+            _example_note(source, line),
             _quantity_per_site(source, line),
             *_line_details(source, without_contents),
         )
         yield replace(row, note=_join_with_dots(notes))
         yield from _content_rows(source, line)
+
+
+def example_product(line: OfferLine) -> str:
+    """Return a product that would do for a line, unless the partner has named one."""
+    return "" if line.article.number else line.article.example
+
+
+def _example_note(source: DocumentSource, line: OfferLine) -> str:
+    example = "" if source.shows_prices else example_product(line)
+    return example and source.formatter.render(Text("for example {product}", product=example))
 
 
 def _excluded_line_note(source: DocumentSource, line: OfferLine) -> str:
@@ -183,26 +246,29 @@ def _content_rows(source: DocumentSource, line: OfferLine) -> Iterator[Row]:
     """Yield a row for each content of a configured server, so that a long list can continue on the next page."""
     if not line.article.contents:
         return
-    yield Row(_Cells(kind=source.formatter.render(Text("Each server contains:"))))
+    yield Row(_Cells(description=source.formatter.render(Text("Each server contains:"))))
     for text in line.article.contents:
-        yield Row(_Cells(kind=text))
+        yield Row(_Cells(description=text))
 
 
 def _line_row(source: DocumentSource, line: OfferLine) -> Row:
+    cells = _Cells(line.position, _line_title(source, line))
     if line.kind == "subtotal" and not line.dropped:
-        return Row(_Cells(line.position, _line_title(source, line), net=line.net), "subtotal")
+        return Row((*cells[:-2], *_by_period(line, line.net)), "subtotal")
     if not line.priced:
-        return Row(_Cells(line.position, _line_title(source, line)))
-    words = part_words(source, line)
-    kind = truncate_line(words.kind, _MAX_TITLE_LENGTH) + example_mark(source, [line])
+        return Row(cells)
     each, net = _price_cells(source, line)
     if not line.counted:
         net = source.formatter.label_for(SHORT_POSITION_KIND_LABELS, line.kind)
-    quantity = _quantity_cell(source, line)
-    cells = _Cells(position=line.position, kind=kind, model=words.model, quantity=quantity, each=each, net=net)
+    description = cells.description + example_mark(source, [line])
+    cells = _Cells(line.position, description, _quantity_cell(source, line), each, *_by_period(line, net))
     if not line.quoted or line.is_included:
         return Row(cells)
-    return Row(cells, links=(None, None, None, None, price_anchor(line.position)))
+    return Row(cells, links=(None, None, None, price_anchor(line.position)))
+
+
+def _by_period(line: OfferLine, amount: Cell) -> tuple[Cell, Cell]:
+    return ("", amount) if line.per == "year" else (amount, "")
 
 
 def example_mark(source: DocumentSource, lines: Iterable[OfferLine]) -> str:
@@ -254,7 +320,7 @@ def discount_amounts(source: DocumentSource, discounts: Iterable[Discount]) -> I
                 yield DiscountAmount(discount_label(source, discount, per), -amount, per)
 
 
-def discount_label(source: DocumentSource, discount: Discount, per: str) -> str:
+def discount_label(source: DocumentSource, discount: Discount, per: str = "") -> str:
     """Return the label of a discount on a sum, with its VAT rate if the offer has several rates."""
     render = source.formatter.render
     text = discount.label
@@ -282,7 +348,11 @@ def options_section(source: DocumentSource) -> Iterable[Block]:
         Column(render(Text("Net")), "money"),
         Column(render(Text("Change in total")), "money"),
     )
-    yield Table(columns, tuple(_option_row(source, line) for line in excluded), dense=True)
+    rows = [_option_row(source, line) for line in excluded]
+    yield Table(columns, tuple(rows), dense=True)
+    if source.offer.optional_once_net or source.offer.optional_per_year_net:
+        total = source.formatter.money(source.offer.with_options_net)
+        yield Paragraph(render(Text("With all optional items, the net total is {amount}.", amount=total)))
     if any(line.difference_net not in (None, line.net) for line in excluded):
         yield Paragraph(render(Text("The change in total covers the full term, after all discounts.")), "small")
 
@@ -309,7 +379,9 @@ def describe_line(source: DocumentSource, line: OfferLine, *, columns: bool = Fa
     With ``columns``, part numbers, discount and VAT are omitted because they have their own columns.
     """
     alternative_note = line_kind_label(source, line) if line.kind == "alternative" and line.base else ""
-    return _join_with_dots((_line_title(source, line), alternative_note, *_line_details(source, line, columns=columns)))
+    purpose = source.bill_titles.item(line).purpose
+    title = _line_title(source, line) + example_mark(source, [line])
+    return _join_with_dots((title, purpose, alternative_note, *_line_details(source, line, columns=columns)))
 
 
 def _join_with_dots(parts: Iterable[str]) -> str:
@@ -317,7 +389,7 @@ def _join_with_dots(parts: Iterable[str]) -> str:
 
 
 def _line_title(source: DocumentSource, line: OfferLine) -> str:
-    name = truncate_line(source.format_sentence(line.text), _MAX_TITLE_LENGTH)
+    name = truncate_line(source.bill_titles.item(line).description, _MAX_TITLE_LENGTH)
     if not line.dropped:
         return name
     return _join_with_dots((name, source.formatter.render(Text("(removed in this revision)"))))
@@ -352,7 +424,7 @@ def open_items_notice(source: DocumentSource) -> Iterator[str]:
     machines = [line for line in offer.lines if line.counted and line.article.machine]
     estimated = {(line.location, line.group, line.server) for line in offer.lines if line.counted and line.is_estimate}
     if estimated:
-        yield render(Text("The binding offer replaces the estimates for the servers’ accessories and warranty."))
+        yield render(Text("The servers’ accessories and warranty are estimated."))
     others = [line for line in machines if (line.location, line.group, line.server) not in estimated]
     if not any(line.article.lacks for line in others):
         return

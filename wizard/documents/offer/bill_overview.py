@@ -1,145 +1,165 @@
-"""The overview that opens the bill: one row for each kind of machine, and one for each other group of items."""
+"""What the customer gets: one row for each kind of machine, and one for each other group of items."""
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from wizard.documents.blocks import Cell, Column, Row, Table
-from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
-from wizard.documents.locations import location_name
-from wizard.documents.offer.bill import example_mark, quantity_with_unit, section_title
-from wizard.documents.offer.part_words import part_words
+from wizard.documents.blocks import Column, Row, Table
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
+from wizard.documents.offer.bill import amounts_of, example_mark, printed_sections, quantity_with_unit, sum_rows
+from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.offer_terms import KEPT_HEADING
-from wizard.model.labels.names import abbreviate_names
-from wizard.model.parts.catalogue import Cable
-from wizard.model.sales.bill_sections import BillBlock, BillSection, bill_sections
+from wizard.model.labels.part_kinds import describe_ports, summarise_ports
+from wizard.model.parts.catalogue import Cable, Subscription, Switch
+from wizard.model.sales.bill_sections import BillBlock, BillSection
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
-_MAX_LOCATIONS = 3
-"""Further locations share one row, so that the totals follow soon."""
-_MAX_NAMED_ITEMS = 4
-_COLUMNS_WITHOUT_PRICES = 2
+_MAX_LOCATIONS = 6
+"""Further locations share one row, so that the total follows soon."""
+_MAX_NAMED_ITEMS = 3
+_DETAILS = re.compile(r"(, | \().*")
+"""What follows the product in the name of a subscription or a UPS."""
 
 
-def overview_table(source: DocumentSource) -> Table:
-    """Return the counted items by section, with the amounts that the totals add up."""
+def overview_table(source: DocumentSource, crowding: Crowding = Crowding.NONE) -> Table:
+    """Return the counted items with their sums, in as few rows as the page needs."""
     render = source.formatter.render
-    sections = [section for section in bill_sections(source.offer) if section.heading != PACKAGE_HEADING]
+    sections = [section for section in printed_sections(source) if _sold_lines(section.lines)]
     located = [section for section in sections if section.heading is None]
-    further = located[_MAX_LOCATIONS:]
-    if len(further) == 1:  # A single location has nothing to share its row with.
-        further = []
+    further = located[_MAX_LOCATIONS:] if len(located) > _MAX_LOCATIONS + 1 else []
     rows: list[Row] = []
-    for section in sections:
-        if section not in further:
-            rows += _section_rows(source, section, has_title=bool(located))
-        elif section is further[0]:
-            rows += _further_location_rows(source, further)
-    years = source.offer.years
+    others: list[BillBlock] = []
+    shared = [block for section in sections if section.heading is not None for block in section.blocks]
+    if sum(map(_has_nodes, located)) <= 1 and not further:
+        # One site with an off-site backup or a witness needs no titles.
+        shared = [*_merged_blocks(located), *shared]
+        located = []
+    for section in located[: len(located) - len(further)]:
+        name = source.bill_titles.location(max(section.lines, key=lambda line: line.location_count))
+        if crowding >= Crowding.ROW_PER_SITE:
+            rows.append(_summary_row(source, name, section.blocks))
+            continue
+        rows.append(Row((name, "", "", ""), "subgroup"))
+        rows += _block_rows(source, section.blocks, crowding, others)
+    if further:
+        rows.append(_further_locations_row(source, further))
+    shared_rows = list(_block_rows(source, shared, crowding, others))
+    if others:
+        shared_rows.append(_summary_row(source, render(Text("Other items")), others))
+    if shared_rows and located and crowding < Crowding.ROW_PER_SITE:
+        rows.append(Row((render(Text("For all locations")), "", "", ""), "subgroup"))
+    rows += shared_rows
+    rows += (replace(row, cells=(row.cells[0], "", *row.cells[1:])) for row in sum_rows(source))
     columns = (
-        Column(render(Text("Qty")), "number"),
-        Column(render(Text("Item")), weight=3),
-        Column(render(Text("Each")), "money"),
-        Column(render(Text("One-off")), "money"),
-        Column(render(Text("Per year")), "money"),
-        Column(render(Text("{n:year|years}", n=years)).replace(" ", NBSP), "money"),
+        Column(render(Text("What you get")), weight=100, strong=True),
+        Column("", weight=265),
+        Column(render(Text("One-off")), "money", weight=72),
+        Column(render(Text("Per year")) if source.offer.per_year_net else "", "money", weight=62),
     )
-    column_count = _COLUMNS_WITHOUT_PRICES if source.offer.packaged else len(columns)
-    shown_rows = []
-    for row in rows:
-        cells = (*row.cells, _term_amount(row, years))
-        shown_rows.append(replace(row, cells=cells[:column_count]))
-    return Table(columns[:column_count], tuple(shown_rows), heading_column=1, dense=True)
+    return Table(columns, tuple(rows), heading_column=0, plain=True)
 
 
-def _term_amount(row: Row, years: int) -> Cell:
-    """Return a row's amount over the term, so that the overview has the columns of the totals below it."""
-    once_cell, yearly_cell = row.cells[-2:]
-    once = once_cell if isinstance(once_cell, Decimal) else ZERO
-    yearly = yearly_cell if isinstance(yearly_cell, Decimal) else ZERO
-    total = once + years * yearly
-    return total or ""
+def _has_nodes(section: BillSection) -> bool:
+    return any(block.server is not None and block.server.role == "compute" for block in section.blocks)
 
 
-def _section_rows(source: DocumentSource, section: BillSection, *, has_title: bool) -> Iterator[Row]:
-    """Yield a section's rows. Only a location needs a title: a heading is named by its row."""
-    rows = [_block_row(source, block) for block in section.blocks if _sold_lines(block.lines)]
-    if rows and has_title and section.heading is None:
-        yield _title_row(section_title(source, section))
-    elif rows and has_title and _is_first_without_location(source, section):
-        yield _title_row(source.formatter.render(Text("For all locations")))
-    yield from rows
-
-
-def _is_first_without_location(source: DocumentSource, section: BillSection) -> bool:
-    others = (other for other in bill_sections(source.offer) if other.heading not in (None, PACKAGE_HEADING))
-    first = next(other for other in others if _sold_lines(other.lines))
-    return first.number == section.number
-
-
-def _title_row(title: str) -> Row:
-    return Row((title, "", "", "", ""), "group")
+def _merged_blocks(sections: Sequence[BillSection]) -> list[BillBlock]:
+    """Return the machines, those of the other locations with their place, and one block for each other heading."""
+    machines = []
+    by_heading: dict[str, BillBlock] = {}
+    for section in sections:
+        for block in section.blocks:
+            if block.server is not None:
+                machines.append(block if section is sections[0] else replace(block, location=section.location))
+            else:
+                earlier = by_heading[block.heading].lines if block.heading in by_heading else ()
+                by_heading[block.heading] = replace(block, lines=(*earlier, *block.lines))
+    return [*machines, *by_heading.values()]
 
 
 def _sold_lines(lines: Sequence[OfferLine]) -> list[OfferLine]:
-    return [line for line in lines if line.counted and line.priced and line.group != KEPT_HEADING]
+    return [
+        line for line in lines if line.counted and line.priced and line.group not in (KEPT_HEADING, PACKAGE_HEADING)
+    ]
 
 
-def _amounts(lines: Sequence[OfferLine]) -> tuple[Cell, Cell]:
-    """Return the one-off and the yearly sum; an empty cell for none."""
-    once = sum((line.net for line in lines if line.per == "once"), ZERO)
-    yearly = sum((line.net for line in lines if line.per == "year"), ZERO)
-    return once or "", yearly or ""
+def _block_rows(
+    source: DocumentSource, blocks: Sequence[BillBlock], crowding: Crowding, others: list[BillBlock]
+) -> Iterator[Row]:
+    """Yield a row for each block. On a crowded page, those without machines are added to ``others`` instead."""
+    for block in blocks:
+        lines = _sold_lines(block.lines)
+        if not lines:
+            continue
+        if crowding >= Crowding.ONE_OTHER_ROW and block.server is None and block.heading != "network":
+            others.append(block)
+            continue
+        once, yearly = amounts_of(lines)
+        if all(line.on_request for line in lines):
+            once = source.formatter.render(Text("on request"))
+        contents, ports = _describe_block(source, block, lines)
+        yield Row((source.bill_titles.block(block) + example_mark(source, lines), contents, once, yearly), note=ports)
 
 
-def _block_row(source: DocumentSource, block: BillBlock) -> Row:
+def _describe_block(source: DocumentSource, block: BillBlock, lines: Sequence[OfferLine]) -> tuple[str, str]:
+    """Return what a block contains, and the ports of its machines."""
     titles = source.bill_titles
-    lines = _sold_lines(block.lines)
-    once, yearly = _amounts(lines)
-    if all(line.on_request for line in lines):
-        once = source.formatter.render(Text("on request"))
-    mark = example_mark(source, lines)
-    place = "" if block.location is None else titles.location(block.lines[0])
+    render = source.formatter.render
     if block.server is None:
-        title = " · ".join(filter(None, (titles.heading(block.heading), place))) + mark
-        return Row(("", title, "", once, yearly), note=_describe_items(source, lines))
-    each = block.net_per_server
-    # Spares, and items that do not divide among the machines, are in the sum only.
-    is_multiple = each is not None and each * block.server.count == once
-    title = " · ".join(filter(None, (titles.machine(block.server), place))) + mark
-    contents = titles.contents(block, with_ports=True)
-    if not contents:  # a device that is sold as a whole
-        if block.server.is_existing:
-            contents = _describe_items(source, lines)
-        else:
-            contents = source.format_sentence(lines[0].text)
-    return Row((block.server.count, title, each if is_multiple else "", once, yearly), note=contents)
+        return _describe_items(source, lines), ""
+    contents = titles.contents(block)
+    if not contents and not block.server.is_existing:  # a device that is sold as a whole
+        contents = titles.item(lines[0]).description
+    elif not contents:
+        return _describe_items(source, lines), ""
+    if block.server.count > 1:
+        contents = render(Text("Each: {contents}", contents=contents))
+    ports = summarise_ports(titles.parts_per_server(block))
+    return contents, "" if ports is None else render(Text("Ports: {ports}", ports=ports))
 
 
 def _describe_items(source: DocumentSource, lines: Sequence[OfferLine]) -> str:
-    """Return the quantity of each kind of item, such as two switches and 24 cables."""
+    """Return each kind of item with its quantity, such as two switches and 24 cables."""
+    render = source.formatter.render
     quantities = defaultdict[tuple[str, str], Decimal](Decimal)
+    switches = [line for line in lines if isinstance(source.parts.get(line.part), Switch)]
     cables = ZERO
     for line in lines:
-        words = part_words(source, line)
-        if isinstance(source.parts.get(line.part), Cable):
+        part = source.parts.get(line.part)
+        words = source.bill_titles.item(line)
+        ports = describe_ports(part.ports) if isinstance(part, Switch) and part.ports and switches == [line] else None
+        if isinstance(part, Cable):
             cables += line.quantity
+        elif ports is not None:
+            quantities[render(Text("Each: {contents}", contents=ports) if line.quantity > 1 else ports), "lump"] += 1
         elif line.group == "backup" and line.per == "year" and words.purpose:  # rented space, counted in months
-            quantities[words.purpose, "lump"] += line.quantity
+            quantities[words.purpose, "lump"] += 1
+        elif isinstance(part, Subscription):
+            quantities[_DETAILS.sub("", words.kind), "lump"] += 1
+        elif line.group == "ups":
+            quantities[_DETAILS.sub("", words.kind), line.unit] += line.quantity
         else:
             quantities[truncate_line(words.kind, MAX_NAME_LENGTH), line.unit] += line.quantity
+    if {unit for _, unit in quantities} == {"day"}:
+        days = quantity_with_unit(source, sum(quantities.values(), ZERO), "day")
+        return f"{days}: {_abbreviate(source, [name for name, _ in quantities])}"
     texts = [_describe_quantity(source, name, quantity, unit) for (name, unit), quantity in quantities.items()]
     if cables:
-        texts.append(source.formatter.render(Text("{n:cable|cables}", n=cables)))
+        texts.append(render(Text("{n:cable|cables}", n=cables)))
+    return _abbreviate(source, texts)
+
+
+def _abbreviate(source: DocumentSource, texts: Sequence[str]) -> str:
     omitted = len(texts) - _MAX_NAMED_ITEMS
     if omitted > 1:
-        texts[_MAX_NAMED_ITEMS:] = [source.formatter.render(Text("and {n:more|more}", n=omitted))]
+        texts = [*texts[:_MAX_NAMED_ITEMS], source.formatter.render(Text("and {n:more|more}", n=omitted))]
     return "; ".join(texts)
 
 
@@ -151,16 +171,18 @@ def _describe_quantity(source: DocumentSource, name: str, quantity: Decimal, uni
     return f"{name}, {quantity_with_unit(source, quantity, unit)}"
 
 
-def _further_location_rows(source: DocumentSource, sections: Sequence[BillSection]) -> Iterator[Row]:
+def _summary_row(source: DocumentSource, title: str, blocks: Sequence[BillBlock]) -> Row:
+    sold = [block for block in blocks if _sold_lines(block.lines)]
+    lines = [line for block in sold for line in _sold_lines(block.lines)]
+    names = dict.fromkeys(source.bill_titles.block(block) for block in sold)
+    return Row((title + example_mark(source, lines), ", ".join(names), *amounts_of(lines)))
+
+
+def _further_locations_row(source: DocumentSource, sections: Sequence[BillSection]) -> Row:
     render = source.formatter.render
-    lines: list[OfferLine] = []
-    sites = 0
-    servers = 0
-    for section in sections:
-        lines += _sold_lines(section.lines)
-        sites += max(line.location_count for line in section.lines)
-        servers += sum(block.server.count for block in section.blocks if block.server)
-    yield _title_row(render(Text("{n:further location|further locations}", n=sites)))
-    title = render(Text("Servers with their network and subscriptions")) + example_mark(source, lines)
-    names = abbreviate_names([location_name(section.location, source.formatter) for section in sections])
-    yield Row((servers, title, "", *_amounts(lines)), note=render(names))
+    lines = [line for section in sections for line in _sold_lines(section.lines)]
+    sites = sum(max(line.location_count for line in section.lines) for section in sections)
+    servers = sum(block.server.count for section in sections for block in section.blocks if block.server)
+    title = render(Text("{n:further location|further locations}", n=sites)) + example_mark(source, lines)
+    contents = Text("{n:server|servers} with network and subscriptions", n=servers)
+    return Row((title, render(contents), *amounts_of(lines)))

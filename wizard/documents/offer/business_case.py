@@ -10,18 +10,14 @@ from wizard.documents.blocks import (
     Column,
     Figure,
     Heading,
-    KeyFigure,
-    KeyFigures,
-    Panel,
     Paragraph,
     Row,
-    SideBySide,
     Table,
 )
 from wizard.documents.drawings.payback import payback_scene, payback_title
 from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.labels.names import HYPERVISOR_NAMES, join_texts
+from wizard.model.labels.names import join_texts
 from wizard.model.sales.running_costs import BusinessCase, CostBasis, YearlyCosts, weakest_basis
 from wizard.model.values.money import ZERO, round_to_thousands, round_to_whole
 from wizard.model.values.text import Text
@@ -143,33 +139,7 @@ def case_summary_blocks(source: DocumentSource) -> Iterator[Block]:
     formatter = source.formatter
     if costs is None or costs.case is None:
         return
-    platform = HYPERVISOR_NAMES.get(source.offer.project.existing.hypervisor or "")
-    title = Text("Compared with staying on {platform}", platform=platform)
-    if platform is None or source.offer.project.existing.runs_proxmox:
-        title = CASE_TITLE
-    figures = _case_key_figures(costs.case, formatter)
-    chart = _case_chart(source, costs, _SUMMARY_CHART_SIZE)
-    yield Heading(2, formatter.render(title), "case-summary", front_matter=True)
-    if figures is None:
-        yield chart
-    else:
-        yield SideBySide((Panel("", (figures,)), Panel("", (chart,), weight=2)))
-    reference = formatter.render(Text("The chapter “{title}” lists every amount.", title=CASE_TITLE))
-    yield Paragraph(f"{case_conditions(costs, formatter)} {reference}".strip(), "small")
-
-
-def _case_key_figures(case: BusinessCase, formatter: Formatter) -> KeyFigures | None:
-    """Return the saving and the payback, if moving pays."""
-    saving = round_to_thousands(case.saving)
-    render = formatter.render
-    if saving <= 0:
-        return None
-    label = Text("Estimated saving over {years:year|years}", years=len(case.moving) // MONTHS_PER_YEAR)
-    payback = Text("from the start") if case.payback_month == 1 else Text("in month {n}", n=case.payback_month)
-    amount = formatter.with_currency(formatter.number(saving))
-    saving_figure = KeyFigure(render(label), amount, link="case")
-    payback_figure = KeyFigure(render(Text("Pays back")), render(payback))
-    return KeyFigures((saving_figure, payback_figure))
+    yield Paragraph(case_headline(costs.case, formatter), "lead")
 
 
 def _case_chart(source: DocumentSource, costs: YearlyCosts, size: tuple[float, float]) -> Figure:
@@ -192,7 +162,7 @@ def business_case_chapter(source: DocumentSource) -> Iterator[Block]:
     formatter = source.formatter
     if costs is None or costs.case is None:
         return
-    chart = () if source.has_decision_pages else tuple(case_figures(source))
+    chart = tuple(case_figures(source))
     yield Heading(1, formatter.render(CASE_TITLE), "case", kept_blocks=3 + len(chart))
     yield Paragraph(f"{case_headline(costs.case, formatter)} {case_conditions(costs, formatter)}".strip())
     yield from chart

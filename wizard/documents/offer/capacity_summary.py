@@ -1,111 +1,110 @@
-"""The summary on page 1 of bill, offer and self-assessment: capacity, first limit and possible data loss."""
+"""The two results of the sizing: what is required against what is available, and the way from raw to usable storage."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
+from itertools import takewhile
 
-from wizard.documents.blocks import Block, Column, Paragraph, Row, Table
+from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import NBSP
-from wizard.documents.offer.sizing import cluster_types
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.results.assessment import Assessment
-from wizard.model.results.capacity_summary import (
-    CapacityRow,
-    backup_row,
-    capacity_rows,
-    describe_first_limit,
-    describe_planned_failure,
-    has_vms_that_stay_off,
-)
-from wizard.model.results.design import Design
-from wizard.model.results.existing import has_ended
+from wizard.model.results.capacity_summary import CapacityRow, describe_deductions
 from wizard.model.results.loads import fastest_growth, growth_parameters
-from wizard.model.results.sizing_basis import data_loss_facts
+from wizard.model.results.sizing_table import SizingColumn, SizingStep
 from wizard.model.values.text import Text
 
-_MAX_CLUSTER_TYPES = 2
 
-
-def summary_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the capacity of the main clusters and of the backup, and what limits it."""
-    design = source.offer.design
-    clusters = cluster_types(source, with_standby=True) if design.has_nodes else []
-    shown = clusters[:_MAX_CLUSTER_TYPES]
-    rows: list[Row] = []
-    for sites, cluster in shown:
-        rows += _cluster_rows(source, sites, cluster)
-    backup = backup_row(design)
-    if backup is not None:
-        if design.per_site:
-            rows.append(Row((source.formatter.render(Text("All sites")), "", "", "", ""), "subgroup"))
-        chapter = "backup" if source.has_chapter("design") else "glance"
-        rows.append(_table_row(source, backup, chapter))
-    if not rows:
-        return
-    yield Table(_columns(source), tuple(rows), keep_together=True, heading_column=0, dense=True)
-    notes = _notes(source, [cluster for _, cluster in shown], omitted=len(clusters) - len(shown))
-    if text := " ".join(map(source.formatter.render, notes)):
-        yield Paragraph(text, "small")
-
-
-def _columns(source: DocumentSource) -> tuple[Column, ...]:
-    offer = source.offer
+def capacity_table(source: DocumentSource, rows: Sequence[CapacityRow]) -> Table:
+    """Return today's amounts, then each with its reserve and its growth, against what is available."""
+    assessment = source.offer.assessment
     render = source.formatter.render
-    is_one_cluster = offer.design.has_nodes and not offer.design.per_site
-    title = describe_planned_failure(offer.design) if is_one_cluster else Text("Cluster")
-    _, years = growth_parameters(offer.assessment)
-    start = offer.assessment.growth_start
-    end = start.replace(year=start.year + years, day=1)
-    return (
-        Column(render(title), weight=3),
-        Column(render(Text("Today")), "number"),
-        Column(render(Text("{day:month}", day=end)).replace(" ", NBSP), "number"),
-        Column(render(Text("Available")), "number", strong=True),
-        Column(render(Text("Load in {year}", year=str(end.year))), "share"),
-    )
-
-
-def _cluster_rows(source: DocumentSource, sites: str, cluster: Design) -> Iterator[Row]:
-    if sites:
-        title = f"{sites} · {source.formatter.render(describe_planned_failure(cluster))}"
-        yield Row((title, "", "", "", ""), "subgroup")
-    for row in capacity_rows(cluster, source.offer.assessment):
-        yield _table_row(source, row, "glance")
-
-
-def _table_row(source: DocumentSource, row: CapacityRow, chapter: str) -> Row:
-    """Return a row whose figures lead to the chapter that calculates them."""
-
-    def amount(value: Fraction | None) -> str | None:
-        if value is None:
-            return None
-        return source.formatter.language.number(value, row.places, fixed=row.places > 1)
-
-    label = source.formatter.render(row.label)
-    figures = (amount(row.today), amount(row.required), amount(row.available), row.load)
-    figure_links = [chapter] * len(figures)
-    return Row((label, *figures), links=(None, *figure_links))
-
-
-def _describe_later_figures(assessment: Assessment) -> Text:
     _, years = growth_parameters(assessment)
-    if years and fastest_growth(assessment):
-        return Text("The later figures include growth and the VMs’ overhead.")
-    return Text("No growth is planned; the later figures add only the VMs’ overhead.")
+    end = assessment.growth_start.replace(year=assessment.growth_start.year + years, day=1)
+    grows = bool(years and fastest_growth(assessment))
+    columns = [
+        Column("", weight=3, strong=True),
+        Column(render(Text("Today")), "number"),
+        Column(render(Text("With reserve")), "number"),
+        Column(render(Text("In {day:month}", day=end) if grows else Text("Required")).replace(" ", NBSP), "number"),
+        Column(render(Text("Available")), "number"),
+        Column(render(Text("Load")), "share", strong=True),
+    ]
+    cells = [_capacity_cells(source, row) for row in rows]
+    if assessment.demand.reserve_percent is None:
+        del columns[2]
+        for row_cells in cells:
+            del row_cells[2]
+    return Table(tuple(columns), tuple(Row(tuple(row)) for row in cells), keep_together=True, heading_column=0)
 
 
-def _notes(source: DocumentSource, clusters: list[Design], *, omitted: int) -> Iterator[Text]:
-    design = source.offer.design
-    if clusters and source.offer.assessment.demand.guests:
-        yield _describe_later_figures(source.offer.assessment)
-    if omitted > 0:
-        yield Text("The sizing has {n:more cluster type|more cluster types}.", n=omitted)
-    if any(map(has_vms_that_stay_off, clusters)):
-        yield Text("VMs without HA stay off after the failure, and count only for today.")
-    until = source.offer.lasts_until
-    if until is not None and not has_ended(until, source.offer.date):
-        yield from describe_first_limit(design)
-    if design.has_nodes and not design.blockers:
-        for fact in data_loss_facts(design):
-            yield Text("{label}: {text}.", label=fact.label, text=fact.value)
+def _capacity_cells(source: DocumentSource, row: CapacityRow) -> list[Cell]:
+    def amount(value: Fraction | None) -> str | None:
+        return None if value is None else source.formatter.language.number(value, row.places, fixed=row.places > 1)
+
+    today = amount(row.today)
+    if row.today is not None and row.column is not None and row.column.resource == "cores":
+        today = source.formatter.render(Text("{n:vCPU|vCPUs}", n=row.today))
+    later = map(amount, (row.with_reserve, row.required, row.available))
+    return [source.formatter.render(row.label), today, *later, row.load]
+
+
+def capacity_notes(source: DocumentSource, rows: Sequence[CapacityRow]) -> Iterator[Block]:
+    """Yield the figures from which the cores and the memory can be recomputed."""
+    for column in filter(None, (row.column for row in rows)):
+        if column.resource != "storage":
+            texts = (*_describe_ratio(source, column), *describe_deductions(column, source.formatter.language))
+            yield labelled_note(source, column.title, texts)
+
+
+def labelled_note(source: DocumentSource, label: Text, texts: Sequence[Text]) -> Paragraph:
+    """Return small print that starts with the bold name of the row that it explains."""
+    start = f"{source.formatter.render(label)}:"
+    return Paragraph(" ".join((start, *map(source.format_sentence, texts))), "note", start)
+
+
+def _describe_ratio(source: DocumentSource, column: SizingColumn) -> Iterator[Text]:
+    today = next((step for step in column.steps if step.key == "today"), None)
+    if column.resource != "cores" or today is None:
+        return
+    assessment = source.offer.assessment
+    is_assumed = any(assumption.key == "workload.vcpus_per_core" for assumption in assessment.assumptions)
+    is_assumed = is_assumed and assessment.demand.reserve_percent is None  # Otherwise it follows from the load.
+    text = (
+        Text("We assume that one core carries {n:vCPU|vCPUs}.")
+        if is_assumed
+        else Text("One core carries {n:vCPU|vCPUs}.")
+    )
+    yield text.filled(n=today.divisor)
+    if any(calculation.key == "demand.counted_vcpus" for calculation in assessment.calculations):
+        yield Text("The vCPUs of VMs with another ratio are converted to this one.")
+
+
+def usable_storage_blocks(source: DocumentSource, rows: Sequence[CapacityRow], anchor: str) -> Iterator[Block]:
+    """Yield a stepped bar for each pool whose raw capacity is known."""
+    render = source.formatter.render
+    pools = [row.column for row in rows if row.column is not None and row.column.resource == "storage"]
+    pools = [pool for pool in pools if pool.steps[0].key == "installed"]
+    if not pools:
+        return
+    yield Heading(2, render(Text("From raw to usable storage")), anchor, kept_blocks=1, is_numbered=False)
+    for pool in pools:
+        steps = list(takewhile(lambda step: step.key != "today", pool.steps))
+        title = render(pool.title) if len(pools) > 1 else ""
+        columns = (Column(title, weight=3), Column("", "number", muted=True), Column("", "number"), Column("", "bar"))
+        step_rows = tuple(_step_row(source, pool, step) for step in steps)
+        yield Table(columns, step_rows, keep_together=True, heading_column=0, dense=True, is_ruled=False)
+
+
+def _step_row(source: DocumentSource, pool: SizingColumn, step: SizingStep) -> Row:
+    language = source.formatter.language
+    label = step.label
+    operation = pool.format_operation(step, language)
+    if step.key == "installed" and operation:
+        label = Text("Raw: {drives}", drives=operation)
+        operation = ""
+    elif step.key == "available":
+        label = Text("Usable, about {size:sold}", size=int(step.value))
+    share = step.value / pool.steps[0].value if pool.steps[0].value else Fraction(0)
+    cells = (source.formatter.render(label), operation, f"{pool.format_value(step, language)}{NBSP}TiB", share)
+    return Row(cells, "total" if step.key == "available" else "body")

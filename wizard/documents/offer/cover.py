@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from wizard.documents.blocks import CoverBlock, Fact, KeyFigure, Table
+from wizard.documents.blocks import CoverBlock, Fact, KeyFigure
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.parties import address_lines, reference_facts, sender_lines
-from wizard.documents.offer.price import SUMS_ANCHOR, example_price_notes, totals_table, validity_notes
+from wizard.documents.offer.price import describe_status, example_price_notes, price_box
 from wizard.documents.offer.self_assessment import estimated_price_figures
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text, format_contact, format_offer_number
@@ -28,8 +28,8 @@ def build_cover(source: DocumentSource, title: str) -> CoverBlock:
         label=" ".join(_price_caveats(source)) if has_price else "",
         facts=tuple(_cover_facts(source, with_validity=is_quote)),
         figures=_cover_figures(source),
-        sums=totals_table(source) if is_quote else Table((), ()),
-        small_print=(" ".join(validity_notes(source)),) if has_small_print else (),
+        price=price_box(source, with_parts=True) if is_quote else None,
+        small_print=(source.formatter.render(_describe_small_print(source)),) if has_small_print else (),
     )
 
 
@@ -76,19 +76,8 @@ def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
             note=source.format_sentence(verdict.because),
         )
         return (verdict_figure,)
-    return estimated_price_figures(source) if source.is_self_assessment else _total_figures(source)
+    return estimated_price_figures(source) if source.is_self_assessment else ()
 
 
-def _total_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
-    offer = source.offer
-    formatter = source.formatter
-    render = source.formatter.render
-    return (
-        KeyFigure(render(Text("One-off, net")), formatter.estimate(offer.once_net), link=SUMS_ANCHOR),
-        KeyFigure(render(Text("Per year, net")), formatter.estimate(offer.per_year_net), link=SUMS_ANCHOR),
-        KeyFigure(
-            render(Text("Total over {years:year|years}, net", years=offer.years)),
-            formatter.estimate(offer.total_net),
-            link=SUMS_ANCHOR,
-        ),
-    )
+def _describe_small_print(source: DocumentSource) -> Text:
+    return Text("Nothing needs to be ordered.") if source.offer.check_only else describe_status(source)[1]

@@ -23,7 +23,7 @@ from wizard.documents.offer.annex import (
     search_chapter,
     topologies_chapter,
 )
-from wizard.documents.offer.bill_document import bill_blocks
+from wizard.documents.offer.bill_document import bill_blocks, summary_blocks
 from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, text_blocks
 from wizard.documents.offer.business_case import business_case_chapter
 from wizard.documents.offer.cabling import cabling_chapter
@@ -31,6 +31,7 @@ from wizard.documents.offer.changes import changes_chapter
 from wizard.documents.offer.cost_chart import cost_chapter
 from wizard.documents.offer.costing import costing_chapters
 from wizard.documents.offer.cover import build_cover
+from wizard.documents.offer.crowding import Crowding, PageTest, fit_first_page
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import Edition
@@ -42,7 +43,7 @@ from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.option_comparison import option_comparison_chapter
 from wizard.documents.offer.order_form import SELF_ASSESSMENT_NOTICE
 from wizard.documents.offer.parties import build_opening
-from wizard.documents.offer.price import price_chapters
+from wizard.documents.offer.price import parts_chapter
 from wizard.documents.offer.requirements import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
 from wizard.documents.offer.same_sites import with_equal_sites_merged
@@ -63,7 +64,9 @@ _ChapterBuilder = Callable[[DocumentSource], Iterable[Block]]
 _SHORT_FINGERPRINT_LENGTH = 16
 
 
-def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple[_ChapterBuilder, object], ...]:
+def _select_chapters(
+    source: DocumentSource, brand: Brand | None, crowding: Crowding
+) -> tuple[tuple[_ChapterBuilder, object], ...]:
     """Return each chapter's builder and whether to include it, commercial chapters before technical ones."""
     offer = source.offer
     has = source.has_chapter
@@ -71,18 +74,16 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     is_offer = source.document == "offer"
     is_annex = source.edition == "annex"
     is_sale = is_offer and not offer.check_only
-    has_early_findings = is_sale and not has("advice")  # Warnings alone follow the sizing.
-    has_late_findings = not has_early_findings and (has("advice") or not is_annex)
     has_existing_servers = not is_report and (has("design") or has("glance") or offer.check_only)
     has_extension_options = has("topologies") and not is_annex and not offer.check_only
     has_exploration = not (is_annex or is_report or source.is_bid or offer.is_configured)
     has_assumptions = has("assumptions") or (offer.check_only and not is_report)
     has_price_dates = is_offer and has("prices") and any(line.quoted for line in offer.lines)
     return (
-        (sizing_chapter, True),
-        (findings_chapter, has_early_findings),
+        (_summary_chapter, is_sale and not source.has_decision_pages),
+        (partial(parts_chapter, crowding=crowding), is_sale),
+        (partial(sizing_chapter, crowding=crowding), True),
         (scope_chapter, is_sale and not source.has_decision_pages),
-        (price_chapters, is_sale),
         (further_prerequisites_chapter, is_sale and source.has_decision_pages),
         (option_comparison_chapter, is_offer),
         (cost_chapter, is_offer and has("running")),
@@ -99,7 +100,7 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
         (technical_data_chapter, is_offer),
         (extension_options_chapter, has_extension_options),
         (exploration_chapter, has_exploration),
-        (findings_chapter, has_late_findings),
+        (findings_chapter, has("advice")),
         (topologies_chapter, source.is_search_result and has("topologies")),
         (assumptions_chapter, has_assumptions or offer.assessment.rules_changed),  # Changed rules are always disclosed.
         (calculation_chapter, has("calculations")),
@@ -110,23 +111,33 @@ def _select_chapters(source: DocumentSource, brand: Brand | None) -> tuple[tuple
     )
 
 
-def _document_blocks(source: DocumentSource, brand: Brand | None, title: str) -> Iterable[Block]:
-    yield build_opening(source) if source.has_decision_pages else build_cover(source, title)
-    yield from _cover_letter(brand, source)
+def _summary_chapter(source: DocumentSource) -> Iterable[Block]:
+    yield Heading(1, source.formatter.render(Text("Bill of materials")), "sums")
+    yield from summary_blocks(source)
+
+
+def _document_blocks(source: DocumentSource, brand: Brand | None, title: str, fits: PageTest | None) -> Iterable[Block]:
+    crowding = Crowding.NONE
+    letter = tuple(_cover_letter(brand, source))
     if source.has_decision_pages:
-        yield from _decision_pages(source, brand, title)
+        opening = build_opening(source)
+        first_page, crowding = fit_first_page(lambda level: (opening, *first_page_blocks(source, title, level)), fits)
+        yield from (opening, *letter, *first_page[1:])
+        yield from _second_page(source, brand)
+    else:
+        yield from (build_cover(source, title), *letter)
     if source.has_chapter("contents"):
         yield ContentsBlock(source.formatter.render(Text("Contents")))
     yield from _self_assessment_notice(source)
     yield from text_blocks(render_brand_text(brand, "introduction", source), "introduction")
-    for build_chapter, included in _select_chapters(source, brand):
+    for build_chapter, included in _select_chapters(source, brand, crowding):
         if included:
             yield from build_chapter(source)
     yield from _terms_chapter(brand, source)
 
 
-def _decision_pages(source: DocumentSource, brand: Brand | None, title: str) -> Iterable[Block]:
-    yield from first_page_blocks(source, title)
+def _second_page(source: DocumentSource, brand: Brand | None) -> Iterable[Block]:
+    yield PageBreak(soft=True)
     yield from failure_table_blocks(source)
     if source.is_self_assessment:
         yield from design_choice_blocks(source)
@@ -141,6 +152,7 @@ def offer_document(
     edition: Edition = "complete",
     brand: Brand | None = None,
     chapters: frozenset[str] | None = None,
+    fits: PageTest | None = None,
 ) -> Document:
     """Return an offer document in ``language`` with the branding's texts; ``measure`` fits the drawings."""
     source = replace(offer_source(offer, language, measure, edition), chapters=chapters)
@@ -149,19 +161,19 @@ def offer_document(
     source = replace(source, offer=merged_offer, merge_identical_sites=True)
     render = source.formatter.render
     title = truncate_line(offer.project.title, MAX_NAME_LENGTH) or render(default_title(source))
-    blocks = bill_blocks(source) if source.is_bill else _document_blocks(source, brand, title)
+    blocks = bill_blocks(source, fits) if source.is_bill else _document_blocks(source, brand, title, fits)
+    blocks = _number_headings(blocks, has_numbers=source.numbers_chapters)
     document_name = format_document_name(source)
     customer = truncate_line(offer.project.customer.name, 60)
     return Document(
         title=f"{document_name}: {title}",
         author=truncate_line(offer.vendor, MAX_NAME_LENGTH) or "Rackwright",
         subject=render(Text("{document} for {customer}", document=document_name, customer=customer or "–")),
-        running_title=" · ".join(part for part in (title, customer) if part),
         footer=_footer(source, document_name),
         page_template=render(Text("Page {page} of {pages}", page="{page}", pages="{pages}")),
         date=offer.date,
         language=language,
-        blocks=tuple(_number_figures(_number_headings(blocks), source)),
+        blocks=tuple(_number_figures(blocks, source)),
         stamp=page_stamp(source),
         paper_size=offer.paper_size,
     )
@@ -170,7 +182,9 @@ def offer_document(
 def _footer(source: DocumentSource, document_name: str) -> str:
     has_cover = not (source.has_decision_pages or source.is_bill)
     if not (has_cover or source.has_chapter("calculations")):
-        return document_name
+        customer = truncate_line(source.offer.project.customer.name, 60)
+        text = Text("{document} for {customer}", document=document_name, customer=customer)
+        return source.formatter.render(text) if customer else document_name
     fingerprint = source.offer.assessment.fingerprint[:_SHORT_FINGERPRINT_LENGTH]
     return source.formatter.render(Text("{title} · fingerprint {print}", title=document_name, print=fingerprint))
 
@@ -222,12 +236,14 @@ def _terms_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Bloc
     yield from text_blocks(render_brand_text(brand, "closing", source), "closing")
 
 
-def _number_headings(blocks: Iterable[Block]) -> Iterable[Block]:
-    """Number the headings: 1, 1.1, 1.2, 2 …"""
+def _number_headings(blocks: Iterable[Block], *, has_numbers: bool) -> Iterable[Block]:
+    """Number the headings of a long document: 1, 1.1, 1.2, 2 …"""
     chapter = 0
     section = 0
     for block in blocks:
-        if isinstance(block, Heading) and block.is_numbered and not block.front_matter:
+        if isinstance(block, Heading) and not has_numbers:
+            block = replace(block, is_numbered=False)
+        elif isinstance(block, Heading) and block.is_numbered and not block.front_matter:
             if block.level == 1:
                 chapter += 1
                 section = 0

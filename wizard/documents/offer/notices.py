@@ -1,17 +1,27 @@
-"""The prominent notes on blockers and on missed requirements."""
+"""The notes on blockers and missed requirements, and what else to know before ordering."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from wizard.documents.blocks import (
+    Block,
+    Heading,
     NoteBlock,
+    Paragraph,
 )
+from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
+from wizard.documents.offer.annex import MAX_FINDINGS
+from wizard.documents.offer.extras import list_choices
+from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.offer.self_assessment import budget_verdict_notes
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import LEVEL_LABELS
+from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
+
+_RULES_OF_PAGE_ONE = ("replication.interval_minimum", "default.node_failures")
 
 
 def blocker_notes(source: DocumentSource) -> Iterable[NoteBlock]:
@@ -30,3 +40,45 @@ def missed_requirement_notes(source: DocumentSource) -> Iterable[NoteBlock]:
     if missed:
         yield NoteBlock("warning", source.formatter.render(Text("Requirement not met")), " ".join(missed))
     yield from budget_verdict_notes(source)
+
+
+def before_order_section(source: DocumentSource) -> Iterator[Block]:
+    """Yield the warnings, limits and deviations that the first pages do not state."""
+    offer = source.offer
+    render = source.formatter.render
+    roles = ("limit", "prerequisite") if source.is_bill else ("limit",)
+    stated = _findings_on_second_page(source)
+    texts = []
+    for finding in offer.findings:
+        is_repeated = finding in stated or finding.rule in _RULES_OF_PAGE_ONE
+        if (finding.level is Level.WARNING or finding.role in roles) and not is_repeated:
+            texts.append(source.format_sentence(finding.text))
+    for acceptance in offer.accepted:
+        if offer.shows(acceptance.finding):
+            text = Text(
+                "{warning} This is accepted: {reason}", warning=acceptance.finding.text, reason=acceptance.reason
+            )
+            texts.append(truncate_line(render(text), 2 * MAX_SENTENCE_LENGTH))
+    if not source.is_bid:
+        texts += (source.format_sentence(deviation.text) for deviation in offer.sized.deviations)
+    texts = list(dict.fromkeys(texts))
+    if len(texts) > MAX_FINDINGS:
+        texts[MAX_FINDINGS:] = [render(Text("and {n:more|more}", n=len(texts) - MAX_FINDINGS))]
+    if texts:
+        yield Heading(2, render(Text("Before you order")), "findings", is_numbered=False)
+        yield from (Paragraph(text) for text in texts)
+
+
+def _findings_on_second_page(source: DocumentSource) -> list[Finding]:
+    """Return the findings that the failures or the upgrades of an offer state in plain language."""
+    if not source.has_decision_pages:
+        return []
+    keys = {scenario.remedy for scenario in failure_scenarios(source.offer)} | {"offline"}
+    listed = [choice.remedy for choice in list_choices(source)]
+    remedies = (remedy for remedy in source.offer.remedies if remedy.key in keys or remedy in listed)
+    return [
+        finding
+        for remedy in remedies
+        for finding in remedy.mends
+        if finding.level is Level.ADVICE or remedy.key in keys
+    ]

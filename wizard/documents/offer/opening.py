@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from fractions import Fraction
 from math import ceil
 
 from wizard.documents.blocks import Block, Paragraph
@@ -11,32 +12,41 @@ from wizard.documents.offer.existing_servers import (
     describe_reuse,
     describe_service_life,
 )
-from wizard.documents.offer.plain_language import describe_growth
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.imported.vm_proposals import describe_planned_vms
-from wizard.model.labels.names import HYPERVISOR_NAMES, join_with_and
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.site_settings import with_site_settings_in_groups
+from wizard.model.labels.names import HYPERVISOR_NAMES
+from wizard.model.results.capacity_summary import describe_first_limit
 from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.results.design import Design
 from wizard.model.results.estate import project_estate
+from wizard.model.results.existing import has_ended
 from wizard.model.results.findings import THIN_VOLUMES_KEY
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
-from wizard.model.results.site_loss import survives_loss_of_any_site
+from wizard.model.results.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.model.values.units import MINUTES_PER_HOUR
 
 
 def opening_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the partner's words on the goal, if any, and a paragraph from the situation to the design."""
-    offer = source.offer
+    """Yield the partner's words on the goal, if any, and what is proposed."""
+    if goal := truncate_line(source.offer.project.offer.goal, MAX_SENTENCE_LENGTH):
+        yield Paragraph(goal, "lead")
+    yield from system_blocks(source, tuple(_describe_situation(source.offer)))
+
+
+def system_blocks(source: DocumentSource, situation: Sequence[Text] = ()) -> Iterator[Block]:
+    """Yield what the system runs, how long it lasts, and what a failure loses."""
     render = source.formatter.render
-    if goal := truncate_line(offer.project.offer.goal, MAX_SENTENCE_LENGTH):
-        yield Paragraph(goal, "opening")
-    situation = map(render, _describe_situation(offer))
-    proposal = map(render, _describe_design(source))
-    sentences = (*situation, *describe_reuse(source), *proposal)
+    sentences = (*map(render, situation), *describe_reuse(source), *map(render, _describe_design(source)))
     if sentences:
-        yield Paragraph(" ".join(sentences), "body" if goal else "opening")
+        yield Paragraph(" ".join(sentences), "lead", render(_count_vms(source.offer)))
+
+
+def _count_vms(offer: Offer) -> Text:
+    return Text("{n:virtual machine (VM)|virtual machines (VMs)}", n=offer.assessment.demand.guests)
 
 
 def _describe_situation(offer: Offer) -> Iterator[Text]:
@@ -68,13 +78,14 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
         if design.includes_backup:
             yield Text("Proxmox Backup Server backs up your {n:VM|VMs}.", n=offer.assessment.demand.guests)
         return
-    planned_vms = describe_planned_vms(offer.project)
-    if planned_vms is not None:
-        yield planned_vms
-    yield _describe_nodes(offer, counts_vms=planned_vms is None)
+    yield _describe_nodes(offer)
+    if standby := sum(nodes.count for nodes in design.standby_nodes):
+        yield Text("{n:more server stands by|more servers stand by} at another site.", n=standby)
+    yield from _describe_other_vms(offer.project)
     yield from plan_changes(current_clusters(offer.project), design).describe()
-    yield from _describe_protection(design)
-    yield from _describe_growth(offer)
+    yield from _describe_lifetime(offer)
+    yield from _describe_node_failure(offer)
+    yield from _describe_site_loss(design)
     if design.uses_owned_storage and _needs_thin_provisioning(design):
         yield Text("Your storage system holds the VMs only with thin provisioning.")
     if design.retained_nodes:
@@ -88,7 +99,7 @@ def _needs_thin_provisioning(design: Design) -> bool:
     return THIN_VOLUMES_KEY in cause_keys
 
 
-def _describe_nodes(offer: Offer, *, counts_vms: bool) -> Text:
+def _describe_nodes(offer: Offer) -> Text:
     design = offer.design
     vms = offer.assessment.demand.guests
     count = sum(nodes.count for nodes in design.active_nodes)
@@ -100,49 +111,84 @@ def _describe_nodes(offer: Offer, *, counts_vms: bool) -> Text:
     elif design.is_fleet:
         target = Text("{n:Proxmox VE server|Proxmox VE servers} at {sites:site|sites}, managed centrally")
     elif design.failover_rooms:
-        target = Text("a Proxmox VE cluster of {n:server|servers} across {sites:site|sites}")
+        target = Text("a Proxmox VE cluster of {n:server|servers} (nodes) across {sites:site|sites}")
     elif count == 1:
         target = Text("one Proxmox VE server")
     else:
-        target = Text("a Proxmox VE cluster of {n:server|servers}")
+        target = Text("a Proxmox VE cluster of {n:server|servers} (nodes)")
     target = target.filled(n=count, sites=design.active_site_count)
-    if not vms or not counts_vms:
+    if not vms:
         return Text("You get {target}.", target=target)
     if vms == 1:
         return Text("Your virtual machine (VM) will run on {target}.", target=target)
-    return Text("Your {vms:number} virtual machines (VMs) will run on {target}.", vms=vms, target=target)
+    return Text("Your {vms} will run on {target}.", vms=_count_vms(offer), target=target)
 
 
-def _describe_protection(design: Design) -> Iterator[Text]:
-    """Yield the largest failure that the design is built for."""
-    if design.recovery.shortfall is not None:
-        yield design.recovery.shortfall
-    elif design.has_further_clusters:
-        yield Text("Each cluster operates independently.")
-    elif design.is_fleet and design.failover_rooms:
-        rooms = join_with_and([Text("{name}", name=short_site_name(room)) for room in design.failover_rooms])
-        yield Text("{rooms} form one failover cluster; every other site operates independently.", rooms=rooms)
-    elif survives_loss_of_any_site(design):
-        yield Text("Work continues even if a whole site fails.")
-    elif design.is_fleet:
-        yield Text("Each site operates independently.")
-    elif design.recovery.manual_restart:
-        yield Text("If a server fails, its VMs are started manually on another.")
-    elif design.compute.plans_failure and not design.standby_nodes:
-        yield Text("If a server fails, its VMs restart automatically.")
-        if lost := design.recovery.rpo_minutes:
-            yield Text("Up to {n:minute|minutes} of work may then be lost.", n=ceil(lost))
-    if standby := sum(nodes.count for nodes in design.standby_nodes):
-        yield Text("{n:standby server|standby servers} at another site can take over.", n=standby)
+def _describe_other_vms(project: Project) -> Iterator[Text]:
+    groups = with_site_settings_in_groups(project).workload.groups
+    if stopped := sum(group.count for group in groups if group.disks_only):
+        yield Text("{n:more VM keeps only its disks|more VMs keep only their disks}.", n=stopped)
+    if left_out := project.inventory and project.inventory.count_left_out(project.workload.groups):
+        yield Text("{n:VM is|VMs are} left out.", n=left_out)
 
 
-def _describe_growth(offer: Offer) -> Iterator[Text]:
-    """Yield the planned growth, unless the servers' service life is stated instead."""
+def _describe_lifetime(offer: Offer) -> Iterator[Text]:
+    """Yield how long the capacity lasts. For servers that stay, that is part of their service life."""
     if not offer.design.storage.specified:
         yield UNSPECIFIED_STORAGE_NOTICE
+    elif not offer.design.retained_nodes and not has_ended(offer.lasts_until, offer.date):
+        yield from describe_first_limit(offer.design)
+
+
+def _describe_node_failure(offer: Offer) -> Iterator[Text]:
+    """Yield what the failure of a node does to the main cluster, and whether other clusters fare worse."""
+    design = offer.design
+    if design.recovery.shortfall is not None:
+        yield design.recovery.shortfall
         return
-    states_date = offer.design.retained_nodes and offer.lasts_until is not None
-    if states_date:
+    active = [cluster.design for cluster in design.clusters if cluster.role != "standby"]
+    protected = [cluster for cluster in active if cluster.compute.plans_failure]
+    if not protected:
+        yield Text("If a server fails, its VMs are down until it is repaired.")
         return
-    if growth := describe_growth(offer.assessment):
-        yield growth
+    lost = max(cluster.recovery.rpo_minutes or 0 for cluster in protected)
+    restart = Text("its VMs restart")
+    if any(cluster.recovery.manual_restart for cluster in protected):
+        restart = Text("an administrator restarts its VMs")
+    elif any(group.ha is False for group in offer.project.workload.groups):
+        restart = Text("its critical VMs restart")
+    event = Text("If a node or a whole site fails") if survives_loss_of_any_site(design) else Text("If a node fails")
+    yield Text("{event}, {restart}, and {loss}.", event=event, restart=restart, loss=_describe_loss(lost))
+    if len(protected) < len(active):
+        yield Text("Where a server stands alone, its VMs wait for the repair.")
+
+
+def _describe_site_loss(design: Design) -> Iterator[Text]:
+    if survives_loss_of_any_site(design):
+        return
+    for failover in site_failovers(design):
+        loss = _describe_loss(failover.rpo_minutes or 0)
+        if failover.rooms:
+            rooms = describe_either_room(tuple(map(short_site_name, failover.rooms)))
+            yield Text("If {site} fails, the other takes over, and {loss}.", site=rooms, loss=loss)
+        else:
+            yield Text("If a site is lost, an administrator starts its VMs at another, and {loss}.", loss=loss)
+            return
+    if design.relies_on_existing_backup or design.failover_rooms:
+        return
+    copies = design.copy_rule
+    if design.recovery.site_rpo_minutes is not None:
+        yield Text("If a site is lost, {loss}.", loss=_describe_loss(design.recovery.site_rpo_minutes))
+    elif not design.includes_backup:
+        yield Text("There is no backup, so lost data cannot be restored.")
+    elif copies is not None and not (copies.offsite or copies.has_portable_media):
+        yield Text("If the backup server’s site is lost, its data and all backups are lost.")
+
+
+def _describe_loss(minutes: Fraction | int) -> Text:
+    if not minutes:
+        return Text("no saved data is lost")
+    time = Text("{n:minute|minutes}", n=ceil(minutes))
+    if minutes > 2 * MINUTES_PER_HOUR:
+        time = Text("{n:hour|hours}", n=ceil(minutes / MINUTES_PER_HOUR))
+    return Text("up to {time} of work is lost", time=time)

@@ -47,7 +47,7 @@ def order_blocks(source: DocumentSource, choices: Sequence[OfferChoice], *, has_
         sentences = (term, step) if offer.per_year_net else (step,)
         yield Heading(2, render(Text("Next step")), "order", front_matter=True)
         yield from _terms_blocks(source)
-        yield Paragraph(" ".join((*map(render, sentences), *contact_notice(source))), "plain")
+        yield Paragraph(" ".join((*map(render, sentences), *contact_notice(source))))
     elif not source.is_internal and not source.has_blockers:
         yield Heading(2, render(Text("Your order")), "order", front_matter=True)
         yield from _terms_blocks(source)
@@ -78,7 +78,7 @@ def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
                 rows.append(Row((row_label, part)))
         yield Table((Column("", weight=92, strong=True), Column("", weight=398)), tuple(rows), plain=True)
     elif stated:
-        yield Paragraph(" ".join(f"{label}: {text.strip().removesuffix('.')}." for label, text in stated), "plain")
+        yield Paragraph(" ".join(f"{label}: {text.strip().removesuffix('.')}." for label, text in stated))
 
 
 def _signature_block(source: DocumentSource, choices: Sequence[OfferChoice], *, has_terms: bool) -> SignatureBlock:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from wizard.documents.blocks import Fact, LetterOpening
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
@@ -11,6 +12,11 @@ from wizard.documents.offer.titles import format_contact, format_offer_number
 from wizard.model.values.text import Text
 
 _MAX_ADDRESS_LINES = 5
+
+
+def build_sender(source: DocumentSource) -> LetterOpening:
+    """Return the head of the first page without the recipient."""
+    return LetterOpening(sender_lines(source), _non_empty_lines(source.offer.contact.said), (), ())
 
 
 def build_opening(source: DocumentSource) -> LetterOpening:
@@ -27,8 +33,7 @@ def build_opening(source: DocumentSource) -> LetterOpening:
     if source.is_self_assessment:  # It is not an offer, so it has no number and no validity.
         facts = (Fact(render(Text("Date")), source.format_date(offer.date)),)
     recipient = (*_non_empty_lines((customer.name, customer.contact)), *address_lines(customer.address))
-    contact = _non_empty_lines(offer.contact.said)
-    return LetterOpening(sender=sender_lines(source), contact=contact, recipient=recipient, facts=facts)
+    return replace(build_sender(source), recipient=recipient, facts=facts)
 
 
 def sender_lines(source: DocumentSource) -> tuple[str, ...]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from wizard.documents.blocks import Block, Heading, ItemList, Panel, SideBySide
+from wizard.documents.blocks import Block, Heading, Panel, SideBySide
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.datacenter_manager import datacenter_manager_section
 from wizard.documents.offer.prerequisites import PREREQUISITES_TITLE, prerequisite_blocks
@@ -38,7 +38,7 @@ def scope_lists(source: DocumentSource) -> SideBySide:
         (render(Text("Included in the price")), tuple(_included_items(source))),
         (render(Text("Not included")), tuple(map(render, excluded_items(source)))),
     )
-    return SideBySide(tuple(Panel(title, (ItemList(items),)) for title, items in lists if items))
+    return SideBySide(tuple(Panel(title, items) for title, items in lists if items))
 
 
 def _included_items(source: DocumentSource) -> Iterator[str]:

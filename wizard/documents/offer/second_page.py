@@ -14,7 +14,6 @@ from wizard.documents.offer.prerequisites import (
     list_prerequisites,
     prerequisite_tables,
 )
-from wizard.documents.offer.scope import scope_lists
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.values.text import Text
 
@@ -25,8 +24,6 @@ def second_page_blocks(source: DocumentSource, *, has_terms: bool) -> Iterator[B
     """Yield the page below the failures; ``has_terms`` is true if the partner's terms close the document."""
     choices = list_choices(source)
     render = source.formatter.render
-    if not source.offer.check_only:
-        yield scope_lists(source)
     yield from choice_blocks(source, choices)
     general = tuple(general_prerequisites(source))
     prerequisites = [*prerequisite_tables(source, list_prerequisites(source), plain=True)]

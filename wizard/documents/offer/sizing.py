@@ -1,32 +1,35 @@
-"""The sizing of a design: its basis, the table from installed to required, and the ports per node."""
+"""The sizing of a design: its basis, its capacity, its ports, and what to know before ordering."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator
 
-from wizard.documents.blocks import Block, Column, Fact, FactList, Heading, Paragraph, Row, Table
-from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
+from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table
+from wizard.documents.formatting import NBSP
+from wizard.documents.offer.capacity_summary import capacity_notes, capacity_table, labelled_note, usable_storage_blocks
+from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.existing_servers import describe_existing_verdict, describe_work
 from wizard.documents.offer.graphics_cards import gpu_section
 from wizard.documents.offer.network import MAX_SITE_TYPES
-from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
+from wizard.documents.offer.notices import before_order_section, blocker_notes, missed_requirement_notes
+from wizard.documents.offer.opening import system_blocks
+from wizard.documents.offer.picture import picture_blocks
 from wizard.documents.offer.replication import replication_section
-from wizard.documents.offer.requirements import measured_use_blocks
 from wizard.documents.offer.source import DocumentSource
+from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
-from wizard.model.labels.names import NETWORK_LABELS, STORAGE_LABELS, abbreviate_names
+from wizard.model.labels.names import NETWORK_LABELS, abbreviate_names, join_labels
 from wizard.model.parts.topology import Topology
+from wizard.model.results.cabling import BMC_NETWORK
+from wizard.model.results.capacity_summary import CapacityRow, backup_row, capacity_rows, capacity_title
 from wizard.model.results.design import Design
+from wizard.model.results.loads import describe_growth_rates, fastest_growth, growth_parameters
 from wizard.model.results.pools import (
     UNSPECIFIED_STORAGE_NOTICE,
-    Storage,
-    describe_capacity,
-    describe_ceph_protection,
-    stated_pools,
-    with_pool_name,
 )
 from wizard.model.results.ports import NetworkPorts, NodePorts, node_ports
-from wizard.model.results.sizing_basis import sizing_basis
+from wizard.model.results.sizing_basis import describe_backup_basis
 from wizard.model.results.sizing_steps import sizing_tables
 from wizard.model.results.sizing_table import SIZING_LEGEND, SIZING_TITLE, SizingTable
 from wizard.model.sales.offer import SPECIFIED_NOTICE, solution_title
@@ -35,35 +38,55 @@ from wizard.model.values.text import Language, Text
 _MAX_SITE_NAME_LENGTH = 40
 
 
-def sizing_chapter(source: DocumentSource) -> Iterator[Block]:
+def sizing_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) -> Iterator[Block]:
     """Yield the design with its basis, which no offer omits, and its capacity and ports."""
     offer = source.offer
     render = source.formatter.render
-    has_figures = source.has_chapter("glance") or source.has_chapter("design")
-    yield Heading(1, render(Text("Sizing")), "glance", kept_blocks=2)
-    if not source.has_decision_pages:
+    if not source.numbers_chapters:
+        yield PageBreak(soft=True)
+    yield Heading(1, render(Text("Sizing")), "glance", kept_blocks=1)
+    has_first_page = source.has_decision_pages or source.is_bill
+    if not has_first_page:
         yield from blocker_notes(source)
         yield from missed_requirement_notes(source)
-    yield Paragraph(source.topology_title(), "lead")
-    yield basis_facts(source)
-    explanation = " ".join((*_explain_choice(source), *describe_existing_verdict(source), *describe_work(source)))
-    if explanation:
-        yield Paragraph(explanation)
-    yield from _stopped_vms_note(source)
-    yield from _import_blocks(source)
-    if has_figures:
-        yield from capacity_and_port_blocks(source)
-    if has_figures and source.is_brief and offer.design.has_nodes:
+        yield from system_blocks(source)
+    sentences = list(map(render, _describe_basis(source)))
+    if source.shows_prices:  # A reason may name the customer's sites and VMs.
+        sentences += (*_explain_choice(source), *describe_work(source), *_import_notes(source))
+    if not has_first_page:
+        sentences += describe_existing_verdict(source)
+    if sentences:
+        yield Paragraph(" ".join(sentences), "lead")
+    if crowding >= Crowding.PICTURE_IN_SIZING:
+        yield from picture_blocks(source)
+    if source.has_chapter("glance") or source.has_chapter("design"):
+        yield from _result_blocks(source)
+    else:
+        yield from _backup_notes(source)
+    if source.shows_prices and source.is_brief and offer.design.has_nodes and source.has_chapter("glance"):
         yield from gpu_section(source)
         yield from replication_section(source)
+    if source.shows_prices and not source.has_chapter("advice"):
+        yield from before_order_section(source)
 
 
-def basis_facts(source: DocumentSource) -> FactList:
-    """Return what the design was sized for."""
-    offer = source.offer
-    render = source.formatter.render
-    basis = sizing_basis(offer.project, offer.assessment, offer.design)
-    return FactList(tuple(Fact(render(fact.label), render(fact.text)) for fact in basis), is_compact=True)
+def _describe_basis(source: DocumentSource) -> Iterator[Text]:
+    assessment = source.offer.assessment
+    if not assessment.demand.guests:
+        return
+    if assessment.demand.reserve_percent is None:
+        yield Text("We sized for all that is allocated to your VMs.")
+    else:
+        yield Text("We sized for what your VMs use, with a reserve.")
+    _, years = growth_parameters(assessment)
+    if not (years and fastest_growth(assessment)):
+        yield Text("No growth is planned.")
+        return
+    is_assumed = any(assumption.key == "workload.growth_percent_per_year" for assumption in assessment.assumptions)
+    text = Text("They grow by {rates} for {n:year|years}.")
+    if is_assumed:
+        text = Text("We assume that they grow by {rates} for {n:year|years}.")
+    yield text.filled(rates=describe_growth_rates(assessment), n=years)
 
 
 def _explain_choice(source: DocumentSource) -> Iterator[str]:
@@ -88,39 +111,81 @@ def _explain_choice(source: DocumentSource) -> Iterator[str]:
             yield source.format_sentence(ranking)
 
 
-def _stopped_vms_note(source: DocumentSource) -> Iterator[Paragraph]:
-    groups = with_site_settings_in_groups(source.offer.project).workload.groups
-    stopped = sum(group.count for group in groups if group.disks_only)
-    if stopped:
-        text = Text("For {n:powered-off VM|powered-off VMs}, only storage is planned.", n=stopped)
-        yield Paragraph(source.formatter.render(text), "small")
+def _import_notes(source: DocumentSource) -> Iterator[str]:
+    """Yield the choices of the import, unless another chapter states them."""
+    if not source.has_chapter("assumptions"):
+        from_import = (assumption for assumption in source.assumptions if assumption.key == "inventory")
+        yield from (source.formatter.render(assumption.text) for assumption in from_import)
 
 
-def _import_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the measured use and the choices of the import, unless other chapters state them."""
-    if source.offer.assessment.demand.reserve_percent is not None and not source.has_chapter("request"):
-        yield from measured_use_blocks(source)
-    from_import = (assumption for assumption in source.assumptions if assumption.key == "inventory")
-    choices = [source.formatter.render(assumption.text) for assumption in from_import]
-    if choices and not source.has_chapter("assumptions"):
-        yield Paragraph(" ".join(choices), "small")
-
-
-def capacity_and_port_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the tables from installed to required, then the ports; a fleet has these for each type of site."""
+def _result_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield the capacity, the way to the usable storage and the ports; a fleet has these for each type of site."""
+    design = source.offer.design
     render = source.formatter.render
-    if not source.offer.design.has_nodes:
-        return
-    clusters = cluster_types(source, with_standby=True)
-    shown = clusters[:MAX_SITE_TYPES]
-    for sites, cluster in shown:
-        yield from _capacity_blocks(source, sites, cluster)
-    yield Paragraph(render(SIZING_LEGEND), "small")
-    yield ports_table(source, shown)
-    omitted = len(clusters) - MAX_SITE_TYPES
-    if omitted > 0:
-        text = Text("The workbook has {n:more cluster type|more cluster types}.", n=omitted)
+    clusters = cluster_types(source, with_standby=True) if design.has_nodes else []
+    backup = backup_row(design, has_reserve=source.offer.assessment.demand.reserve_percent is not None)
+    is_one_table = len(clusters) == 1 and not design.per_site
+    for number, (sites, cluster) in enumerate(clusters[:MAX_SITE_TYPES], start=1):
+        yield from _cluster_blocks(source, sites, cluster, backup if is_one_table else None, f"cluster-{number}")
+    if len(clusters) > MAX_SITE_TYPES:
+        text = Text("The workbook has {n:more cluster type|more cluster types}.", n=len(clusters) - MAX_SITE_TYPES)
         yield Paragraph(render(text), "small")
+    if backup is not None and not is_one_table:
+        yield Heading(2, render(Text("Backup")), "backup-capacity", kept_blocks=1, is_numbered=False)
+        yield capacity_table(source, [backup])
+    if not is_one_table:
+        yield from _reserve_notes(source)
+        yield from _backup_notes(source)
+
+
+def _cluster_blocks(
+    source: DocumentSource, sites: str, cluster: Design, backup: CapacityRow | None, anchor: str
+) -> Iterator[Block]:
+    render = source.formatter.render
+    rows = list(capacity_rows(cluster, source.offer.assessment))
+    title = Text("{site}: {reason}", site=sites, reason=capacity_title(cluster)) if sites else capacity_title(cluster)
+    yield Heading(2, render(title), anchor, is_numbered=False)
+    is_main = any(cluster is listed.design and listed.role == "main" for listed in source.offer.design.clusters)
+    if not is_main and source.shows_prices and not source.is_bid and cluster.explanation is not None:
+        yield Paragraph(render(cluster.explanation))  # The main cluster's is stated above.
+    yield capacity_table(source, [*rows, *filter(None, [backup])])
+    yield from capacity_notes(source, rows)
+    if not cluster.storage.specified:
+        yield labelled_note(source, Text("Storage"), [UNSPECIFIED_STORAGE_NOTICE])
+    if not source.offer.design.per_site:
+        yield from _reserve_notes(source)
+        yield from _backup_notes(source)
+    yield from usable_storage_blocks(source, rows, f"{anchor}-storage")
+    if cluster.storage.erasure_profile:
+        text = Text(
+            "Erasure coding saves drives, but small reads and writes are several times slower than with replicas. It "
+            "suits large, quiet VMs, and not databases."
+        )
+        yield Paragraph(render(text), "small")
+    if not source.is_brief:
+        for table in sizing_tables(cluster, source.offer.assessment):
+            yield table_block(table, source.formatter.language)
+        yield Paragraph(render(SIZING_LEGEND), "small")
+    yield Heading(2, render(Text("Network ports of each node")), f"{anchor}-ports", is_numbered=False)
+    yield ports_table(source, cluster)
+    yield Paragraph(describe_redundancy(source, cluster), "small")
+
+
+def _reserve_notes(source: DocumentSource) -> Iterator[Block]:
+    offer = source.offer
+    if offer.assessment.demand.reserve_percent is None:
+        return
+    use = total_measured_use(with_site_settings_in_groups(offer.project).workload.groups)
+    texts = [] if use is None else [Text("{text}.", text=use.text)]
+    texts += (assumption.text for assumption in offer.assessment.assumptions if assumption.key == "workload.size_by")
+    if texts:
+        yield labelled_note(source, Text("Reserve"), texts)
+
+
+def _backup_notes(source: DocumentSource) -> Iterator[Block]:
+    offer = source.offer
+    if texts := list(describe_backup_basis(offer.project, offer.assessment, offer.design)):
+        yield labelled_note(source, Text("Backup"), texts)
 
 
 def cluster_types(source: DocumentSource, *, with_standby: bool = False) -> list[tuple[str, Design]]:
@@ -137,29 +202,6 @@ def cluster_types(source: DocumentSource, *, with_standby: bool = False) -> list
         label = names if sum(site.count for site in sites) == 1 else Text("{sites}, each", sites=names)
         clusters.append((source.formatter.render(label), design.per_site[number - 1].design))
     return clusters or [("", design)]
-
-
-def _capacity_blocks(source: DocumentSource, sites: str, cluster: Design) -> Iterator[Block]:
-    render = source.formatter.render
-    storage = cluster.storage
-    is_main = any(cluster is listed.design and listed.role == "main" for listed in source.offer.design.clusters)
-    if not is_main and not source.is_bid and cluster.explanation is not None:  # the main cluster's is stated above
-        yield Paragraph(render(Text("{site}: {reason}", site=sites, reason=cluster.explanation)))
-    if storage.specified:
-        for pool in stated_pools(storage):
-            kind = with_pool_name(pool.medium, _describe_redundancy(source, pool))
-            figures = Text("{capacity} (about {size:sold})", capacity=describe_capacity(pool), size=pool.usable_bytes)
-            yield Paragraph(" · ".join(filter(None, (sites, render(kind), render(figures)))), "strong")
-    else:
-        yield Paragraph(" · ".join(filter(None, (sites, render(UNSPECIFIED_STORAGE_NOTICE)))))
-    for table in sizing_tables(cluster, source.offer.assessment):
-        yield table_block(table, source.formatter.language)
-    if storage.erasure_profile:
-        text = Text(
-            "Erasure coding saves drives, but small reads and writes are several times slower than with replicas. It "
-            "suits large, quiet VMs, and not databases."
-        )
-        yield Paragraph(render(text), "small")
 
 
 def table_block(table: SizingTable, language: Language) -> Table:
@@ -179,40 +221,36 @@ def table_block(table: SizingTable, language: Language) -> Table:
     return Table(tuple(columns), tuple(rows), keep_together=True, heading_column=0, dense=True)
 
 
-def _describe_redundancy(source: DocumentSource, pool: Storage) -> Text:
-    """Return the kind of storage with whatever makes its usable capacity less than the raw one."""
-    if pool.existing:
-        return Text("Existing storage")
-    if pool.is_ceph:
-        return Text("Ceph, {protection}", protection=describe_ceph_protection(pool))
-    text = Text("Storage system") if pool.kind == "external" else STORAGE_LABELS.get(pool.kind, Text("Storage"))
-    first_pool = pool.pools[0] if pool.pools else pool
-    layout = source.formatter.drive_layout(first_pool.layout)
-    if layout:
-        text = Text("{kind}, {layout}", kind=text, layout=truncate_line(layout, MAX_NAME_LENGTH))
-    if pool.kind == "zfs" and pool.copies > 1:
-        text = Text("{text}, on {n:node|nodes}", text=text, n=pool.copies)
-    return text
-
-
-def ports_table(source: DocumentSource, clusters: list[tuple[str, Design]]) -> Table:
-    """Return the ports of each kind of node, with the reason for their speed."""
+def ports_table(source: DocumentSource, cluster: Design) -> Table:
+    """Return the ports of each kind of node, with their load and the reason for their speed."""
     render = source.formatter.render
     rows = []
-    for sites, cluster in clusters:
-        kinds = node_ports(cluster)
-        for kind in kinds:
-            nodes = render(_describe_nodes(kind)) if len(kinds) > 1 else ""
-            title = " · ".join(filter(None, (sites, nodes)))
-            if title:
-                rows.append(Row((title, "", ""), "group"))
-            rows += (_ports_row(source, ports) for ports in kind.networks)
+    kinds = node_ports(cluster)
+    for kind in kinds:
+        if len(kinds) > 1:
+            rows.append(Row((render(_describe_nodes(kind)), "", "", ""), "subgroup"))
+        rows += (_ports_row(source, ports) for ports in kind.networks)
     columns = (
-        Column(render(Text("Network"))),
-        Column(render(Text("Ports per node")), weight=1.5),
-        Column(render(Text("Why this speed")), weight=3),
+        Column(render(Text("Network")), weight=76, strong=True),
+        Column(render(Text("Ports")), weight=100),
+        Column(render(Text("Calculated load")), weight=150),
+        Column(render(Text("Reason")), weight=175),
     )
-    return Table(columns, tuple(rows), keep_together=len(clusters) == 1, heading_column=0, dense=True)
+    return Table(columns, tuple(rows), keep_together=True, heading_column=0, plain=True)
+
+
+def describe_redundancy(source: DocumentSource, cluster: Design) -> str:
+    """Return how each network survives a lost cable or switch."""
+    networks = defaultdict[Text, dict[str, None]](dict)
+    for kind in node_ports(cluster):
+        for ports in kind.networks:
+            if ports.count is not None and ports.network != BMC_NETWORK:
+                networks[ports.redundancy][ports.network] = None
+    sentences = []
+    for redundancy, names in networks.items():
+        text = Text("{label}: {text}.", label=join_labels(NETWORK_LABELS, *names), text=redundancy)
+        sentences.append(source.format_sentence(text))
+    return " ".join(sentences)
 
 
 def _describe_nodes(kind: NodePorts) -> Text:
@@ -223,12 +261,7 @@ def _describe_nodes(kind: NodePorts) -> Text:
 
 def _ports_row(source: DocumentSource, ports: NetworkPorts) -> Row:
     formatter = source.formatter
-    sentences = [ports.reason] if ports.reason else []
-    sentences.append(Text("Redundancy: {text}.", text=ports.redundancy))
-    return Row(
-        (
-            formatter.label_for(NETWORK_LABELS, ports.network),
-            f"{formatter.render(ports.text)} {ports.connector}".rstrip(),
-            " ".join(map(source.format_sentence, sentences)),
-        ),
-    )
+    speed = f"{formatter.render(ports.text)} {ports.connector}".rstrip()
+    loads = " ".join(map(formatter.render, ports.loads)) or None
+    reason = None if ports.reason is None else source.format_sentence(ports.reason)
+    return Row((formatter.label_for(NETWORK_LABELS, ports.network), speed, loads, reason))

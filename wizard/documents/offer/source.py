@@ -89,6 +89,11 @@ class DocumentSource:
         return is_bill(self.edition)
 
     @property
+    def numbers_chapters(self) -> bool:
+        """Whether the document is long enough for its chapters to be numbered."""
+        return self.has_chapter("contents") or not (self.is_bill or self.has_decision_pages)
+
+    @property
     def shows_prices(self) -> bool:
         """Whether the document may state any amount."""
         return self.edition != "request"

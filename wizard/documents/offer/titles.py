@@ -17,6 +17,11 @@ def format_offer_number(source: DocumentSource) -> str:
     return f"{truncate_line(source.offer.number, 60)} {source.formatter.render(source.offer.revision_label)}"
 
 
+def format_number_and_date(source: DocumentSource) -> str:
+    """Return the offer number with its revision and date."""
+    return source.formatter.render(Text("{number} of {day}", number=format_offer_number(source), day=source.offer.date))
+
+
 def format_contact(source: DocumentSource) -> str:
     """Return the name and contact details of the vendor's contact person."""
     return " · ".join(truncate_line(part, MAX_NAME_LENGTH) for part in source.offer.contact.said)
@@ -86,5 +91,5 @@ def page_stamp(source: DocumentSource) -> str:
     if source.edition == "annex" or offer.check_only or source.is_bill:
         return ""
     if offer.mode == "indication" and not source.has_blockers:
-        return render(Text("Budgetary quote, non-binding"))
+        return ""  # Its name is in the footer.
     return "" if offer.sendable else render(Text("Draft, do not send"))

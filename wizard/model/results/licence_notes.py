@@ -76,7 +76,9 @@ def windows_method_note(design: Design | None, format_money: MoneyFormatter) -> 
     return text
 
 
-def licence_note(design: Design, format_money: MoneyFormatter, *, with_methods: bool = True) -> Text | None:
+def licence_note(
+    design: Design, format_money: MoneyFormatter, *, with_methods: bool = True, with_amount: bool = True
+) -> Text | None:
     """Return the note that accompanies the price of a design for which licences must be bought."""
     note = separate_licence_note(design, format_money)
     if _has_licence_items(design):
@@ -87,7 +89,7 @@ def licence_note(design: Design, format_money: MoneyFormatter, *, with_methods: 
     methods = transfer or (windows_method_note(design, format_money) if with_methods else None)
     is_per_vm = design.windows_licensing is not None and design.windows_licensing.method != "per-host"
     condition = Text("Licensing per VM needs Software Assurance, also for the CALs.") if is_per_vm else None
-    return join_texts(filter(None, (note, methods, LICENCE_CAVEAT, condition)), " ")
+    return join_texts(filter(None, (note if with_amount else None, methods, LICENCE_CAVEAT, condition)), " ")
 
 
 def _has_licence_items(design: Design) -> bool:

@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import NamedTuple
 
 from wizard.model.values.text import Text
 
 
 class ExampleItems(NamedTuple):
-    """The date of each example price of an offer."""
+    """The date and the amount of each example price of an offer."""
 
-    hardware: Sequence[date]
+    hardware: Sequence[tuple[date, Decimal]]
     hardware_count: int
     """The number of all hardware items, also those with the vendor's own price."""
-    subscriptions: Sequence[date]
+    subscriptions: Sequence[tuple[date, Decimal]]
 
     @property
     def is_mixed(self) -> bool:
@@ -25,19 +27,21 @@ class ExampleItems(NamedTuple):
 
 def describe_example_prices(items: ExampleItems) -> Iterator[Text]:
     """Yield a sentence on the hardware and one on the subscriptions, as far as they have example prices."""
-    if items.is_mixed:
-        text = Text("Hardware: {n} of {all:item|items} at example prices {period}, which no supplier has confirmed.")
-        yield text.filled(n=len(items.hardware), all=items.hardware_count, period=_describe_period(items.hardware))
-    elif items.hardware:
-        text = Text("Hardware: example prices {period}, which no supplier has confirmed.")
-        yield text.filled(period=_describe_period(items.hardware))
+    if items.hardware:
+        text = Text("The hardware has example prices of {day:month}, which no supplier has confirmed.")
+        if items.is_mixed:
+            text = Text(
+                "{n:hardware item has an example price|hardware items have example prices} of {day:month}, "
+                "which no supplier has confirmed."
+            )
+        yield text.filled(n=len(items.hardware), day=_main_month(items.hardware))
     if items.subscriptions:
-        yield Text("Subscriptions: list prices {period}.", period=_describe_period(items.subscriptions))
+        yield Text("Subscriptions are at the list prices of {day:month}.", day=_main_month(items.subscriptions))
 
 
-def _describe_period(days: Sequence[date]) -> Text:
-    first = min(days)
-    last = max(days)
-    if (first.year, first.month) == (last.year, last.month):
-        return Text("of {day:month}", day=first)
-    return Text("from {first:month} to {last:month}", first=first, last=last)
+def _main_month(prices: Sequence[tuple[date, Decimal]]) -> date:
+    """Return the month from which most of the amount dates."""
+    amounts = defaultdict[date, Decimal](Decimal)
+    for day, amount in prices:
+        amounts[day.replace(day=1)] += amount
+    return max(amounts, key=lambda month: (amounts[month], month))

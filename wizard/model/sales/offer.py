@@ -34,6 +34,7 @@ from wizard.model.results.bill import ESTIMATE_PREFIX, ServerType
 from wizard.model.results.design import Design
 from wizard.model.results.design_names import design_label
 from wizard.model.results.existing import Extension
+from wizard.model.results.failures import Failure
 from wizard.model.results.findings import Finding
 from wizard.model.results.line_keys import SPARES_SUFFIX, line_keys
 from wizard.model.sales.example_prices import ExampleItems, describe_example_prices
@@ -434,6 +435,8 @@ class Offer:
     """The requirements and terms that differ from those of the revision ``changes_since``."""
     is_tax_open: bool = False
     """Whether the vendor has not yet said which tax applies to a customer abroad."""
+    placement: Annotated[Failure | None, Field(exclude=True)] = None
+    """Where the VMs run while nothing has failed, if that was calculated without the whole drill."""
 
     @property
     def revision_label(self) -> Text:
@@ -581,8 +584,8 @@ class Offer:
         hardware = [line for line in self.lines if is_catalogue_hardware(line)]
         subscriptions = [line for line in self.lines if line.quoted and line.group == "subscriptions"]
 
-        def dates(lines: list[OfferLine]) -> list[datetime.date]:
-            return [line.price_date for line in lines if line.price_date and self.has_example_price(line)]
+        def dates(lines: list[OfferLine]) -> list[tuple[datetime.date, Decimal]]:
+            return [(line.price_date, line.net) for line in lines if line.price_date and self.has_example_price(line)]
 
         return ExampleItems(dates(hardware), len(hardware), dates(subscriptions))
 
