@@ -113,6 +113,8 @@ def test_a_request_has_no_amount_no_customer_and_no_project(tmp_path):
     numbers = [
         cell.value for row in book.worksheets[0].iter_rows() for cell in row if isinstance(cell.value, int | float)
     ]
+    formulas = openpyxl.load_workbook(next(folder.glob("*.xlsx")))
+    assert "Server_changes" not in str([list(sheet.values) for sheet in formulas]), "a request defines no such name"
     assert max(numbers) == max(line.quantity for line in offer.lines if not line.own)
 
 

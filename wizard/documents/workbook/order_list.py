@@ -66,11 +66,14 @@ def _write_item(sheet: Worksheet, book: WorkbookWriter, item: OrderItem, bill_re
     source = book.source
     line = item.article_line
     row = _HEADER_ROW + item.number
+    details = list(article_texts(source, line))
+    if line.in_server_price:
+        details.append(book.render(Text("included in the server")))
     texts = {
         _PART_NUMBER: line.article.number,
         _EAN: next((other.article.ean for other in item.lines if other.article.ean), ""),
         _PART: "" if line.completes_server else line.part,
-        _DESCRIPTION: " · ".join((source.bill_titles.item(line).description, *article_texts(source, line))),
+        _DESCRIPTION: " · ".join((source.bill_titles.item(line).description, *details)),
         _EXAMPLE: example_product(line),
         _UNIT: unit_label(source, line),
         _POSITIONS: book.render(abbreviate_names([other.position for other in item.lines])),

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from wizard.documents.offer.parties import sender_lines
+from wizard.documents.offer.titles import format_number_and_date
 from wizard.documents.request_files import REQUEST_TITLES, RequestRow, request_rows
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.values.text import Text
@@ -16,6 +18,9 @@ _HEADER_ROW = 2
 def write_request_sheet(book: WorkbookWriter) -> None:
     """Write the parts. The quantity of a server's part follows the number of servers."""
     sheet = book.add_sheet(Text("Bill"), _WIDTHS)
+    book.write_text(sheet, 0, 0, book.render(Text("Request for a quote")), book.title_format)
+    sender = " · ".join((*sender_lines(book.source), format_number_and_date(book.source)))
+    book.write_across(sheet, 1, range(_SERVERS), sender)
     titles = [book.render(title) for title in REQUEST_TITLES]
     book.write_header_row(sheet, _HEADER_ROW, titles, (_SERVERS, _PER_SERVER, _QUANTITY))
     server_cells: dict[str, str] = {}

@@ -37,11 +37,12 @@ class OrderItem:
 
 def order_items(offer: Offer) -> tuple[OrderItem, ...]:
     """Return the articles to order, in the order in which the bill first lists them; estimates come last."""
-    members: dict[tuple[str, ...], list[OfferLine]] = {}
+    members: dict[tuple[object, ...], list[OfferLine]] = {}
     lines = (line for section in bill_sections(offer) for line in section.lines)
     for line in sorted(lines, key=lambda line: line.completes_server):
         if line.counted and line.priced and line.group not in (KEPT_HEADING, PACKAGE_HEADING):
-            members.setdefault((*_identify_article(line), line.unit, line.per), []).append(line)
+            # The parts of a server that is priced as a whole come with it, so they are not ordered with the others.
+            members.setdefault((*_identify_article(line), line.unit, line.per, line.in_server_price), []).append(line)
     return tuple(OrderItem(number, tuple(same)) for number, same in enumerate(members.values(), start=1))
 
 
