@@ -31,7 +31,7 @@ def usage_texts(edition: Edition, **answers: object) -> tuple[str, str]:
 def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
     text, cells = usage_texts(edition, size_by="measured", reserve_percent=40)
     assert "20 % of 80 vCPUs, 120 GiB of 320 GiB memory; measured over 30 days" in text
-    assert "for the CPU load (measured over 30 days) plus 40 % headroom" in text
+    assert "measured over 30 days. Cores are sized for the CPU load plus 40 %" in text
     assert ("20 %, 6 GiB" in cells) is (edition != "offer")
 
 

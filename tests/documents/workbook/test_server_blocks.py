@@ -191,7 +191,7 @@ def test_order_list_sums_parts_spares_and_own_positions_but_no_options():
         expected[line.article.number or line.part] += line.quantity
     expected.update({"MEM-64": 1, "Work": D("2.5")})
     assert expected["MEM-64"] == 20 + 20 + 3 + 1
-    estimates = [name for name in ordered if name.startswith("Estimate for")]
+    estimates = [name for name in ordered if name.endswith("(estimate)")]
     assert estimates == list(ordered)[-len(estimates) :]
     assert {name: quantity for name, quantity in ordered.items() if name not in estimates} == expected
 

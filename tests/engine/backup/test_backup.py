@@ -291,7 +291,7 @@ def test_removable_disks_rotate_in_free_bays(catalogue, rules):
     design = design_with_backup(catalogue, rules, removable=True, removable_sets=3)
     removable = design.backup.removable
     assert removable.usable_bytes >= design.backup.stored.typical_bytes
-    line = next(line for line in design.bill if "Removable disk sets" in str(line.because))
+    line = next(line for line in design.bill if "removable disk" in str(line.because))
     assert (line.part, line.quantity) == (removable.part, 3 * removable.per_set)
     platform = catalogue.parts[next(nodes.platform for nodes in design.nodes if nodes.role == "backup")]
     disks = sum(drive.count for nodes in design.nodes for drive in nodes.drives if drive.use == "backup")

@@ -88,7 +88,7 @@ def test_pdf_and_workbook_state_the_cost_beside_the_offer(tmp_path):
     assert any(note in " ".join(str(value).split()) for row in cells for value in row)
     with closing(pypdfium2.PdfDocument(next(tmp_path.glob("*.pdf")))) as pdf:
         first, *others = (" ".join(page.get_textpage().get_text_range().split()) for page in pdf)
-    assert "Plus an estimated 9,833 EUR for Microsoft licences over 3 years." in first
+    assert first.count("9,833") == 1
     assert "Windows Server is licensed per VM" in " ".join(others)
 
 

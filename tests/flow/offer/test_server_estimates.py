@@ -44,8 +44,8 @@ def test_each_new_server_has_one_labelled_estimate_that_all_totals_include():
     estimates = [line for line in offer.lines if line.is_estimate]
     assert sum(line.quantity for line in estimates) == sum(n.count for n in offer.design.nodes if n.role != "qdevice")
     assert {str(line.text) for line in estimates} == {
-        "Estimate for power supplies, rack mounting kit, remote management licence, warranty",
-        "Estimate for power supplies, remote management licence, warranty",  # the branches' towers
+        "Power supplies, rails, BMC licence, warranty (estimate)",
+        "Power supplies, BMC licence, warranty (estimate)",  # the branches' towers
     }
     assert not any(line.goods for line in estimates)
     assert offer.total_net == offer.design.price.total_net == offered_total(offer.project, DAY, offer.design)

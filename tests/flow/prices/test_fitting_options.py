@@ -203,7 +203,7 @@ def test_a_server_that_is_built_to_order_asks_for_its_drive_cage():
 def test_a_quote_estimates_only_what_the_list_does_not_sell():
     design = chosen(with_answers(QUOTE, {"preferences.vendor": "Dell", "preferences.platform": "r7715"}))
     estimate = next(line for line in design.bill if line.part == "estimate-for-r7715")
-    assert str(estimate.text) == "Estimate for remote management licence"
+    assert str(estimate.text) == "BMC licence (estimate)"
 
 
 @pytest.mark.parametrize("maker", ["Dell", "HPE"])

@@ -57,7 +57,7 @@ def test_from_a_quote_to_an_evaluated_offer(person, tmp_path):
     offer = person.session.make_offer()
     assert [(str(line.text), line.net) for line in offer.lines if line.group == "nodes"] == [
         (f"Lenovo {NAME}", 2 * to_cents(PRICE * Decimal("1.1"))),
-        ("Estimate for rack mounting kit, remote management licence", 700),
+        ("Rails, BMC licence (estimate)", 700),
     ]
     assert not offer.design.blockers
     person.go(StepId.DESIGN)

@@ -63,7 +63,11 @@ def items_table(source: DocumentSource) -> Table:
     render = source.formatter.render
     anchors = {group.lines[0].position: group_anchor(group.key) for group in offer.groups}
     rows: list[Row] = []
+    is_below_location = False
     for section in printed_sections(source):
+        if is_below_location and not has_own_title(source, section):
+            rows.append(Row(_Cells(render(Text("For all locations"))), "group"))
+        is_below_location = section.heading is None
         rows += _section_rows(source, section, anchors)
     columns = (
         Column(render(Text("Item")), muted=True),
@@ -424,7 +428,7 @@ def open_items_notice(source: DocumentSource) -> Iterator[str]:
     machines = [line for line in offer.lines if line.counted and line.article.machine]
     estimated = {(line.location, line.group, line.server) for line in offer.lines if line.counted and line.is_estimate}
     if estimated:
-        yield render(Text("The servers’ accessories and warranty are estimated."))
+        yield render(Text("Accessories and warranty are estimated where an item says so."))
     others = [line for line in machines if (line.location, line.group, line.server) not in estimated]
     if not any(line.article.lacks for line in others):
         return

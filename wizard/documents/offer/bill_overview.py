@@ -23,7 +23,7 @@ from wizard.model.values.text import Text
 
 _MAX_LOCATIONS = 6
 """Further locations share one row, so that the total follows soon."""
-_MAX_NAMED_ITEMS = 3
+_MAX_NAMED_ITEMS = 4
 _DETAILS = re.compile(r"(, | \().*")
 """What follows the product in the name of a subscription or a UPS."""
 
@@ -58,10 +58,10 @@ def overview_table(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
     rows += shared_rows
     rows += (replace(row, cells=(row.cells[0], "", *row.cells[1:])) for row in sum_rows(source))
     columns = (
-        Column(render(Text("What you get")), weight=100, strong=True),
-        Column("", weight=265),
-        Column(render(Text("One-off")), "money", weight=72),
-        Column(render(Text("Per year")) if source.offer.per_year_net else "", "money", weight=62),
+        Column(render(Text("What you get")), weight=94, strong=True),
+        Column("", weight=275),
+        Column(render(Text("One-off")), "money", weight=70),
+        Column(render(Text("Per year")) if source.offer.per_year_net else "", "money", weight=60),
     )
     return Table(columns, tuple(rows), heading_column=0, plain=True)
 
@@ -98,7 +98,8 @@ def _block_rows(
         lines = _sold_lines(block.lines)
         if not lines:
             continue
-        if crowding >= Crowding.ONE_OTHER_ROW and block.server is None and block.heading != "network":
+        has_switch = any(isinstance(source.parts.get(line.part), Switch) for line in lines)
+        if crowding >= Crowding.ONE_OTHER_ROW and block.server is None and not has_switch:
             others.append(block)
             continue
         once, yearly = amounts_of(lines)
@@ -119,6 +120,8 @@ def _describe_block(source: DocumentSource, block: BillBlock, lines: Sequence[Of
         contents = titles.item(lines[0]).description
     elif not contents:
         return _describe_items(source, lines), ""
+    if block.server.is_existing:
+        contents = render(Text("{contents} in addition", contents=contents))
     if block.server.count > 1:
         contents = render(Text("Each: {contents}", contents=contents))
     ports = summarise_ports(titles.parts_per_server(block))
@@ -152,7 +155,7 @@ def _describe_items(source: DocumentSource, lines: Sequence[OfferLine]) -> str:
         return f"{days}: {_abbreviate(source, [name for name, _ in quantities])}"
     texts = [_describe_quantity(source, name, quantity, unit) for (name, unit), quantity in quantities.items()]
     if cables:
-        texts.append(render(Text("{n:cable|cables}", n=cables)))
+        texts.append(render(Text("{n:cable|cables} in all", n=cables)))
     return _abbreviate(source, texts)
 
 

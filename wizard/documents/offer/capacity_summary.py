@@ -23,19 +23,26 @@ def capacity_table(source: DocumentSource, rows: Sequence[CapacityRow]) -> Table
     end = assessment.growth_start.replace(year=assessment.growth_start.year + years, day=1)
     grows = bool(years and fastest_growth(assessment))
     columns = [
-        Column("", weight=3, strong=True),
+        Column("", weight=1.7, strong=True),
         Column(render(Text("Today")), "number"),
         Column(render(Text("With reserve")), "number"),
-        Column(render(Text("In {day:month}", day=end) if grows else Text("Required")).replace(" ", NBSP), "number"),
+        Column(render(Text("In {day:month}", day=end) if grows else Text("Required")), "number", weight=1.4),
         Column(render(Text("Available")), "number"),
-        Column(render(Text("Load")), "share", strong=True),
+        Column(render(Text("Load")), "share", weight=1.7, strong=True),
     ]
     cells = [_capacity_cells(source, row) for row in rows]
     if assessment.demand.reserve_percent is None:
         del columns[2]
         for row_cells in cells:
             del row_cells[2]
-    return Table(tuple(columns), tuple(Row(tuple(row)) for row in cells), keep_together=True, heading_column=0)
+    return Table(
+        tuple(columns),
+        tuple(Row(tuple(row)) for row in cells),
+        keep_together=True,
+        heading_column=0,
+        plain=True,
+        dense=True,
+    )
 
 
 def _capacity_cells(source: DocumentSource, row: CapacityRow) -> list[Cell]:

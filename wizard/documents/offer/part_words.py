@@ -7,11 +7,22 @@ from typing import Final, NamedTuple
 
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.model.labels.part_kinds import describe_part_kind
-from wizard.model.parts.catalogue import Adapter, ArrayDrive, BootDevice, Cable, Drive, Part, Subscription, Switch
+from wizard.model.parts.catalogue import (
+    Adapter,
+    ArrayDrive,
+    BootDevice,
+    Cable,
+    Drive,
+    Part,
+    Subscription,
+    Switch,
+    TapeDrive,
+    TapeMedia,
+)
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
 
-_SELF_EVIDENT: Final = (Cable, Subscription, Switch)
+_SELF_EVIDENT: Final = (Cable, Subscription, Switch, TapeDrive)
 """The parts outside a machine whose purpose goes without saying."""
 
 
@@ -55,6 +66,9 @@ def _purpose_matters(line: OfferLine, part: Part | None, neighbours: Sequence[Pa
     if line.is_upgrade or line.is_spare or isinstance(part, ArrayDrive):
         return True
     if line.own or line.completes_server:
+        return False
+    is_cleaning_cartridge = isinstance(part, TapeMedia) and part.use == "cleaning"
+    if is_cleaning_cartridge:
         return False
     if isinstance(part, Drive | Switch) and sum(isinstance(other, type(part)) for other in neighbours) > 1:
         return True

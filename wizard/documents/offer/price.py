@@ -18,7 +18,7 @@ from wizard.documents.offer.licences import itemised_licences, licence_table
 from wizard.documents.offer.scope import excluded_items
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_notes, vat_rows
-from wizard.model.results.licence_notes import licence_note, separate_licence_note
+from wizard.model.results.licence_notes import licence_note
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
 from wizard.model.values.text import TAX, Text
 
@@ -84,11 +84,8 @@ def conditions_table(source: DocumentSource) -> Table:
 
 
 def price_note_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
-    """Yield what licences add, and the grey note. On a crowded page, that only says that prices are examples."""
+    """Yield the grey note. On a crowded page, it only says that prices are examples."""
     notes = list(example_price_notes(source))
-    licences = separate_licence_note(source.offer.sized, source.formatter.rough)
-    if licences is not None and not source.is_bid:  # A bid states no amount beside its price.
-        yield Paragraph(source.formatter.render(licences))
     if crowding < Crowding.NOTE_AFTER_PARTS:
         notes += further_price_notes(source)
     if notes:
@@ -183,7 +180,8 @@ def example_price_notes(source: DocumentSource) -> Iterator[str]:
     offer = source.offer
     if offer.example_price_note is None:
         return
-    yield source.formatter.render(offer.example_price_note)
+    note = source.formatter.render(offer.example_price_note)
+    yield f"{EXAMPLE_MARK} {note}" if source.marks_examples and not source.has_decision_pages else note
     if source.is_internal:
         yield truncate_line(source.formatter.language.translate(offer.assessment.catalogue_label), _MAX_LABEL_LENGTH)
 

@@ -136,7 +136,7 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
     design = source.offer.design
     lines = [line for line in source.offer.lines if line.priced]
     yield _describe_excluded_licences(source, lines)
-    if any(location.links for location in design.locations):
+    if design.has_several_locations:
         yield Text("Changes to your network, and links between locations")
     else:
         yield Text("Changes to your network")
@@ -162,9 +162,10 @@ def _describe_excluded_licences(source: DocumentSource, lines: list[OfferLine]) 
     if not design.licences_to_buy or source.is_bid:
         return Text("Licences for operating systems and applications")
     amount = source.formatter.rough(design.licences_to_buy_net)
-    if source.formatter.approximate:  # The amount then has its own sign for "about".
-        return Text("Software licences (Microsoft: {amount})", amount=amount)
-    return Text("Software licences (Microsoft: about {amount})", amount=amount)
+    text = Text("Software licences (an estimated {amount} for Microsoft)")
+    if any(line.per == "year" for line in design.licences_to_buy):
+        text = Text("Software licences (an estimated {amount} for Microsoft over {years:year|years})")
+    return text.filled(amount=amount, years=design.price.years)
 
 
 def _excluded_services(source: DocumentSource, lines: list[OfferLine]) -> Iterator[Text]:
@@ -173,7 +174,7 @@ def _excluded_services(source: DocumentSource, lines: list[OfferLine]) -> Iterat
     if _needs_migration(source):
         installation = Text("Installation and migration of your applications")
     has_ups = any(line.counted and line.group == UPS_HEADING for line in lines)
-    rack = Text("Server rack, power distribution") if has_ups else Text("Server rack, power distribution, UPS")
+    rack = Text("The rack and power distribution") if has_ups else Text("The rack, power distribution and a UPS")
     for group, label in (("services", installation), ("training", Text("Training")), ("other", rack)):
         group_lines = [line for line in lines if line.group == group]
         if any(line.counted for line in group_lines):

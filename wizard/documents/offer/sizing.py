@@ -57,7 +57,8 @@ def sizing_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
         sentences += describe_existing_verdict(source)
     if sentences:
         yield Paragraph(" ".join(sentences), "lead")
-    if crowding >= Crowding.PICTURE_IN_SIZING:
+    # The small picture of page 1 has only the first cluster.
+    if crowding >= Crowding.PICTURE_IN_SIZING or (crowding == Crowding.SMALL_PICTURE and offer.design.per_site):
         yield from picture_blocks(source)
     if source.has_chapter("glance") or source.has_chapter("design"):
         yield from _result_blocks(source)
@@ -123,7 +124,7 @@ def _result_blocks(source: DocumentSource) -> Iterator[Block]:
     design = source.offer.design
     render = source.formatter.render
     clusters = cluster_types(source, with_standby=True) if design.has_nodes else []
-    backup = backup_row(design, has_reserve=source.offer.assessment.demand.reserve_percent is not None)
+    backup = backup_row(design)
     is_one_table = len(clusters) == 1 and not design.per_site
     for number, (sites, cluster) in enumerate(clusters[:MAX_SITE_TYPES], start=1):
         yield from _cluster_blocks(source, sites, cluster, backup if is_one_table else None, f"cluster-{number}")
@@ -236,7 +237,7 @@ def ports_table(source: DocumentSource, cluster: Design) -> Table:
         Column(render(Text("Calculated load")), weight=150),
         Column(render(Text("Reason")), weight=175),
     )
-    return Table(columns, tuple(rows), keep_together=True, heading_column=0, plain=True)
+    return Table(columns, tuple(rows), keep_together=True, heading_column=0, plain=True, dense=True)
 
 
 def describe_redundancy(source: DocumentSource, cluster: Design) -> str:

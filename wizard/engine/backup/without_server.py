@@ -115,13 +115,13 @@ def _media_items(media: BackupMedia) -> Iterator[BillItem]:
     if (tape := media.tape) is not None:
         yield BillItem("backup", tape.device, 1, Text("Tape copies"))
         yield BillItem("backup", tape.adapter, tape.adapter_count, Text("Connects the tape drives"))
-        purpose = Text("Tape sets: {sets}, with {n:cartridge|cartridges} each, uncompressed")
+        purpose = Text("{sets:set|sets} of {n:cartridge|cartridges}, without compression")
         purpose = purpose.filled(sets=tape.sets, n=tape.per_set)
         yield BillItem("backup", tape.media, tape.cartridge_count, purpose)
         if tape.cleaning is not None:
             yield BillItem("backup", tape.cleaning, 1, Text("Cleans the tape drives"))
     if (disks := media.removable) is not None:
-        purpose = Text("Removable disk sets: {sets}, disks per set: {n}", sets=disks.sets, n=disks.per_set)
+        purpose = Text("{sets:set|sets} of {n:removable disk|removable disks}", sets=disks.sets, n=disks.per_set)
         yield BillItem("backup", disks.drive, disks.sets * disks.per_set, purpose)
 
 

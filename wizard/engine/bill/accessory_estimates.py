@@ -123,7 +123,7 @@ def _estimate_line(key: str, server: BillLine, estimates: Sequence[ServerEstimat
         server,
         key=key.replace("/", f"/{ESTIMATE_PREFIX}", 1),
         part=ESTIMATE_PREFIX + server.part,
-        text=Text("Estimate for {things}", things=things),
+        text=Text("{things:title} (estimate)", things=things),
         because=Text("The binding offer specifies these and replaces the estimate"),
         unit_net=unit_net,
         net=to_cents(server.quantity * unit_net),

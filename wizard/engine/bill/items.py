@@ -365,7 +365,10 @@ def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillI
     yield from owner.items(heading, ["chassis", "cpus", "memory", "boot", "cards", "cables"], purpose)
     yield from owner.items("subscriptions", ["subscription"], purpose)
     for pool in owner.pools():
-        datastore = Text("Datastore, {layout} of {width}", layout=pool.model.layout, width=pool.model.width)
+        datastore = Text("For the backups, mirrored")
+        if pool.model.layout != "mirror":
+            text = Text("For the backups, as {layout} of {n:drive|drives}")
+            datastore = text.filled(layout=pool.model.layout.upper(), n=pool.model.width)
         yield from pool.items(heading, ["drives", "spares"], datastore)
         yield from pool.items(heading, ["special"], Text("Metadata mirror for the hard disks"))
     yield from owner.items(heading, ["controller"], _controller_purpose(owner.model))
@@ -426,7 +429,7 @@ def _hosted_items(backup: BackupConfiguration) -> Iterator[BillItem]:
     for hosted in backup.hosted:
         if hosted.owned:
             continue
-        purpose = Text("Backup copy at a provider: {size:sold} for 12 months", size=hosted.count * hosted.part.bytes)
+        purpose = Text("{size:sold} at a provider, for 12 months", size=hosted.count * hosted.part.bytes)
         source = PartSource(("backup", "hosted"), MONTHS_PER_YEAR, hosted.count)
         yield BillItem(
             group="backup",
@@ -446,10 +449,12 @@ def _media_items(owner: _Owner, media: BackupMedia) -> Iterator[BillItem]:
         tape = owner.child(backup.tape, "tape")
         yield from tape.items("backup", ["device"], Text("Tape copies"))
         yield from tape.items("backup", ["adapters"], Text("Connects the tape drives"))
-        purpose = Text("Tape sets: {sets}, with {n:cartridge|cartridges} each, uncompressed")
+        purpose = Text("{sets:set|sets} of {n:cartridge|cartridges}, without compression")
         purpose = purpose.filled(sets=servers * media.tape.sets, n=media.tape.per_set)
         yield from tape.items("backup", ["cartridges"], purpose)
         yield from tape.items("backup", ["cleaning"], Text("Cleans the tape drives"))
     if (disks := media.removable) is not None:
-        purpose = Text("Removable disk sets: {sets}, disks per set: {n}", sets=servers * disks.sets, n=disks.per_set)
+        purpose = Text(
+            "{sets:set|sets} of {n:removable disk|removable disks}", sets=servers * disks.sets, n=disks.per_set
+        )
         yield from owner.items("backup", ["removable"], purpose)

@@ -100,9 +100,7 @@ def describe_usage_sizing(
     use = total_measured_use(groups)
     if use is not None and use.vcpus:
         yield Text(
-            "Cores are sized for the CPU load ({period}) plus {reserve} % headroom, with at most "
-            "{most:vCPU|vCPUs} each.",
-            period=use.period,
+            "Cores are sized for the CPU load plus {reserve} %, with at most {most:vCPU|vCPUs} each.",
             reserve=cpu_reserve_percent(use, workload.reserve_percent, rules),
             most=rules(ratio_limit_rule(use, rules)),
         )

@@ -14,9 +14,9 @@ Accessory = Literal["supplies", "cords", "rails", "heat-sinks", "management", "s
 ACCESSORIES: Final[Mapping[Accessory, Text]] = {
     "supplies": Text("power supplies"),
     "cords": Text("power cords"),
-    "rails": Text("rack mounting kit"),
+    "rails": Text("rails"),
     "heat-sinks": Text("heat sinks"),
-    "management": Text("remote management licence"),
+    "management": Text("BMC licence"),
     "sas-cable": Text("SAS cable"),
     "drive-cage": Text("drive cage"),
 }

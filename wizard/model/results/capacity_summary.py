@@ -91,14 +91,14 @@ def describe_deductions(column: SizingColumn, language: Language) -> Iterator[Te
     if "node failure" in steps:
         before = column.steps[column.steps.index(steps["node failure"]) - 1].value
         lost = (before - steps["node failure"].value) / UNITS[column.resource]
-        yield Text("The failure takes {n}.", n=language.number(lost, 1))
+        yield Text("Another {n} are kept free for the failure.", n=language.number(lost, 1))
     if "overhead" in steps:
         yield Text("The VMs’ overhead adds {n} to what they need.", n=amount("overhead"))
     if "without HA" in steps:
         yield Text("VMs without HA stay off after the failure, which frees {n}.", n=amount("without HA"))
 
 
-def backup_row(design: Design, *, has_reserve: bool) -> CapacityRow | None:
+def backup_row(design: Design) -> CapacityRow | None:
     """Return the backup location that is full first, or what a backup outside the offer must hold."""
     if (outside := design.outside_backup) is not None:
         return CapacityRow(Text("Backup, TiB"), None, None, Fraction(outside.capacity_bytes, TIB), None, None, 2)
@@ -110,7 +110,7 @@ def backup_row(design: Design, *, has_reserve: bool) -> CapacityRow | None:
     required = Fraction(runway.needed, TIB)
     available = Fraction(runway.available, TIB)
     load = used_share(runway.needed, runway.available)
-    return CapacityRow(label, None if has_reserve else planned, planned, required, available, load, 2)
+    return CapacityRow(label, None, planned, required, available, load, 2)
 
 
 def _backup_runway(design: Design) -> ResourceRunway | None:

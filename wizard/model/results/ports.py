@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from math import ceil
 
@@ -15,7 +15,7 @@ from wizard.model.results.design import Design, Network
 from wizard.model.values.text import Text
 
 _UNKNOWN = Text("not known")
-_BMC_REASON = Text("Carries only the console and power control.")
+_BMC_REASON = Text("It lets you manage the node remotely.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,16 +80,16 @@ def ports_by_group(design: Design) -> Iterator[tuple[NodeGroup, tuple[NetworkPor
 def _connected_ports(design: Design, group: NodeGroup, device: str) -> Iterator[NetworkPorts]:
     """Yield a node's ports in each network: those that the design cables, then those assumed to be cabled."""
     for network in design.networks:
+        loads = tuple(_describe_loads(design, network.name))
         cabled = _cable_ends(design.cabling, device, network.name)
         connectors = {connection.gbps: connection.connector for connection in group.connections_to(network.name)}
         for gbps, ends in cabled.items():
             cards = _describe_cards(group, sorted({end.card for end in ends if end.card}))
             reason = network.speed_reason or network.because
             connector = connectors.get(gbps) or ""
-            loads = tuple(_describe_loads(design, network.name))
             yield NetworkPorts(network.name, len(ends), gbps, connector, cards, network.redundancy, reason, loads)
         for gbps, ends in _cable_ends(design.assumed_cabling, device, network.name).items():
-            yield _existing_ports(group, network, len(ends), gbps)
+            yield replace(_existing_ports(group, network, len(ends), gbps), loads=loads)
 
 
 def _describe_loads(design: Design, network: str) -> Iterator[Text]:
@@ -101,11 +101,15 @@ def _describe_loads(design: Design, network: str) -> Iterator[Text]:
         yield Text("A rebuild takes {time:minutes}.", time=traffic.rebuild_minutes)
     if traffic is not None and network == "replication" and traffic.rebuild_minutes:
         yield Text("Copying a node’s data takes {time:minutes}.", time=traffic.rebuild_minutes)
+    if network == "corosync":
+        yield Text("Heartbeat only.")
+    if network != "production":
+        return
+    # The backup leaves the nodes through the VM network, wherever its bottleneck is.
     for load in design.contention:
-        # The backup leaves the nodes through the VM network, wherever its bottleneck is.
-        if network == "production" and load.causes == ("backup",) and load.minutes:
-            text = Text("The backup uses {gbps:number} Gbit/s for {time:minutes}.")
-            yield text.filled(gbps=_rounded_up(load.load_gbps), time=load.minutes)
+        if load.causes == ("backup",):
+            yield Text("The backup uses {gbps:number} Gbit/s.", gbps=_rounded_up(load.load_gbps))
+    yield Text("The VMs’ own traffic is not known.")
 
 
 def _rounded_up(gbps: Fraction) -> Fraction:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, describe_retention, join_texts
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Design
 from wizard.model.results.loads import describe_growth_rates, growth_parameters
 from wizard.model.values.calculation import calculation_of
@@ -149,7 +150,21 @@ def describe_backup_basis(project: Project, assessment: Assessment, design: Desi
         )
         yield text.filled(retention=retention)
     if backup is not None:
+        yield from _describe_backup_size(design, backup)
         text = Text("A full restore takes {time:minutes}.")
         if design.is_fleet:
             text = Text("A full restore takes {time:minutes}, not counting the links between sites.")
         yield text.filled(time=backup.restore_all_minutes)
+
+
+def _describe_backup_size(design: Design, backup: BackupDesign) -> Iterator[Text]:
+    """Yield the figures from which the required and the available backup space can be recomputed."""
+    stored = calculation_of(backup.stored.typical_bytes, design.calculations)
+    if stored is not None and "compression" in stored.inputs:
+        text = Text("The VMs’ {data:size} are compressed to {first:size}, and take {stored:size} with all versions.")
+        data = stored.inputs["data"]
+        yield text.filled(data=data, first=int(data / stored.inputs["compression"]), stored=stored.figure)
+    usable = calculation_of(backup.usable_bytes, design.calculations)
+    if usable is not None and "fill_limit" in usable.inputs:
+        text = Text("A backup server may fill {share:percent} of its {pool:size}.")
+        yield text.filled(share=usable.inputs["fill_limit"], pool=usable.inputs["pool"])

@@ -162,7 +162,8 @@ def _zfs_deductions(pool: Storage, figures: Mapping[str, Calculation], plain: _D
     usable = figures["usable_bytes"].inputs
     vdev = figures["nominal_bytes"].inputs
     fills = (_fill_limit(calculation.inputs) for key, calculation in figures.items() if key.endswith(".usable"))
-    parity = _Factor("parity", _PARITY, Fraction(vdev["data"]), vdev["width"])
+    label = Text("Mirroring") if vdev["data"] == 1 else Text("Parity")
+    parity = _Factor("parity", label, Fraction(vdev["data"]), vdev["width"])
     return _Deductions(
         Text("ZFS and unequal nodes") if "pools" in usable else plain.software,
         (parity, next(fills)),

@@ -31,7 +31,7 @@ def describe_example_prices(items: ExampleItems) -> Iterator[Text]:
         text = Text("The hardware has example prices of {day:month}, which no supplier has confirmed.")
         if items.is_mixed:
             text = Text(
-                "{n:hardware item has an example price|hardware items have example prices} of {day:month}, "
+                "{n:item has an example price|items have example prices} of {day:month}, "
                 "which no supplier has confirmed."
             )
         yield text.filled(n=len(items.hardware), day=_main_month(items.hardware))
