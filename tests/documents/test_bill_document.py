@@ -199,7 +199,7 @@ def test_an_audience_saved_by_an_earlier_version_keeps_its_chapters():
 def test_the_pictures_are_saved_for_slides():
     offer = example_offer("vmware-replacement")
     files = order_contents(offer, ENGLISH, Order(kinds=("svg", "png")))
-    names = ["overview", "capacity", "network", "racks", "payback"]
+    names = ["overview", "capacity", "network", "racks"]
     assert [name.rpartition("offer-")[2] for name in files] == [
         f"{name}.{kind}" for kind in ("svg", "png") for name in names
     ]

@@ -127,18 +127,28 @@ def _merge_cost_rows(costs: YearlyCosts) -> YearlyCosts:
         return replace(row, payments=(*others, *fixed))
 
     nothing = CostRow("hardware", PACKAGE_TITLE, (ZERO,) * costs.years)
-    merged = replace(
-        nothing,
-        amounts=tuple(costs.in_year(sold, year) for year in range(costs.years)),
-        basis=weakest_basis(row.basis for row in sold),
-        payments=tuple(payment for row in sold for payment in row.payments),
-    )
-    rows = [merged, *(row for row in costs.rows if row not in sold)]
+
+    def merged(rows: tuple[CostRow, ...]) -> CostRow:
+        return replace(
+            nothing,
+            amounts=tuple(costs.in_year(rows, year) for year in range(costs.years)),
+            basis=weakest_basis(row.basis for row in rows),
+            payments=tuple(payment for row in rows for payment in row.payments),
+        )
+
+    def emptied(rows: tuple[CostRow, ...], hidden: tuple[CostRow, ...]) -> Iterator[CostRow]:
+        return (replace(nothing, key=row.key, text=row.text) if row in hidden else row for row in rows)
+
+    rows = [merged(sold), *(row for row in costs.rows if row not in sold)]
     today = list(costs.today)
     if costs.case is not None:  # Both sides keep the same rows.
-        rows = [replace(nothing, key=row.key, text=row.text) if row in sold else row for row in costs.rows]
-        rows.append(replace(merged, note=join_texts(row.text for row in sold) if costs.is_itemised_case else None))
-        today = [with_fixed_amounts(replace(row, note=None)) for row in (*today, nothing)]
+        also_bought = tuple(filter(is_sold, costs.today)) if costs.is_itemised_case else ()
+        note = Text("As offered") if costs.is_itemised_case else None
+        if any(row.total for row in also_bought):
+            note = Text("As offered; we assume that you need part of it if you stay, such as the hardware.")
+        rows = [replace(merged(sold), note=note), *emptied(costs.rows, sold)]
+        today = [merged(also_bought), *emptied(costs.today, also_bought)]
+        today = [with_fixed_amounts(replace(row, note=None)) for row in today]
     return replace(costs, rows=tuple(map(with_fixed_amounts, rows)), today=tuple(today), inputs=inputs, proposal=None)
 
 

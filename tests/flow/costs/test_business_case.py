@@ -1,6 +1,7 @@
 """The business case is proposed from the hosts, and reaches the files only once it is confirmed."""
 
 import io
+import random
 from dataclasses import replace
 from decimal import Decimal
 
@@ -12,8 +13,8 @@ from tests.support.documents.reading import workbook_cells
 from tests.support.documents.workbooks import EditedWorkbook, resolve_defined_name
 from tests.support.features import FEATURES, SIZER, project_with
 from wizard.documents.formatting import Formatter
-from wizard.documents.offer.business_case import case_table
-from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.business_case import case_summary_blocks, case_table, is_printed
+from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.workbook import workbook
 from wizard.documents.workbook.cost_inputs import OFFER_INPUT_LABELS, case_input_labels
@@ -22,6 +23,7 @@ from wizard.flow.costs.business_case.inputs import month_date
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.defaults import running_defaults
+from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import RunningCosts
@@ -38,9 +40,9 @@ HOSTS = {
 }
 BASE = project_with()
 WINDOWS = project_with("licences")
-CONTRACT = "Today’s contract avoided"
-MICROSOFT = "Additional Microsoft licences"
-EARLY = "Hardware bought early"
+CONTRACT = "VMware renewal"
+MICROSOFT = "Microsoft licences"
+HARDWARE = "New hardware"
 
 
 def offer_with(hypervisor="vmware", hosts=(HOSTS,), terms=None, base=BASE, **costs):
@@ -58,6 +60,7 @@ def lines(offer):
     return {
         str(moving.text): stay.total - moving.total
         for stay, moving in zip(offer.costs.today, offer.costs.rows, strict=True)
+        if is_printed(stay, moving)
     }
 
 
@@ -68,8 +71,8 @@ def printed(offer, edition="short"):
 def test_the_figures_are_proposed_from_the_hosts():
     offer = offer_with()
     assert values(offer, "cores", "renewal", "refresh_month") == [64, 64 * 170, 12]
-    assert list(lines(offer)) == [CONTRACT, "Proxmox VE subscriptions", "Migration", MICROSOFT, EARLY]
-    assert str(offer.costs.case.exclusions[-1]) == "Left out on both sides: backup, energy and support."
+    assert list(lines(offer)) == [HARDWARE, "Backup fees", "Proxmox VE", "Migration", CONTRACT]
+    assert str(offer.costs.case.exclusions[-1]) == "Both sides leave out energy and the support of today’s hardware."
     assert values(offer_with(hosts=[HOSTS | {"year": 2022}]), "refresh_month") == [36]
     assert values(offer_with(vmware_edition="vcf", licensed_cores=72), "renewal") == [72 * 315]
 
@@ -78,24 +81,18 @@ def test_the_worked_example():
     sold = {"hardware_once": 168_000, "servers_once": 168_000, "subscriptions_year": 2200, "services_once": 0}
     offer = offer_with()
     offered = offer.costs.inputs | {name: replace(offer.costs.inputs[name], value=net) for name, net in sold.items()}
-    offered.pop("refreshed_cores")
     in_month_12 = month_date(DAY, 12)
     costs = RunningCosts(renewal_net=48_000, contract_until=in_month_12, refresh_on=in_month_12, migration_net=25_000)
     case = compare_with_staying(replace(offer, groups=()), costs, running_defaults(), offered)
-    assert list(lines(replace(offer, costs=case)).values()) == [192_000, -11_000, -25_000, 0, -24_000]
+    assert list(lines(replace(offer, costs=case)).values()) == [-24_000, -11_000, -25_000, 192_000]
+    assert (case.today_total, case.total, case.case.break_even_renewal) == (336_000, 204_000, 15_000)
     assert (case.case.saving, case.case.payback_month) == (132_000, 26)
 
 
 def test_hardware_that_is_due_cancels_out():
     due = offer_with(hosts=[HOSTS | {"year": 2018}])
-    assert lines(due)[EARLY] == 0
-    assert "staying is assumed to buy comparable hardware now" in printed(due).partition("Why Proxmox")[0]
-
-
-def test_an_estimated_renewal_falls_with_the_cores_that_new_hosts_need():
-    offer = offer_with(hosts=[HOSTS | {"count": 6, "year": 2022}])
-    assert values(offer, "cores", "refreshed_cores") == [192, 48]
-    assert lines(offer)[CONTRACT] == 170 * (2 * 192 + 2 * 48)
+    assert lines(due)[HARDWARE] == 0
+    assert due.costs.today[0].total == due.once_net
 
 
 def test_hosts_count_in_each_identical_branch():
@@ -104,14 +101,14 @@ def test_hosts_count_in_each_identical_branch():
 
 
 def test_a_renewal_quote_replaces_the_estimate_and_confirms_the_costs():
-    row = offer_with(confirmed=None, renewal_net=12_000, contract_until="2027-04-30").costs.today[0]
+    row = offer_with(confirmed=None, renewal_net=12_000, contract_until="2027-04-30").costs.today[-1]
     assert (row.total, row.basis) == (54_000, "quoted")
 
 
 def test_a_migration_that_outlasts_the_contract_pays_a_years_renewal():
     in_time, late = (offer_with(renewal_net=9000, parallel_months=months) for months in (12, 13))
-    assert lines(in_time)["Migration"] - lines(late)["Migration"] == 9000
-    assert lines(in_time)[CONTRACT] == lines(late)[CONTRACT]
+    assert late.costs.total - in_time.costs.total == 9000
+    assert late.costs.today_total == in_time.costs.today_total
 
 
 def test_moving_starts_to_pay_at_the_break_even_price():
@@ -125,25 +122,21 @@ def test_other_platforms_are_compared_only_by_entered_amounts(hypervisor):
     assert offer_with(hypervisor).costs.case is None
     assert any("no business case" in str(remark.text) for remark in offer_with(hypervisor).remarks)
     offer = offer_with(hypervisor, backup_net=4000)
-    assert (lines(offer)[CONTRACT], offer.costs.case.break_even_price) == (0, None)
-    assert (lines(offer)["Proxmox VE subscriptions"] == 0) == (hypervisor == "proxmox")
-
-
-def test_without_hosts_the_edition_is_priced_for_the_cores_that_the_vms_need():
-    assert values(offer_with(None, (), vmware_edition="vvf"), "renewal", "refresh_month") == [48 * 120, 36]
+    assert (CONTRACT in lines(offer), offer.costs.case.break_even_price) == (False, None)
+    assert (lines(offer)["Proxmox VE"] == 0) == (hypervisor == "proxmox")
 
 
 def test_an_entered_refresh_compares_the_months_of_use():
     offer = offer_with(hosts=[HOSTS | {"year": 2022}], refresh_net=84_000)
     [hardware] = values(offer, "hardware_once")
-    assert lines(offer)["Hardware"] == 24_000 - to_cents(hardware * 60 / 84)
+    assert lines(offer)[HARDWARE] == 24_000 - to_cents(hardware * 60 / 84)
 
 
 @pytest.mark.parametrize(
     ("entry", "line", "more"),
     [
-        ("backup_net", "Backup", Decimal(1000) * 57 / 12),
-        ("host_support_net", "Support and maintenance", Decimal(1000) * 33 / 12),
+        ("backup_net", "Current backup software", Decimal(1000) * 57 / 12),
+        ("host_support_net", "Support for old hosts", Decimal(1000) * 33 / 12),
         ("today_watts", "Energy", Decimal("1.5") * 8760 * Decimal("0.28") * 33 / 12),
     ],
 )
@@ -160,8 +153,8 @@ def test_entered_rows_replace_the_estimates():
     )
     assert (CONTRACT in lines(offer), lines(offer)["VMware"]) == (False, 36_000)
     assert [row.total for row in offer.costs.today if row.key == "hardware"] == [12_000], "four of seven years"
-    assert "Backup" not in lines(offer)
-    assert lines(offer_with(today=[{"name": "VMware and Veeam", "per_year_net": 9000}]))["Backup"] < 0
+    assert lines(offer)["Backup fees"] == 0
+    assert lines(offer_with(today=[{"name": "VMware and Veeam", "per_year_net": 9000}]))["Backup fees"] < 0
 
 
 def test_licences_that_do_not_move_never_raise_the_saving():
@@ -169,7 +162,7 @@ def test_licences_that_do_not_move_never_raise_the_saving():
         offer_with(base=with_answers(WINDOWS, {"licences.windows_moves": answer, "existing.servers": [HOSTS]}))
         for answer in ("yes", "no")
     )
-    assert lines(bought)[MICROSOFT] < lines(moving)[MICROSOFT] <= 0
+    assert lines(bought)[MICROSOFT] < lines(moving).get(MICROSOFT, 0) <= 0
 
 
 def test_planning_amounts_are_converted_or_missing():
@@ -180,20 +173,73 @@ def test_planning_amounts_are_converted_or_missing():
     assert {inputs[name].basis for name in ("renewal", "migration")} == {"missing"}
 
 
-@pytest.mark.parametrize(("cores", "advises_reuse"), [(32, True), (1, False)])
-def test_page_one_says_if_moving_does_not_pay(cores, advises_reuse):
-    hosts = [
-        HOSTS | {"year": 2025, "count": 3, "cores": cores, "sockets": 1, "cpu": None, "memory": f"{cores * 16} GiB"}
-    ]
-    base = with_answers(BASE, {"existing.servers": hosts, "existing.hypervisor": "vmware"})
-    first_page = printed(offer_with(hosts=hosts, base=base, renewal_net=100)).partition("PageBreak")[0]
-    assert ("does not pay" in first_page, "reusing the hosts" in first_page) == (True, advises_reuse)
-
-
 def test_the_printed_lines_add_up():
-    table = case_table(offer_with(backup_net=Decimal("999.99")).costs, Formatter(ENGLISH, "EUR"))
-    *amounts, total = (int(row.cells[-1].replace(",", "").replace("−", "-").replace("–", "0")) for row in table.rows)
-    assert sum(amounts) == total
+    *rows, total = case_table(offer_with(backup_net=Decimal("999.99")).costs, Formatter(ENGLISH, "EUR")).rows
+    for side in (-2, -1):
+        assert sum(row.cells[side] or 0 for row in rows) == total.cells[side]
+
+
+def test_typing_the_estimate_changes_no_amount():
+    hosts = [HOSTS | {"count": 6, "year": 2022}]
+    assert lines(offer_with(hosts=hosts)) == lines(offer_with(hosts=hosts, renewal_net=192 * 170))
+
+
+@pytest.mark.parametrize(
+    ("year", "costs", "expected"),
+    [
+        (2018, {"renewal_net": 54_000}, "New hardware is due anyway. Against renewing VMware, you save about"),
+        (2018, {"contract_net": 54_000}, "New hardware is due anyway. Against renewing VMware, you save about"),
+        (2018, {"contract_net": 100}, "New hardware is due anyway. Moving pays if your renewal exceeds about"),
+        (2018, {}, "New hardware is due anyway. Moving pays if your renewal exceeds about"),
+        (2022, {"renewal_net": 54_000}, "We assume that new hardware is due in October 2029 anyway. Against"),
+    ],
+)
+def test_page_one_names_a_saving_only_from_an_entered_amount(year, costs, expected):
+    offer = offer_with(hosts=[HOSTS | {"year": year}], **costs)
+    [sentence] = case_summary_blocks(offer_source(offer, ENGLISH))
+    assert sentence.text.startswith(expected)
+
+
+def test_without_hosts_the_break_even_renewal_needs_no_estimate():
+    unknown, entered = (offer_with(hosts=(), renewal_net=net).costs for net in (None, 9000))
+    assert unknown.inputs["renewal"].basis == "missing"
+    assert unknown.case.break_even_renewal == entered.case.break_even_renewal > 0
+
+
+def test_a_dearer_move_is_told_to_the_seller_and_not_on_page_one():
+    offer = offer_with(renewal_net=100)
+    assert not list(case_summary_blocks(offer_source(offer, ENGLISH)))
+    assert any("more than staying" in str(remark.text) for remark in offer.remarks)
+
+
+def offered_part(offer):
+    keys = {"hardware", "fees", "support", "subscriptions", "services", "licences"}
+    if offer.project.licences.in_offer:
+        keys.add("microsoft")
+    return sum(row.total for row in offer.costs.rows if row.key in keys)
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_both_views_start_with_the_offer_and_a_higher_price_saves_no_more(seed):
+    choose = random.Random(seed).choice
+    hosts = [HOSTS | {"year": choose([2018, 2021, 2024])}]
+    costs = {name: choose([None, 3000, 40_000]) for name in ("renewal_net", "backup_net", "host_support_net")}
+    assessment = SIZER.size(BASE, DAY, offered_only=True)
+    project = offer_with(hosts=hosts, **costs).project
+    days = estimate_service_days(project, assessment.chosen.configuration, SIZER.rulebook)
+    project = propose_services(project, days, Decimal(1250), ENGLISH).project
+    savings = []
+    for discount in (choose([5, 20]), 0):
+        priced = with_answers(project, {"offer.discount_percent": discount})
+        totals = set()
+        for view in ("internal", "customer"):
+            offer = make_offer(priced, assessment, on=DAY, view=view)
+            exported = calculate_yearly_costs(offer, priced.offer.costs, running_defaults())
+            totals |= {(side.total, side.today_total) for side in (offer.costs, exported)}
+        assert len(totals) == 1
+        assert offered_part(offer) == offer.once_net + 5 * offer.per_year_net
+        savings.append(offer.costs.case.saving)
+    assert savings[1] <= savings[0]
 
 
 def test_a_package_price_keeps_the_totals_and_hides_the_headings():
@@ -202,7 +248,7 @@ def test_a_package_price_keeps_the_totals_and_hides_the_headings():
     assert (costs.total, costs.today_total) == (offer.costs.total, offer.costs.today_total)
     assert [row.text for row in costs.rows] == [row.text for row in costs.today]
     assert not any(one.headings or one.is_sold for one in costs.inputs.values())
-    assert "without backup" not in printed(offer)
+    assert "for servers and network" not in printed(offer)
 
 
 @pytest.mark.slow
@@ -216,7 +262,7 @@ def test_an_unconfirmed_case_is_in_no_file():
     assert offer.costs.proposal.case is not None
     assert offer.project.offer.costs == RunningCosts()
     text = printed(offer, "complete") + str(workbook_cells(workbook(offer, ENGLISH)))
-    assert not any(word in text for word in ("Staying", "Status quo", "contract avoided"))
+    assert not any(word in text for word in ("Staying", "Status quo", CONTRACT))
 
 
 @pytest.mark.slow
@@ -272,3 +318,4 @@ def test_each_feature_has_a_consistent_case(feature):
     assert abs(costs.case.staying[-1] - costs.case.moving[-1] - costs.case.saving) < Decimal("0.2")
     unlabelled = costs.inputs.keys() - {"months", *OFFER_INPUT_LABELS, *case_input_labels(costs)}
     assert all(costs.inputs[name].headings for name in unlabelled)
+    assert abs(offered_part(offer) - offer.once_net - 5 * offer.per_year_net) < Decimal("0.1")

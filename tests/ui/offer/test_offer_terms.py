@@ -326,16 +326,15 @@ def test_yearly_costs_match_the_documents(person: Person) -> None:
     person.press("Return")
     person.cell("offer.costs.today", 0, 1, "48,000.00")
     costs = wait_for_costs(person)
-    person.click(current_offer_page(person).tabs["running"].amounts.button)
     table = person.found(QTableView, "running-costs")
     rows = {
         table.model().index(row, 0).data(): table.model().index(row, 1).data()
         for row in range(table.model().rowCount())
     }
-    assert rows["VMware, support & hosting"] == "48 months at 48,000 a year"
-    assert f"pays back in month {costs.case.payback_month}." in person.words()
+    assert rows["VMware, support & hosting"] == "5 years at 48,000; 12 months if you move"
+    assert "you save about" in person.words()
     assert costs.kwh_price == Decimal("0.41")
     person.fill("offer.costs.years", "3")
     person.click(person.found(QWidget, "offer.costs.confirmed").checkbox)
     assert wait_for_costs(person).case is None
-    assert "over 3 years and pays back" in person.words(), "the seller still sees the comparison"
+    assert "EUR in 3 years." in person.words(), "the seller still sees the comparison"

@@ -1,132 +1,93 @@
-"""The business case as headline, table and chapter. The window shows the same texts."""
+"""The comparison of staying and moving: its sentence, table and notes. Window, PDF and workbook share them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator
 from decimal import Decimal
+from math import ceil
 
-from wizard.documents.blocks import (
-    Block,
-    Column,
-    Figure,
-    Heading,
-    Paragraph,
-    Row,
-    Table,
-)
-from wizard.documents.drawings.payback import payback_scene, payback_title
+from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import Formatter, truncate_line
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import join_texts
-from wizard.model.sales.running_costs import BusinessCase, CostBasis, YearlyCosts, weakest_basis
-from wizard.model.values.money import ZERO, round_to_thousands, round_to_whole
+from wizard.model.sales.running_costs import CostRow, YearlyCosts
+from wizard.model.values.money import round_to_thousands, round_to_whole
 from wizard.model.values.text import Text
-from wizard.model.values.units import MONTHS_PER_YEAR
 
 CASE_TITLE = Text("Business case")
-COST_BASIS_LABELS: Mapping[CostBasis, Text] = {
-    "quoted": Text("quoted"),
-    "estimated": Text("estimated"),
-    "missing": Text("missing"),
-}
-_CHART_SIZE = (480.0, 122.0)
-_SUMMARY_CHART_SIZE = (306.0, 104.0)
+STAYING = Text("Stay")
+MOVING = Text("Move")
+_BREAK_EVEN_STEP = 100
 
 
-def case_headline(case: BusinessCase, formatter: Formatter) -> str:
-    """Return the saving and the payback month, or the extra cost with advice."""
+def case_headline(costs: YearlyCosts, formatter: Formatter) -> Paragraph:
+    """Return the result under its condition. A guessed renewal gives no saving, only its break-even price."""
+    case = costs.case
+    assert case is not None
     saving = round_to_thousands(case.saving)
-    if not saving:
-        text = Text("Staying and moving cost about the same over {years:year|years}.")
-    elif saving < 0:
-        text = Text("Moving does not pay: it costs about {amount} more over {years:year|years}.")
-    elif case.payback_month == 1:
-        text = Text("Moving saves about {amount} over {years:year|years} and is cheaper from the start.")
-    else:
-        text = Text(
-            "Moving saves about {amount} over {years:year|years} and pays back in month {n}.", n=case.payback_month
-        )
     amount = formatter.with_currency(formatter.number(abs(saving)))
-    text = text.filled(amount=amount, years=len(case.moving) // MONTHS_PER_YEAR)
-    if saving < 0 and case.advice:
-        text = join_texts((text, case.advice), " ")
-    return formatter.render(text)
+    saved = Text("you save about {amount} in {years:year|years}", amount=amount, years=costs.years)
+    if case.is_guessed and case.break_even_renewal is not None:
+        result = _describe_break_even(case.break_even_renewal, formatter)
+    elif saving < 0:
+        result = Text("Moving costs about {amount} more in {years:year|years}.", amount=amount, years=costs.years)
+    elif saving == 0:
+        result = Text("Staying and moving cost about the same over {years:year|years}.", years=costs.years)
+    elif case.platform:
+        result = Text("Against renewing {platform}, {saved}.", platform=case.platform, saved=saved)
+    else:
+        result = Text("Against staying as you are, {saved}.", saved=saved)
+    text = " ".join(formatter.render(sentence) for sentence in (case.assumed_purchase, result) if sentence)
+    emphasis = formatter.render(saved)
+    return Paragraph(text, "lead", emphasis if emphasis in text else "")
 
 
-def case_conditions(costs: YearlyCosts, formatter: Formatter) -> str:
-    """Return what belongs beside the headline: the assumed purchase, the break-even price and missing amounts."""
-    texts: list[Text] = []
-    if costs.case is not None:
-        texts += _describe_case_basis(costs.case, formatter)
-        if any(costs.remaining_values):
-            texts.append(_describe_remaining_values(costs, formatter))
-    missing = dict.fromkeys(row.text for row in (*costs.today, *costs.rows) if row.basis == "missing")
-    if missing:
-        texts.append(Text("Not counted, because the amount is not known: {names}.", names=join_texts(missing)))
-    return " ".join(map(formatter.render, texts))
+def _describe_break_even(renewal: Decimal, formatter: Formatter) -> Text:
+    if not renewal:
+        return Text("Moving pays whatever your renewal costs.")
+    amount = formatter.with_currency(formatter.number(ceil(renewal / _BREAK_EVEN_STEP) * _BREAK_EVEN_STEP))
+    return Text("Moving pays if your renewal exceeds about {amount} a year.", amount=amount)
 
 
-def _describe_case_basis(case: BusinessCase, formatter: Formatter) -> Iterator[Text]:
-    if case.assumed_purchase:
-        yield case.assumed_purchase
-    yield from case.exclusions
-    if case.break_even_price == 0:
-        yield Text("Moving pays at any VMware price.")
-    elif case.break_even_price is not None:
-        amount = formatter.with_currency(formatter.number(case.break_even_price))
-        yield Text("Moving pays if VMware costs at least {amount} per core and year.", amount=amount)
-
-
-def _describe_remaining_values(costs: YearlyCosts, formatter: Formatter) -> Text:
-    def whole_amount(value: Decimal) -> str:
-        return formatter.with_currency(formatter.number(round_to_whole(value)))
-
-    staying, moving = costs.remaining_values
-    text = Text("The result credits the hardware’s remaining value: {staying} if you stay, {moving} if you move.")
-    return text.filled(staying=whole_amount(staying), moving=whole_amount(moving))
+def is_printed(staying: CostRow, moving: CostRow) -> bool:
+    """Return whether a row of the comparison says anything."""
+    return staying.key == "renewal" or not (staying.is_empty and moving.is_empty)
 
 
 def case_table(
     costs: YearlyCosts, formatter: Formatter, link_to: Callable[[object], str | None] = lambda _: None
 ) -> Table:
-    """Return what each line saves or costs, with its calculation, and their sum."""
+    """Return what each side costs, with the assumption or the calculation of each row."""
     render = formatter.render
     rows = []
-    saving = 0
     for staying, moving in zip(costs.today, costs.rows, strict=True):
-        if staying.is_empty and moving.is_empty and moving.note is None:
-            continue
-        # The printed lines must add up to the printed sum.
-        amount = round_to_whole(staying.total) - round_to_whole(moving.total)
-        saving += amount
-        basis = weakest_basis((staying.basis, moving.basis))
-        cells = (
-            truncate_line(render(moving.text), 80),
-            render(Text("{note:title}", note=moving.note or _describe_sides(staying.total, moving.total))),
-            render(COST_BASIS_LABELS[basis]) if amount or basis == "missing" else "",
-            render(Text("{amount:+number}", amount=amount)) if amount else "–",
-        )
-        rows.append(Row(cells, links=(None, None, None, link_to(moving.total) or link_to(staying.total))))
-    totals = "" if costs.is_itemised_case else render(_describe_sides(costs.today_total or ZERO, costs.total))
-    total_title = Text("Saving over {years:year|years}", years=costs.years)
-    rows.append(Row((render(total_title), totals, "", render(Text("{amount:+number}", amount=saving))), "total"))
+        if is_printed(staying, moving):
+            note = "" if moving.note is None else render(Text("{note:title}", note=moving.note))
+            amounts = (round_to_whole(side.total) or None for side in (staying, moving))
+            links = (None, None, link_to(staying.total), link_to(moving.total))
+            rows.append(Row((truncate_line(render(moving.text), 80), note, *amounts), links=links))
+    # The printed rows must add up to the printed totals.
+    totals = (sum(round_to_whole(row.total) for row in side) for side in (costs.today, costs.rows))
+    rows.append(Row((render(Text("Total")), "", *totals), "total"))
     columns = (
-        Column(render(Text("Change")), weight=2),
-        Column(render(Text("Calculation")), weight=3),
-        Column(render(Text("Basis")), weight=0.8),
-        Column(render(Text("Net ({currency})", currency=formatter.currency)), "money"),
+        Column(render(Text("Net, in {currency}", currency=formatter.currency)), weight=124, strong=True),
+        Column("", weight=255),
+        Column(render(STAYING), "number", weight=60),
+        Column(render(MOVING), "number", weight=60),
     )
-    return Table(columns, tuple(rows), keep_together=True)
-
-
-def _describe_sides(staying: Decimal, moving: Decimal) -> Text:
-    text = Text("{staying} if you stay, {moving} if you move")
-    return text.filled(staying=round_to_whole(staying), moving=round_to_whole(moving))
+    return Table(columns, tuple(rows), keep_together=True, heading_column=0, plain=True)
 
 
 def case_notes(costs: YearlyCosts, formatter: Formatter) -> str:
-    """Return the assumptions."""
-    notes = list(costs.assumptions)
+    """Return the break-even renewal unless the headline has it, what is left out, and the assumptions."""
+    case = costs.case
+    assert case is not None
+    notes = [*case.exclusions, *costs.assumptions]
+    if case.break_even_renewal is not None and not case.is_guessed:
+        notes.insert(0, _describe_break_even(case.break_even_renewal, formatter))
+    missing = dict.fromkeys(row.text for row in (*costs.today, *costs.rows) if row.basis == "missing")
+    if missing:
+        notes.append(Text("Not counted, because the amount is not known: {names}.", names=join_texts(missing)))
     if any(costs.remaining_values):
         text = Text("Purchases are written off over {n:year|years}; the rest is credited in the last month.")
         notes.append(text.filled(n=costs.life_years))
@@ -134,37 +95,25 @@ def case_notes(costs: YearlyCosts, formatter: Formatter) -> str:
 
 
 def case_summary_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the figures beside the chart that follow the summary, if the offer has a business case."""
+    """Yield the sentence for page 1. That moving costs more is left to the table."""
     costs = source.offer.costs
-    formatter = source.formatter
     if costs is None or costs.case is None:
         return
-    yield Paragraph(case_headline(costs.case, formatter), "lead")
+    case = costs.case
+    has_news = case.break_even_renewal is not None if case.is_guessed else round_to_thousands(case.saving) > 0
+    if has_news:
+        yield case_headline(costs, source.formatter)
 
 
-def _case_chart(source: DocumentSource, costs: YearlyCosts, size: tuple[float, float]) -> Figure:
-    formatter = source.formatter
-    assert costs.case is not None
-    alternative = f"{payback_title(formatter)}. {case_headline(costs.case, formatter)}"
-    return Figure(payback_scene(costs, formatter, source.measure, *size), caption="", alternative=alternative)
-
-
-def case_figures(source: DocumentSource) -> Iterator[Figure]:
-    """Yield the chart, if the offer has a business case."""
-    costs = source.offer.costs
-    if costs is not None and costs.case is not None:
-        yield _case_chart(source, costs, _CHART_SIZE)
-
-
-def business_case_chapter(source: DocumentSource) -> Iterator[Block]:
-    """Yield the headline, the table and the assumptions, and the chart unless the first page has it."""
+def case_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield the table with its notes. A bid has only one total."""
     costs = source.offer.costs
     formatter = source.formatter
-    if costs is None or costs.case is None:
+    if costs is None or costs.case is None or source.is_bid or source.document != "offer":
         return
-    chart = tuple(case_figures(source))
-    yield Heading(1, formatter.render(CASE_TITLE), "case", kept_blocks=3 + len(chart))
-    yield Paragraph(f"{case_headline(costs.case, formatter)} {case_conditions(costs, formatter)}".strip())
-    yield from chart
+    title = Text("Staying or moving, over {years:year|years}")
+    if costs.case.platform:
+        title = Text("Staying on {platform} or moving, over {years:year|years}", platform=costs.case.platform)
+    yield Heading(2, formatter.render(title.filled(years=costs.years)), "case", front_matter=True, kept_blocks=2)
     yield case_table(costs, formatter, source.link_to)
-    yield Paragraph(case_notes(costs, formatter), "small")
+    yield Paragraph(case_notes(costs, formatter))

@@ -25,7 +25,7 @@ from wizard.documents.offer.annex import (
 )
 from wizard.documents.offer.bill_document import bill_blocks, summary_blocks
 from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, text_blocks
-from wizard.documents.offer.business_case import business_case_chapter
+from wizard.documents.offer.business_case import case_blocks
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.changes import changes_chapter
 from wizard.documents.offer.cost_chart import cost_chapter
@@ -88,7 +88,7 @@ def _select_chapters(
         (option_comparison_chapter, is_offer),
         (cost_chapter, is_offer and has("running")),
         (changes_chapter, is_offer),
-        (business_case_chapter, is_offer and not source.is_bid),  # A bid has one total.
+        (case_blocks, not source.has_decision_pages),
         (running_cost_chapters, is_offer and has("running")),
         (costing_chapters, is_sale),
         (partial(_free_software_chapter, brand), _has_software_text(brand, source)),
@@ -139,6 +139,7 @@ def _document_blocks(source: DocumentSource, brand: Brand | None, title: str, fi
 def _second_page(source: DocumentSource, brand: Brand | None) -> Iterable[Block]:
     yield PageBreak(soft=True)
     yield from failure_table_blocks(source)
+    yield from case_blocks(source)
     if source.is_self_assessment:
         yield from design_choice_blocks(source)
     yield from second_page_blocks(source, has_terms=bool(render_brand_text(brand, "terms", source)))

@@ -8,8 +8,8 @@ from typing import Literal
 
 from wizard.documents.blocks import Block, Cell, Column, Figure, Heading, Paragraph, Row, Table
 from wizard.documents.drawings.costs import cumulative_cost_alt_text, cumulative_cost_scene
-from wizard.documents.drawings.payback import MOVING, STAYING
 from wizard.documents.formatting import Formatter, truncate_line
+from wizard.documents.offer.business_case import MOVING, STAYING
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.sales.running_costs import CostRow, Expansion, ExpansionPart, YearlyCosts
 from wizard.model.values.money import ZERO

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from wizard.documents.drawings.payback import MOVING, STAYING, payback_title
-from wizard.documents.drawings.scene import PALETTE
-from wizard.documents.offer.business_case import CASE_TITLE, COST_BASIS_LABELS
+from wizard.documents.offer.business_case import CASE_TITLE, MOVING, STAYING, case_notes, is_printed
 from wizard.documents.workbook.cost_inputs import (
     PaymentCells,
     case_input_labels,
@@ -17,12 +15,11 @@ from wizard.documents.workbook.cost_inputs import (
 )
 from wizard.documents.workbook.writer import INTEGER_FORMAT, WorkbookWriter, Worksheet, absolute_range, cell_ref
 from wizard.model.sales.running_costs import BusinessCase, YearlyCosts
-from wizard.model.values.money import ZERO
+from wizard.model.values.money import round_to_whole
 from wizard.model.values.text import Text
-from wizard.model.values.units import MONTHS_PER_YEAR
 
-_TABLE_ROW = 5
-_CHART_COLUMN = 6
+_TABLE_ROW = 2
+_WIDTHS = (44, 14, 14, 60)
 
 
 @dataclass(frozen=True)
@@ -32,6 +29,10 @@ class SideCells:
     sheet: str
     first_row: int
     payments: Sequence[PaymentCells]
+
+    def total_cell(self, number: int, years: int) -> str:
+        """Return the cell with a row's total over all years; after the last row comes the side's total."""
+        return f"{self.sheet}!{cell_ref(self.first_row + number, years + 1)}"
 
     def month_formula(self, month: str) -> str:
         """Return the formula for the cost in the month that a cell holds."""
@@ -60,29 +61,58 @@ def write_business_case_sheet(book: WorkbookWriter, costs: YearlyCosts, staying:
     case = costs.case
     if case is None:
         return
-    sheet = book.add_sheet(CASE_TITLE, (52, 14, 14, 14, 14, 3))
-    total_row = _write_totals(book, sheet, costs, staying, moving)
-    write_titles(book, sheet, total_row + 2, (Text("Assumptions"), Text("Value")))
-    header = write_inputs(book, sheet, costs.inputs, case_input_labels(costs), total_row + 3) + 1
+    sheet = book.add_sheet(CASE_TITLE, _WIDTHS)
+    total_row = _write_table(book, sheet, costs, staying, moving)
+    book.write_across(sheet, total_row + 1, range(len(_WIDTHS)), case_notes(costs, book.source.formatter))
+    sheet.print_area(0, 0, total_row + 1, len(_WIDTHS) - 1)
+    write_titles(book, sheet, total_row + 3, (Text("Assumptions"), Text("Value")))
+    results_row = write_inputs(book, sheet, costs.inputs, case_input_labels(costs), total_row + 4) + 1
+    header = results_row + 4
     _write_months(book, sheet, case, header, staying, moving)
+
+    saving = "-".join(side.total_cell(len(costs.rows), costs.years) for side in (staying, moving))
     payback = _payback_formula(first_row=header + 1, last_row=header + len(case.moving) - 1)
     results: list[tuple[str, Text, str, float | None]] = [
-        ("saving", Text("Savings"), f"{cell_ref(total_row, 1)}-{cell_ref(total_row, 3)}", float(case.saving)),
-        ("payback", Text("Payback month"), payback, case.payback_month),
+        ("saving", Text("Stay less Move"), saving, float(case.saving)),
+        ("payback", Text("Month from which Move stays below Stay"), payback, case.payback_month),
     ]
     if "cores" in costs.inputs:
         avoided = f"MAX({staying.renewal_formula(costs.years)}-({moving.renewal_formula(costs.years)}),0)"
         price = f'IFERROR(MAX(INT(Costs_renewal/Costs_cores*(1-Costs_saving/{avoided}))+1,0),"–")'
         results.append(("break_even", Text("Break-even VMware price per core and year"), price, case.break_even_price))
-    style = book.cell_format(num_format=INTEGER_FORMAT, align="right", bold=True)
-    for row, (name, label, formula, value) in enumerate(results, start=1):
+    style = book.cell_format(num_format=INTEGER_FORMAT, align="right")
+    for row, (name, label, formula, value) in enumerate(results, start=results_row):
         book.write_text(sheet, row, 0, book.render(label))
         sheet.write_formula(row, 1, f"={formula}", style, "–" if value is None else value)
         book.define_name(sheet, f"Costs_{name}", row, 1)
-    _write_chart(book, sheet, header, len(case.moving))
-    sheet.freeze_panes(len(results) + 1, 0)
-    sheet.print_area(0, 0, header - 1, _CHART_COLUMN + 8)
     book.protect_sheet(sheet)
+
+
+def _write_table(
+    book: WorkbookWriter, sheet: Worksheet, costs: YearlyCosts, staying: SideCells, moving: SideCells
+) -> int:
+    """Write the table of the PDF, and return the row of its totals."""
+    title = Text("Net, in {currency}", currency=book.source.offer.currency)
+    write_titles(book, sheet, _TABLE_ROW, (title, STAYING, MOVING, Text("")))
+    first = _TABLE_ROW + 1
+    end = first + len(costs.rows)
+    for row, (stay, move) in enumerate(zip(costs.today, costs.rows, strict=True), start=first):
+        book.write_text(sheet, row, 0, book.render(move.text))
+        if not is_printed(stay, move):  # It stays in the totals, because an edit can fill it.
+            sheet.set_row(row, options={"hidden": True})
+        elif move.note is not None:
+            book.write_text(sheet, row, 3, book.render(Text("{note:title}", note=move.note)))
+    book.write_text(
+        sheet, end, 0, book.render(Text("Total")), book.cell_format(bold=True, top=1, indent=1, align="left")
+    )
+    for column, side, rows in ((1, staying, costs.today), (2, moving, costs.rows)):
+        amounts = [round_to_whole(cost.total) for cost in rows]
+        for number, amount in enumerate(amounts):
+            formula = f"=ROUND({side.total_cell(number, costs.years)},0)"
+            book.write_formula(sheet, first + number, column, formula, amount, num_format=INTEGER_FORMAT)
+        formula = f"=SUM({cell_ref(first, column)}:{cell_ref(end - 1, column)})"
+        book.write_formula(sheet, end, column, formula, sum(amounts), num_format=INTEGER_FORMAT, bold=True, top=1)
+    return end
 
 
 def _payback_formula(first_row: int, last_row: int) -> str:
@@ -92,28 +122,6 @@ def _payback_formula(first_row: int, last_row: int) -> str:
     moving = f"{cell_ref(first_row, 2)}:{cell_ref(last_row, 2)}"
     last_dearer_month = f"SUMPRODUCT(MAX((ROUND({moving},2)>ROUND({staying},2))*{months}))"
     return f'IF(Costs_saving>0,{last_dearer_month}+1,"–")'
-
-
-def _write_totals(
-    book: WorkbookWriter, sheet: Worksheet, costs: YearlyCosts, staying: SideCells, moving: SideCells
-) -> int:
-    title = Text("Cost, net ({currency})", currency=book.source.offer.currency)
-    write_titles(book, sheet, _TABLE_ROW, (title, STAYING, Text(""), MOVING, Text("")))
-    first = _TABLE_ROW + 1
-    end = first + len(costs.rows)
-    for row, cost in enumerate(costs.rows, start=first):
-        book.write_text(sheet, row, 0, book.render(cost.text))
-    book.write_text(sheet, end, 0, book.render(Text("Total")))
-    for column, side, rows in ((1, staying, costs.today), (3, moving, costs.rows)):
-        for number, cost in enumerate(rows):
-            formula = f"={side.sheet}!{cell_ref(side.first_row + number, costs.years + 1)}"
-            book.write_formula(sheet, first + number, column, formula, cost.total, num_format=INTEGER_FORMAT)
-            if not cost.is_empty:
-                book.write_text(sheet, first + number, column + 1, book.render(COST_BASIS_LABELS[cost.basis]))
-        formula = f"=SUM({cell_ref(first, column)}:{cell_ref(end - 1, column)})"
-        total = sum((cost.total for cost in rows), ZERO)
-        book.write_formula(sheet, end, column, formula, total, num_format=INTEGER_FORMAT, bold=True, top=1)
-    return end
 
 
 def _write_months(
@@ -127,24 +135,3 @@ def _write_months(
             cost_so_far = cell_ref(row - 1, column) if month > 0 else "0"
             formula = f"={cost_so_far}+{side.month_formula(cell_ref(row, 0))}"
             book.write_formula(sheet, row, column, formula, amounts[month], num_format=INTEGER_FORMAT)
-
-
-def _write_chart(book: WorkbookWriter, sheet: Worksheet, header: int, months: int) -> None:
-    chart = book.file.add_chart({"type": "line"})
-    name = sheet.get_name()
-    title = payback_title(book.source.formatter)
-    for column, colour, width in ((1, PALETTE["quiet"], 1.25), (2, PALETTE["accent"], 2.5)):
-        chart.add_series(
-            {
-                "name": [name, header, column],
-                "categories": [name, header + 1, 0, header + months, 0],
-                "values": [name, header + 1, column, header + months, column],
-                "line": {"color": colour, "width": width},
-            }
-        )
-    chart.set_title({"name": title, "name_font": {"size": 11}})
-    chart.set_legend({"position": "bottom"})
-    chart.set_x_axis({"interval_unit": MONTHS_PER_YEAR, "interval_tick": MONTHS_PER_YEAR})
-    chart.set_y_axis({"num_format": INTEGER_FORMAT, "major_gridlines": {"visible": False}})
-    chart.set_size({"width": 540, "height": 320})
-    sheet.insert_chart(_TABLE_ROW, _CHART_COLUMN, chart, {"description": title, "object_position": 1})

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, get_args
 
-from wizard.documents.offer.business_case import CASE_TITLE, COST_BASIS_LABELS
+from wizard.documents.offer.business_case import CASE_TITLE
 from wizard.documents.workbook.formulas import cell_formula
 from wizard.documents.workbook.group_totals import GroupTotalCells
 from wizard.documents.workbook.writer import (
@@ -21,7 +21,7 @@ from wizard.model.sales.running_costs import CostInput, CostKey, CostRow, Paymen
 from wizard.model.values.text import Text
 
 _EMPTY_CELL: Final = (0, 5)
-"""In the narrow column between the table and the chart of the business case."""
+"""Beside the table of the business case."""
 
 
 def _yearly(name: Text) -> Text:
@@ -49,7 +49,6 @@ _CASE_INPUT_LABELS: Mapping[str, Text] = {
     "contract": _yearly(Text("Current contract, paid on both sides")),
     "contract_months": Text("Months left on the contract"),
     "cores": Text("Cores covered by the renewal"),
-    "refreshed_cores": _staying(Text("Licensed cores of the new hosts")),
     "old_share": Text("Share of today’s cores that stays on the old platform"),
     "dropped_share": Text("Share of today’s cores that is given up"),
     "kept_share": Text("Share of today’s hardware that is retained"),
@@ -57,7 +56,6 @@ _CASE_INPUT_LABELS: Mapping[str, Text] = {
     "stay_hardware": _staying(Text("Hardware")),
     "parallel_months": Text("Months of parallel operation"),
     "migration": Text("Migration outside the offer"),
-    "backup_services": Text("Offered services for backup"),
     "backup_subscriptions": _yearly(Text("Offered Backup Server subscriptions")),
     "mail_subscriptions": _yearly(Text("Offered Mail Gateway subscriptions")),
     "microsoft_once": Text("Microsoft licences"),
@@ -68,6 +66,8 @@ _CASE_INPUT_LABELS: Mapping[str, Text] = {
     "backup": _yearly(Text("Current backup software")),
 }
 _OLDER_INPUT_LABELS: Mapping[str, Text] = {
+    "refreshed_cores": _staying(Text("Licensed cores of the new hosts")),
+    "backup_services": Text("Offered services for backup"),
     "added_cores": Text("Cores added by the expansion"),
     "kept_backup": _yearly(Text("Current backup software")),
     "kept_watts": Text("Power draw of retained servers (W)"),
@@ -142,7 +142,9 @@ def write_inputs(
         else:
             book.write_number(sheet, row, 1, cost_input.value, number_format, **INPUT_STYLE)
         if cost_input.basis != "quoted":
-            book.write_text(sheet, row, 2, book.render(COST_BASIS_LABELS[cost_input.basis]))
+            book.write_text(
+                sheet, row, 2, book.render(Text("missing") if cost_input.basis == "missing" else Text("estimated"))
+            )
         book.define_name(sheet, f"Costs_{name}", row, 1)
         row += 1
     return row

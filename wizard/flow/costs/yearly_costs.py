@@ -188,6 +188,8 @@ def _with_calculations(costs: YearlyCosts, currency: str) -> YearlyCosts:
             # Workbooks name their cells after these keys: today's energy has the number after the entered rows.
             is_numbered = row.key == "entered" or (row.key == "energy" and rows is costs.today)
             key = f"{prefix}.{entered if is_numbered else row.key}"
+            if row.key == "renewal" and rows is costs.today:  # Its cell has the name of the offer's counterpart.
+                key = f"{prefix}.subscriptions"
             entered += row.key == "entered"
             if row.key == "energy" and costs.case is None:
                 yield replace(row, calculation=_energy_calculation(costs, row, key, currency))

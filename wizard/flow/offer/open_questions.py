@@ -33,6 +33,10 @@ def check_open_questions(offer: Offer) -> Iterator[Remark]:
         yield Remark("note", text.filled(products=names, net=transfer.if_none_moves_net, currency=offer.currency))
     if project.offer.costs.is_confirmed and offer.costs is not None and offer.costs.case is None:
         yield Remark("note", Text("The offer has no business case, because none of today’s costs is entered."))
+    case = None if offer.costs is None else offer.costs.case
+    if case is not None and case.saving < 0 and offer.mode != "tender":
+        text = Text("The offer’s business case shows that moving costs {net:estimate} {currency} more than staying.")
+        yield Remark("note", text.filled(net=-case.saving, currency=offer.currency))
     if project.inventory is None:
         return
     for proposal in list_proposals(project.inventory):

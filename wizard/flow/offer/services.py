@@ -14,7 +14,7 @@ from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.model.delivery.handover import RunningCluster
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.inputs.offer_terms import OwnPosition, ServiceProposal
-from wizard.model.inputs.project import Backup, Project
+from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, with_site_settings_in_groups
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
@@ -98,12 +98,6 @@ def _groups_to_migrate(project: Project, rebuilt: Sequence[ClusterConfiguration]
         return list(groups)
     main_site = next((site.name for site in project.sites if site.role == "data"), None)
     return [group for group in groups if (group.site or main_site) in sites]
-
-
-def service_days_without_backup(project: Project, hardware: Configuration, rules: Rulebook) -> dict[str, Decimal]:
-    """Return the days of work if no backup were set up."""
-    without_backup = project.model_copy(update={"backup": Backup(wanted=False)})
-    return estimate_service_days(without_backup, hardware.changed(backup=None), rules)
 
 
 def sells_migration(offer: Offer) -> bool:

@@ -31,8 +31,11 @@ CostKey = Literal[
     "entered",
     "retained",
     "unreplaced",
+    "fees",
+    "renewal",
 ]
 """``today`` is the support of retained servers, ``hosts`` that of the old ones, ``entered`` a row of the user.
+``fees`` are those of the offered backup, and ``backup`` is today's software.
 
 Only stored revisions have ``remaining``, ``contract`` and ``retained``.
 """
@@ -104,7 +107,7 @@ class CostRow:
     payments: tuple[Payment, ...] = ()
     """Empty in an older stored result."""
     note: Text | None = None
-    """In a business case, how the difference between both sides is calculated."""
+    """In a business case, the assumption or the calculation behind both sides."""
 
     @property
     def is_empty(self) -> bool:
@@ -132,19 +135,24 @@ class BusinessCase:
     break_even_price: int | None
     """The lowest whole VMware price per core and year at which moving pays; None if that price has no effect."""
     advice: Text | None = None
-    """What to consider if moving does not pay."""
+    """No longer set."""
     assumed_purchase: Text | None = None
     """The hardware that staying is assumed to buy, on which the saving depends most."""
     exclusions: tuple[Text, ...] = ()
     """What the saving does not include."""
+    break_even_renewal: Decimal | None = None
+    """The yearly renewal above which moving pays; None if the renewal has no effect."""
+    is_guessed: bool = False
+    """Whether the renewal follows from no entered amount, so that no saving may be promised."""
+    platform: str = ""
+    """The name of the platform whose contract staying renews, if that is known."""
 
 
 @dataclass(frozen=True, slots=True)
 class YearlyCosts:
     """The yearly costs of the offer.
 
-    A business case has only the costs that the platform changes: ``rows`` for moving, and the same rows in ``today``
-    for staying.
+    A business case has ``rows`` for moving, and the same rows in ``today`` for staying.
     """
 
     years: int
@@ -173,7 +181,7 @@ class YearlyCosts:
 
     @property
     def is_itemised_case(self) -> bool:
-        """Whether its rows are only what the platform changes. An older revision has the whole cost of each side."""
+        """Whether it is a business case whose rows explain themselves, which those of an older revision do not."""
         return any(row.note is not None for row in self.rows)
 
     @property

@@ -1,5 +1,5 @@
-"""The business case: only what the change of platform saves and costs, and the amounts that the user entered.
+"""The business case: what staying and moving cost over the same years.
 
-Hardware that is due cancels out, because staying is assumed to buy comparable hardware. Each module plans some of the
-lines; :mod:`.comparison` puts them together. The method is in ``docs/business-case.md``.
+Moving starts with the offer's own prices. What staying is assumed to buy as well stands on both sides. Each module
+plans some of the rows; :mod:`.comparison` puts them together. The method is in ``docs/business-case.md``.
 """

@@ -9,16 +9,22 @@ from itertools import accumulate
 from math import floor
 from typing import Any
 
-from wizard.flow.costs.business_case.contract import contract_lines
+from wizard.flow.costs.business_case.contract import contract_lines, is_renewal_guessed
 from wizard.flow.costs.business_case.entered import entered_lines
 from wizard.flow.costs.business_case.hardware import describe_assumed_purchase, hardware_line
 from wizard.flow.costs.business_case.inputs import CaseInputs, current_platform
-from wizard.flow.costs.business_case.moving import microsoft_line, migration_line, subscription_line
-from wizard.flow.costs.schedule import PaymentSchedule
+from wizard.flow.costs.business_case.licences import licence_lines
+from wizard.flow.costs.business_case.moving import (
+    fee_lines,
+    migration_lines,
+    services_line,
+)
+from wizard.flow.costs.schedule import PaymentSchedule, RowPlan
 from wizard.model.inputs.offer_terms import RunningCosts
+from wizard.model.labels.names import HYPERVISOR_NAMES
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import BusinessCase, CostInput, CostRow, YearlyCosts
-from wizard.model.values.money import ZERO
+from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 
@@ -44,20 +50,23 @@ def compare_with_staying(
     """Return the business case. ``offered`` has the period, the parameters and the sums of the offer's headings."""
     inputs = CaseInputs(offer, costs, defaults, offered)
     # Later lines use the inputs that earlier ones set.
+    contract = list(contract_lines(inputs))
     plans = [
-        *contract_lines(inputs),
-        subscription_line(inputs),
-        migration_line(inputs),
-        microsoft_line(inputs),
         hardware_line(inputs),
+        *fee_lines(inputs),
+        services_line(),
+        *licence_lines(inputs),
+        *migration_lines(inputs),
+        *contract,
         *entered_lines(inputs),
     ]
     schedule = PaymentSchedule(inputs.values)
     staying = tuple(schedule.row(plan, plan.staying) for plan in plans)
     moving = tuple(schedule.row(plan, plan.moving) for plan in plans)
     case = replace(
-        summarise_case(schedule, staying, moving),
-        advice=_advice(inputs),
+        _summarise_case(schedule, staying, moving, _years_avoided(inputs, contract)),
+        is_guessed=is_renewal_guessed(inputs),
+        platform=HYPERVISOR_NAMES["vmware"] if contract and inputs.platform == "vmware" else "",
         assumed_purchase=describe_assumed_purchase(inputs),
         exclusions=tuple(inputs.exclusions),
     )
@@ -66,7 +75,9 @@ def compare_with_staying(
     return replace(schedule.yearly_costs(moving, inputs.notes), today=staying, case=case)
 
 
-def summarise_case(schedule: PaymentSchedule, staying: Sequence[CostRow], moving: Sequence[CostRow]) -> BusinessCase:
+def _summarise_case(
+    schedule: PaymentSchedule, staying: Sequence[CostRow], moving: Sequence[CostRow], years_avoided: Decimal
+) -> BusinessCase:
     """Return the cumulative costs of both sides, and what follows from them."""
     stay = _cumulative(schedule, staying)
     move = _cumulative(schedule, moving)
@@ -75,35 +86,24 @@ def summarise_case(schedule: PaymentSchedule, staying: Sequence[CostRow], moving
     if saving > 0:
         behind = [month for month in range(1, schedule.months) if move[month - 1] > stay[month - 1]]
         payback = max(behind, default=0) + 1
-    avoided = _renewal_total(schedule, staying) - _renewal_total(schedule, moving)
-    price = None
-    if "cores" in schedule.values and avoided > 0:
-        # The saving is linear in the price of the renewal.
-        share = 1 - saving / avoided
-        price = max(floor(schedule.evaluate("renewal / cores") * share) + 1, 0)
-    return BusinessCase(stay, move, saving, payback, price)
+    if years_avoided <= 0:
+        return BusinessCase(stay, move, saving, payback, None)
+    # The saving is linear in the price of the renewal.
+    renewal = schedule.evaluate("renewal") - saving / years_avoided
+    per_core = None
+    if "cores" in schedule.values and schedule.values["renewal"]:
+        per_core = max(floor(renewal / schedule.evaluate("cores")) + 1, 0)
+    return BusinessCase(stay, move, saving, payback, per_core, break_even_renewal=max(to_cents(renewal), ZERO))
+
+
+def _years_avoided(inputs: CaseInputs, contract: Sequence[RowPlan]) -> Decimal:
+    """Return how many yearly renewals moving avoids: what it saves on a contract that costs 1 a year."""
+    schedule = PaymentSchedule(inputs.values | {"renewal": CostInput(1)})
+    staying = _cumulative(schedule, [schedule.row(plan, plan.staying) for plan in contract])
+    moving = _cumulative(schedule, [schedule.row(plan, plan.moving) for plan in contract])
+    return staying[-1] - moving[-1]
 
 
 def _cumulative(schedule: PaymentSchedule, rows: Sequence[CostRow]) -> tuple[Decimal, ...]:
     payments = [payment for row in rows for payment in row.payments]
     return tuple(round(total / MONTHS_PER_YEAR, 8) for total in accumulate(schedule.monthly(payments)))
-
-
-def _renewal_total(schedule: PaymentSchedule, rows: Sequence[CostRow]) -> Decimal:
-    payments = [payment for row in rows for payment in row.payments if "renewal" in payment.names]
-    return sum(schedule.monthly(payments), ZERO) / MONTHS_PER_YEAR
-
-
-def _advice(inputs: CaseInputs) -> Text:
-    """Return what could make a move pay."""
-    if "renewal" in inputs.values and inputs.values["renewal"].basis == "missing":
-        return Text("The price of today’s licences is still missing and may change this.")
-    offer = inputs.offer
-    existing = offer.assessment.existing
-    is_early = bool(inputs.value("refresh_month") and inputs.value("servers_once"))
-    can_keep_hosts = existing is not None and existing.verdict in ("enough", "extend")
-    if is_early and can_keep_hosts and not offer.design.keeps_servers:
-        return Text("Consider reusing the hosts, or waiting until they are due for replacement.")
-    if inputs.value("renewal") and inputs.value("contract_months") > inputs.value("parallel_months"):
-        return Text("Consider moving shortly before the current contract ends.")
-    return Text("Compare again at the next renewal.")

@@ -4,100 +4,81 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
-from fractions import Fraction
-from math import ceil
 from typing import Any, Final
 
-from wizard.flow.costs.business_case.inputs import CaseInputs
-from wizard.flow.costs.current_hosts import hosts_of
+from wizard.flow.costs.business_case.inputs import CaseInputs, describe_yearly
 from wizard.flow.costs.schedule import RowPlan, yearly
 from wizard.flow.offer.currency import in_offer_currency
-from wizard.model.labels.names import abbreviate_names, join_with_and
+from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.servers import ASSUMED_SOCKETS, Server
 from wizard.model.results.current_clusters import CurrentCluster, plan_changes
-from wizard.model.sales.running_costs import Payment
 from wizard.model.values.money import round_to_whole
 from wizard.model.values.text import Text
+from wizard.model.values.units import MONTHS_PER_YEAR, ceil_div
 
 _AFTER_CONTRACT: Final = "contract_months + 1"
-_TITLE: Final = Text("Today’s contract avoided")
+_FORCED_MONTHS: Final = "12 * ceil(max(parallel_months - contract_months, 0) / 12)"
+"""A migration that outlasts the contract pays whole years of its renewal."""
 
 
 def contract_lines(inputs: CaseInputs) -> Iterator[RowPlan]:
-    """Yield the contract avoided, and take back the part of it that only giving up a site would save."""
+    """Yield the renewal, and take back the part of it that only giving up a site would save."""
     _set_shares(inputs)
     costs = inputs.costs
     is_entered = costs.contract_net is not None or costs.renewal_net is not None
-    if not is_entered and inputs.has_yearly_rows:
-        return
-    if not is_entered and inputs.platform != "vmware":
-        yield RowPlan("subscriptions", _TITLE, note=_describe_no_contract(inputs))
+    if not is_entered and (inputs.has_yearly_rows or inputs.platform != "vmware"):
         return
     inputs.set("renewal", costs.renewal_net, costs.contract_net)
+    title = Text("Contract renewal")
     if inputs.platform == "vmware":
+        title = Text("VMware renewal")
         _estimate_vmware_price(inputs)
     if inputs.values["renewal"].basis != "missing":
         inputs.set("contract", costs.contract_net, inputs.value("renewal"))
     _note_contract_end(inputs)
-    yield RowPlan("subscriptions", _TITLE, staying=_renewal("(1 - old_share)"), note=_describe_renewal(inputs))
+    renewal = "renewal * (1 - old_share)"
+    forced = yearly(renewal, _AFTER_CONTRACT, f"contract_months + {_FORCED_MONTHS}")
+    yield RowPlan("renewal", title, [yearly(renewal, _AFTER_CONTRACT)], [forced], _describe_renewal(inputs))
     if share := inputs.value("dropped_share"):
         note = Text("{share:exact} % of the cores; staying could give these up too", share=100 * share)
-        yield RowPlan("unreplaced", Text("Contract for what is given up"), moving=_renewal("dropped_share"), note=note)
+        dropped = yearly("renewal * dropped_share", _AFTER_CONTRACT)
+        yield RowPlan("unreplaced", Text("Contract for what is given up"), moving=[dropped], note=note)
 
 
-def _renewal(share: str) -> list[Payment]:
-    """Return the renewal, which covers fewer cores once there would be new hosts."""
-    relief = f"-renewal * {share} * (cores - refreshed_cores) / cores"
-    return [
-        yearly(f"renewal * {share}", _AFTER_CONTRACT),
-        yearly(relief, "max(contract_months, refresh_month) + 1"),
-    ]
-
-
-def _describe_no_contract(inputs: CaseInputs) -> Text:
-    if inputs.platform == "hyper-v":
-        return Text("Hyper-V comes with Windows Server")
-    if inputs.platform == "proxmox":
-        return Text("The servers already run Proxmox VE")
-    return Text("No amount was entered")
+def is_renewal_guessed(inputs: CaseInputs) -> bool:
+    """Return whether the renewal is neither the entered quote nor the entered contract."""
+    entered = (inputs.costs.renewal_net, inputs.costs.contract_net)
+    return "renewal" in inputs.values and inputs.value("renewal") not in entered
 
 
 def _note_contract_end(inputs: CaseInputs) -> None:
     if months := inputs.value("contract_months"):
-        text = Text("Both sides pay the current contract until {day:month}.")
+        text = Text("You pay today’s contract either way, until {day:month}.")
         if inputs.costs.contract_until is None:
-            text = Text("Both sides pay the current contract until its assumed end in {day:month}.")
+            text = Text("You pay today’s contract either way; we assume that it ends in {day:month}.")
         inputs.notes.append(text.filled(day=inputs.date_of(months)))
 
 
 def _describe_renewal(inputs: CaseInputs) -> Text:
-    """Return the calculation of the line, such as "48 months at 21,760 a year"."""
+    """Return the calculation of the row, such as "4 years at 54,000, from November 2027"."""
     if inputs.values["renewal"].basis == "missing":
         return Text("The price is not known")
-    end = inputs.whole("months")
-    start = min(inputs.whole("contract_months"), end)
-    if start == end:
-        return Text("It runs until the end of the period")
-    renewal = Decimal(inputs.value("renewal"))
-    cores = inputs.whole("cores")
-    change = end
-    if "refreshed_cores" in inputs.values:
-        change = min(max(start, inputs.whole("refresh_month")), end)
-    periods = []
-    if change > start:
-        periods.append(_describe_period(change - start, renewal, cores))
-    if change < end:
-        fewer = inputs.whole("refreshed_cores")
-        periods.append(_describe_period(end - change, renewal * fewer / cores, fewer))
-    text = join_with_and(periods)
+    start = inputs.whole("contract_months")
+    months = inputs.whole("months") - start
+    if months <= 0:
+        return Text("Today’s contract covers the whole period")
+    rate = describe_yearly(months, inputs.value("renewal"))
+    if is_renewal_guessed(inputs):
+        rate = Text("{things:title} (estimate)", things=rate)
+    text = Text("{rate}, from {day:month}", rate=rate, day=inputs.date_of(start + 1))
     if share := inputs.value("old_share"):
-        return Text("{periods}, less {share:exact} % for what stays", periods=text, share=100 * share)
+        text = Text("{periods}, less {share:exact} % for what stays", periods=text, share=100 * share)
+    overrun = inputs.whole("parallel_months") - start
+    if overrun > 0:
+        forced = min(MONTHS_PER_YEAR * ceil_div(overrun, MONTHS_PER_YEAR), months)
+        sentence = Text("{periods}. The migration outlasts today’s contract, so moving pays {n:month|months} too.")
+        text = sentence.filled(periods=text, n=forced)
     return text
-
-
-def _describe_period(months: int, per_year: Decimal, cores: int) -> Text:
-    text = Text("{n:month|months} at {amount:number} a year", n=months, amount=round_to_whole(per_year))
-    return Text("{period} for {n:licensed core|licensed cores}", period=text, n=cores) if cores else text
 
 
 def _set_shares(inputs: CaseInputs) -> None:
@@ -126,35 +107,21 @@ def _set_shares(inputs: CaseInputs) -> None:
 
 
 def _estimate_vmware_price(inputs: CaseInputs) -> None:
-    """Price today's licensed cores. Without a quote, the renewal falls with the cores that new hosts would need."""
+    """Price today's licensed cores, unless the renewal is quoted or today's contract costs more."""
     costs = inputs.costs
-    offer = inputs.offer
-    today = _billed_cores(inputs.hosts, inputs.defaults)
-    refreshed = _refreshed_cores(inputs)
-    cores = costs.licensed_cores or today or refreshed
+    cores = costs.licensed_cores or _billed_cores(inputs.hosts, inputs.defaults)
     if not cores:
         return
     inputs.set("cores", costs.licensed_cores, cores)
     list_price = inputs.defaults["vmware_core_net"][costs.vmware_edition or "unknown"]
-    price = in_offer_currency(offer, list_price, inputs.defaults["currency"])
-    if costs.renewal_net is not None:
-        text = Text("The renewal quote equals {price} {currency} per core and year for {n:core|cores}.")
-    elif price is not None and price * cores > inputs.value("renewal"):
-        inputs.set("renewal", None, price * cores)
-        text = Text(
-            "VMware is estimated from second-hand prices at {price} {currency} per core and year for {n:core|cores}."
-        )
-    elif costs.contract_net is not None:
-        text = Text("VMware is assumed to stay at {price} {currency} per core and year for {n:core|cores}.")
-    else:
+    price = in_offer_currency(inputs.offer, list_price, inputs.defaults["currency"])
+    if costs.renewal_net is not None or price is None:
         return
-    per_core = round_to_whole(Decimal(inputs.value("renewal")) / cores)
-    inputs.notes.append(text.filled(price=per_core, currency=offer.currency, n=cores))
-    # More licensed cores than the hosts have are a minimum order, which new hosts do not lower.
-    if costs.renewal_net is None and 0 < refreshed < cores <= today:
-        inputs.set("refreshed_cores", None, refreshed)
-        if inputs.value("refresh_month") < inputs.value("months"):
-            inputs.notes.append(Text("New VMware hosts would need licences for only {n:core|cores}.", n=refreshed))
+    per_core = round_to_whole(Decimal(price))
+    if per_core * cores > inputs.value("renewal"):
+        inputs.set("renewal", None, Decimal(per_core * cores))
+        text = Text("We estimate VMware from reported prices: {n:core|cores} at {price} {currency} a year.")
+        inputs.notes.append(text.filled(price=per_core, currency=inputs.offer.currency, n=cores))
 
 
 def _billed_cores(hosts: Iterable[Server], defaults: Mapping[str, Any]) -> int:
@@ -164,23 +131,3 @@ def _billed_cores(hosts: Iterable[Server], defaults: Mapping[str, Any]) -> int:
 
 def _running_vcpus(cluster: CurrentCluster) -> int:
     return cluster.count * sum(group.count * group.vcpus for group in cluster.groups if not group.disks_only)
-
-
-def _refreshed_cores(inputs: CaseInputs) -> int:
-    """Return the cores that new hosts would need. Each site needs hosts of its own."""
-    defaults = inputs.defaults
-    cores_per_vcpu = (1 + Fraction(defaults["refresh_spare_share"])) / defaults["refresh_vcpus_per_core"]
-    by_site: dict[str, list[CurrentCluster]] = {}
-    for cluster in inputs.clusters:
-        by_site.setdefault(cluster.site, []).append(cluster)
-    total = 0
-    for clusters in by_site.values():
-        vcpus = sum(map(_running_vcpus, clusters))
-        least = defaults["refresh_min_cores"] * clusters[0].count
-        hosts = [host for cluster in clusters for host in hosts_of(cluster)]
-        if hosts:
-            least = min(least, _billed_cores(hosts, defaults))
-        elif clusters[0].target == "branch":
-            least = defaults["min_cores_per_cpu"] * clusters[0].count
-        total += max(ceil(vcpus * cores_per_vcpu), least)
-    return total

@@ -1,4 +1,4 @@
-"""The hardware line: what is bought before today's hardware is due, or the comparison with an entered refresh."""
+"""The hardware line: the offered hardware, against the same at a later date or against an entered price."""
 
 from __future__ import annotations
 
@@ -28,24 +28,28 @@ def has_entered_refresh(inputs: CaseInputs) -> bool:
 
 
 def hardware_line(inputs: CaseInputs) -> RowPlan:
-    """Return the hardware bought early; with an entered refresh, each side's price for the months that it is used."""
+    """Return the hardware of both sides; with an entered refresh, each side's price for the months that it is used."""
     kept = sum(host.count * host.cores for host in kept_hosts(inputs.offer))
     inputs.set_share("kept_share", kept, sum(cluster.cores for cluster in inputs.clusters))
+    if kept and inputs.value("refresh_month") < inputs.value("months"):
+        inputs.exclusions.append(Text("Replacing the kept servers is not counted, since it falls due either way."))
     if has_entered_refresh(inputs):
         return _compared_hardware(inputs)
-    note = Text(
-        "{amount:number} without backup × {n:month|months} ÷ {life:month|months} of service life",
-        amount=round_to_whole(Decimal(inputs.value("servers_once"))),
-        n=early_months(inputs),
-        life=MONTHS_PER_YEAR * inputs.whole("life"),
-    )
-    if not inputs.value("servers_once"):
-        note = Text("None, apart from backup")
-    elif not early_months(inputs):
-        note = Text("None: today’s hardware is due")
-    else:
-        inputs.exclusions.append(Text("New hardware counts only for the time until then, not with its whole price."))
-    return RowPlan("hardware", Text("Hardware bought early"), moving=[once(f"servers_once * {EARLY_SHARE}")], note=note)
+    # The backup's hardware is only bought early if today's backup is part of the comparison.
+    early = ["servers_once", "backup_once"] if inputs.has_backup_cost else ["servers_once"]
+    early_net = sum(map(inputs.rounded, early))
+    note = Text("We assume the same price if you stay.")
+    if early_net and early_months(inputs):
+        note = Text(
+            "We assume the same price if you stay, less {n}/{life} of the {amount:number} for {what}: moving buys "
+            "these {n:month|months} early, and they last {life}.",
+            what=Text("servers, network and backup") if inputs.has_backup_cost else Text("servers and network"),
+            n=early_months(inputs),
+            life=MONTHS_PER_YEAR * inputs.whole("life"),
+            amount=early_net,
+        )
+    staying = [once("hardware_once"), *(once(f"-{name} * {EARLY_SHARE}") for name in early)]
+    return RowPlan("hardware", Text("New hardware"), staying, [once("hardware_once")], note)
 
 
 def _compared_hardware(inputs: CaseInputs) -> RowPlan:
@@ -79,31 +83,22 @@ def _compared_hardware(inputs: CaseInputs) -> RowPlan:
     if design.uses_owned_storage or design.backup is None:
         text = Text("The entered refresh counts in full, even if it covers storage or backup that this offer lacks.")
         inputs.notes.append(text)
-    return RowPlan("hardware", Text("Hardware"), staying, [once("hardware_once * months / (12 * life)")], note)
+    return RowPlan("hardware", Text("New hardware"), staying, [once("hardware_once * months / (12 * life)")], note)
 
 
 def _describe_use(net: Decimal | int, months: int, life: int) -> Text:
     return Text("{amount:number} × {n} ÷ {life:month|months}", amount=round_to_whole(Decimal(net)), n=months, life=life)
 
 
-def describe_assumed_purchase(inputs: CaseInputs) -> Text:
-    """Return the assumption on which the saving depends most."""
+def describe_assumed_purchase(inputs: CaseInputs) -> Text | None:
+    """Return the condition on the hardware under which the saving holds; None if no side buys any."""
     months = inputs.value("refresh_month")
     if has_entered_refresh(inputs):
-        return Text("Each side counts its hardware for the part of the service life that falls within the period.")
-    if inputs.offer.design.retained_nodes and months < inputs.value("months"):
-        text = Text(
-            "The kept servers are due from {day:month}. Both sides are assumed to replace them with comparable "
-            "hardware, so that purchase is not counted."
-        )
-        return text.filled(day=inputs.date_of(months))
+        return Text("We count new hardware only for the months in which it is used.")
+    if not inputs.value("hardware_once"):
+        return None
+    if inputs.offer.design.keeps_servers:
+        return Text("We assume that you would buy this hardware sooner or later anyway.")
     if not months:
-        return Text(
-            "Today’s hardware is due, so staying is assumed to buy comparable hardware now. A difference in its price "
-            "is not counted."
-        )
-    text = Text(
-        "Staying is assumed to buy comparable hardware when today’s is due, in {day:month}. A difference in its price "
-        "is not counted."
-    )
-    return text.filled(day=inputs.date_of(months))
+        return Text("New hardware is due anyway.")
+    return Text("We assume that new hardware is due in {day:month} anyway.", day=inputs.date_of(months))

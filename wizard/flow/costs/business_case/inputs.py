@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 from math import ceil
-from typing import Any
+from typing import Any, Final
 
 from wizard.engine.evaluation.runway import runway_end_date
 from wizard.flow.costs.current_hosts import hosts_of, months_left
@@ -15,14 +16,30 @@ from wizard.model.inputs.project import Hypervisor, Project
 from wizard.model.results.current_clusters import current_clusters
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import CostInput
-from wizard.model.values.money import ZERO, to_cents
+from wizard.model.values.money import ZERO, round_to_whole, to_cents
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR, months_between
+
+_SUBJECT_WORDS: Final = {
+    "backup": re.compile("backup|sicherung|veeam|nakivo|commvault", re.IGNORECASE),
+    "support": re.compile("support|maintenance|wartung", re.IGNORECASE),
+    "energy": re.compile("energ|electricity|strom", re.IGNORECASE),
+}
+"""A row of the customer's own list with such a word is compared with the offer's cost of that subject."""
 
 
 def month_date(start: date, month: Decimal | int) -> date:
     """Return a day in a month of the calculation, which starts with month 1."""
     return runway_end_date(start, max(int(month), 1) - 1) or start
+
+
+def describe_yearly(months: int, per_year: Decimal | int) -> Text:
+    """Return the calculation of a yearly amount, such as "4 years at 54,000"."""
+    years, rest = divmod(months, MONTHS_PER_YEAR)
+    amount = round_to_whole(Decimal(per_year))
+    if rest:
+        return Text("{n:month|months} at {amount:number} a year", n=months, amount=amount)
+    return Text("{n:year|years} at {amount:number}", n=years, amount=amount)
 
 
 def current_platform(project: Project, costs: RunningCosts) -> Hypervisor | None:
@@ -66,6 +83,24 @@ class CaseInputs:
         """Return an input that counts months or cores."""
         return int(self.value(name))
 
+    def rounded(self, name: str) -> int:
+        """Return an amount as the table prints it."""
+        return round_to_whole(Decimal(self.value(name)))
+
+    def is_listed(self, subject: str) -> bool:
+        """Return whether the customer's own list has a yearly amount for backup, support or energy."""
+        return any(item.per_year_net and _SUBJECT_WORDS[subject].search(item.name) for item in self.costs.today)
+
+    @property
+    def has_backup_cost(self) -> bool:
+        """Whether the cost of today's backup is known."""
+        return self.costs.backup_net is not None or self.is_listed("backup")
+
+    @property
+    def has_support_cost(self) -> bool:
+        """Whether the support of today's hosts is entered in its fields."""
+        return self.costs.host_support_net is not None or self.costs.kept_support_net is not None
+
     def set(self, name: str, entered: Decimal | int | None, estimate: Decimal | int | None = None) -> None:
         """Set an input to the entered value, else to the estimate, else mark it as missing."""
         if entered is not None:
@@ -103,7 +138,8 @@ class CaseInputs:
         months = months_left(self.hosts, self.offer.date, self.whole("life"), self.defaults["host_age_years"])
         servers = [server for cluster in self.clusters for server in cluster.servers]
         is_stated = bool(servers) and all(server.year for server in servers)
-        if self.costs.refresh_on is None:
+        is_certainly_due = is_stated and not months
+        if self.costs.refresh_on is None and not is_certainly_due:
             self.notes.append(self._describe_age(is_stated=is_stated))
         if is_stated:
             return months

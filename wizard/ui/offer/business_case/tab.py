@@ -1,4 +1,4 @@
-"""The business case: the result and its deciding inputs, with the details folded."""
+"""The business case: the result, its table and the deciding inputs, with the other inputs folded."""
 
 from __future__ import annotations
 
@@ -9,11 +9,9 @@ from typing import Final
 from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QWidget
 
-from wizard.documents.blocks import Row, Table, format_cell
-from wizard.documents.drawings.costs import cumulative_cost_alt_text, cumulative_cost_scene
-from wizard.documents.drawings.payback import payback_scene
+from wizard.documents.blocks import ColumnKind, Row, Table, format_cell
 from wizard.documents.formatting import Formatter
-from wizard.documents.offer.business_case import CASE_TITLE, case_conditions, case_headline, case_notes, case_table
+from wizard.documents.offer.business_case import CASE_TITLE, case_headline, case_notes, case_table
 from wizard.documents.offer.running_costs import running_cost_notes, yearly_cost_table
 from wizard.flow.export.preparing import with_business_case
 from wizard.model.sales.offer import Offer
@@ -36,7 +34,6 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.fields.project_fields import FoldedSection
-from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.tables.records import RecordsTable
 
 _CELL_PADDING: Final = 22
@@ -59,11 +56,8 @@ class RunningCostsTab(OfferTab):
         session.costs_worker.result_ready.connect(self._on_completed)
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the decision, then the folded amounts and further inputs."""
+        """Yield the decision, then the folded inputs."""
         yield self._build_decision_card()
-        self.notes = create_label("", "caption", wrap=True)
-        self.amounts = FoldedSection(tr("Amounts and assumptions"), "cost-amounts", self.notes)
-        yield self.amounts
         yield self._build_today_section()
         grid = self._build_grid(
             "years", "life_years", "kwh_price", "pue", "rise_percent", "parallel_months", "migration_net"
@@ -82,12 +76,12 @@ class RunningCostsTab(OfferTab):
     def _build_decision_card(self) -> Card:
         card = Card()
         self.headline = create_label(tr("Calculating …"), "heading", wrap=True)
-        self.conditions = create_label("", "caption", wrap=True)
-        self.chart = SceneWidget(tr("Multi-year costs"))
+        self.notes = create_label("", "caption", wrap=True)
+        self._card = card
         confirm = create_confirmation_field(self.session)
         self.register_refreshable(confirm)
         grid = self._build_grid("renewal_net", "contract_until", "backup_net", "refresh_on", "refresh_net")
-        for widget in (self.headline, self.conditions, self.chart, grid, confirm):
+        for widget in (self.headline, self.notes, grid, confirm):
             card.add(widget)
         return card
 
@@ -134,12 +128,12 @@ class RunningCostsTab(OfferTab):
             return
         self._request = request
         # Grey out the old figures until the new ones arrive.
-        for widget in (self.headline, self.conditions):
+        for widget in filter(None, (self.headline, self.table, self.notes)):
             widget.setEnabled(False)
         self.session.costs_worker.submit(lambda: with_business_case(displayed.offer, project, size))
 
     def _set_result_visible(self, *, visible: bool) -> None:
-        for widget in (self.headline, self.conditions, self.chart, self.amounts):
+        for widget in filter(None, (self.headline, self.table, self.notes)):
             widget.setVisible(visible)
             widget.setEnabled(True)
 
@@ -157,18 +151,15 @@ class RunningCostsTab(OfferTab):
 
     def _show_costs(self, costs: YearlyCosts, formatter: Formatter) -> None:
         if costs.case is not None:
-            self.headline.setText(case_headline(costs.case, formatter))
-            self.conditions.setText(case_conditions(costs, formatter))
-            self.chart.show_scene(partial(payback_scene, costs, formatter))
-            self.chart.setAccessibleDescription(self.headline.text())
+            self.headline.setText(case_headline(costs, formatter).text)
             self.notes.setText(case_notes(costs, formatter))
             self._show_table(case_table(costs, formatter))
             return
         self.headline.setText(tr("Costs over {years:year|years}", years=costs.years))
-        self.conditions.setText("" if costs.today else tr("Enter today’s costs to compare staying with moving."))
-        self.chart.show_scene(partial(cumulative_cost_scene, costs, formatter))
-        self.chart.setAccessibleDescription(cumulative_cost_alt_text(costs, formatter))
-        self.notes.setText(" ".join(running_cost_notes(costs, formatter)))
+        notes = list(running_cost_notes(costs, formatter))
+        if not costs.today:
+            notes.append(tr("Enter today’s costs to compare staying with moving."))
+        self.notes.setText(" ".join(notes))
         self._show_table(yearly_cost_table(costs, formatter))
 
     def _show_table(self, content: Table) -> None:
@@ -176,11 +167,12 @@ class RunningCostsTab(OfferTab):
         if self.table is None or self._columns != content.columns:
             self._columns, self.table = content.columns, self._replace_table(content)
         self.table.show_records(content.rows)
+        self.table.selectRow(len(content.rows) - 1)  # sets off the totals
         metrics = QFontMetrics(theme.font(theme.BASE_PIXELS, tabular=True))
         for number, column in enumerate(content.columns):
             if number == _stretched_column(content):
                 continue
-            texts = (column.title, *(_cell_text(number, row) for row in content.rows))
+            texts = (column.title, *(_cell_text(number, column.kind, row) for row in content.rows))
             self.table.setColumnWidth(number, max(map(metrics.horizontalAdvance, texts)) + _CELL_PADDING)
 
     def _replace_table(self, content: Table) -> RecordsTable[Row]:
@@ -189,7 +181,9 @@ class RunningCostsTab(OfferTab):
             self.table.deleteLater()
         columns = [
             RecordColumn[Row](
-                Text("{name}", name=column.title), partial(_cell_text, number), numeric=column.kind != "text"
+                Text("{name}", name=column.title),
+                partial(_cell_text, number, column.kind),
+                numeric=column.kind != "text",
             )
             for number, column in enumerate(content.columns)
         ]
@@ -203,7 +197,7 @@ class RunningCostsTab(OfferTab):
         )
         table.setObjectName("running-costs")
         table.horizontalHeader().setMinimumSectionSize(_MIN_AMOUNT_WIDTH)
-        self.amounts.body.insertWidget(0, table)
+        self._card.body.insertWidget(self._card.body.indexOf(self.notes), table)
         return table
 
 
@@ -212,5 +206,5 @@ def _stretched_column(content: Table) -> int:
     return weights.index(max(weights))
 
 
-def _cell_text(column: int, row: Row) -> str:
-    return format_cell(row.cells[column], "money", i18n.current_language())
+def _cell_text(column: int, kind: ColumnKind, row: Row) -> str:
+    return format_cell(row.cells[column], kind, i18n.current_language())
