@@ -5,6 +5,7 @@ Text in blocks is already translated; numbers stay typed until a renderer format
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -302,6 +303,12 @@ class Document:
     stamp: str = ""
     """A warning at the top of every page, such as “Draft”."""
     paper_size: PaperSize = "a4"
+
+
+def labelled_table(rows: Iterable[Row], title: str = "") -> Table:
+    """Return rows of a bold label and a statement. Stacked tables of this kind share one grid."""
+    columns = (Column(title, weight=124, strong=True), Column("", weight=375))
+    return Table(columns, tuple(rows), heading_column=0, plain=True)
 
 
 def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:

@@ -20,10 +20,10 @@ SPACE_TITLE = Text("Space in the rack")
 POWER_TITLE = Text("Power and cooling, up to")
 LAN_PORTS_TITLE = Text("Free ports in the existing network")
 _LINK_PURPOSES = {
-    "cluster": Text("Cluster network, over two separate cable routes, with transceivers"),
-    "witness": Text("Quorum vote"),
-    "replication": Text("Replication"),
-    "backup": Text("Backups"),
+    "cluster": Text("for the cluster, over two separate cable routes, with transceivers"),
+    "witness": Text("for the witness"),
+    "replication": Text("for replication"),
+    "backup": Text("for backups"),
 }
 
 
@@ -89,7 +89,7 @@ def describe_ports(ports: Iterable[FreePorts], formatter: Formatter) -> str:
         text = f"{formatter.number(free.count)}{NBSP}×{NBSP}{formatter.number(free.gbps)}{NBSP}Gbit/s"
         if not free.bmc:
             return text
-        return formatter.render(Text("{ports} ({n} for remote management)", ports=text, n=free.bmc))
+        return formatter.render(Text("{ports} ({n} of them for remote management)", ports=text, n=free.bmc))
 
     return ", ".join(map(describe, ports))
 
@@ -105,11 +105,11 @@ def describe_link(link: LocationLink) -> Text:
     """Return what a link is for, and the bandwidth that it needs."""
     purpose = _LINK_PURPOSES[link.purpose]
     if not link.mbps_needed:
-        return purpose
+        return Text("A connection {purpose}", purpose=purpose)
     if link.purpose == "cluster":
         gbps = Fraction(link.mbps_needed * MB, GB)
-        return Text("{purpose}: at least {gbps:number} Gbit/s", purpose=purpose, gbps=gbps)
-    return Text("{purpose}: at least {mbps:number} Mbit/s", purpose=purpose, mbps=link.mbps_needed)
+        return Text("At least {gbps:number} Gbit/s {purpose}", purpose=purpose, gbps=gbps)
+    return Text("At least {mbps:number} Mbit/s {purpose}", purpose=purpose, mbps=link.mbps_needed)
 
 
 def describe_link_end(link: LocationLink, formatter: Formatter) -> str:

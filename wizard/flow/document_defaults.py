@@ -8,6 +8,7 @@ from wizard.documents.offer.editions import (
     OPTIONAL_CHAPTERS,
     Edition,
     current_chapters,
+    default_chapters,
     has_chapter_choice,
 )
 from wizard.flow.export_options import Order
@@ -29,7 +30,7 @@ def resolve_edition(order: Order, mode: OfferMode) -> tuple[Edition, frozenset[s
     if order.chapters is not None:
         return edition, order.chapters
     if mode == "tender" or not has_chapter_choice(edition) or edition == "complete":
-        return edition, DEFAULT_CHAPTERS[edition]
+        return edition, default_chapters(edition, mode)
     settings = read_settings()
     name = (settings.document or _SAVED_OFFER) if edition == "offer" else edition
     if name in settings.chapters:
@@ -42,12 +43,12 @@ def shows_expansion(order: Order, mode: OfferMode) -> bool:
     if {"pdf", "docx"}.isdisjoint(order.kinds):
         return False
     _, chapters = resolve_edition(order, mode)
-    return "running" in chapters or "growth" in chapters or "calculations" in chapters
+    return "running" in chapters
 
 
 def resolve_column_layout(order: Order) -> str:
     """Return the name or file of the column layout for the partner's ERP; empty if none is wanted."""
-    if order.is_bill and order.columns is None:
+    if (order.is_bill or order.edition == "annex") and order.columns is None:
         return ""
     return read_settings().columns if order.columns is None else order.columns
 

@@ -12,7 +12,14 @@ from wizard.documents.bill_files import bill_csv, bill_json
 from wizard.documents.files import offer_file_name
 from wizard.documents.offer.branding import load_brand_style
 from wizard.documents.offer.document import offer_document, offer_source
-from wizard.documents.offer.editions import DEFAULT_CHAPTERS, EARLIER_OFFER_LABEL, OFFER_EDITIONS, Edition, is_bill
+from wizard.documents.offer.editions import (
+    DEFAULT_CHAPTERS,
+    EARLIER_OFFER_LABEL,
+    OFFER_EDITIONS,
+    Edition,
+    is_bill,
+    shows_amounts,
+)
 from wizard.documents.package_price import apply_package_price
 from wizard.documents.pdf.attachment import PROJECT_FILE_NAME, Attachment
 from wizard.documents.pdf.document import pdf
@@ -355,7 +362,8 @@ def _render_pdf(
     offer: Offer, language: Language, paper: Paper, *, tender: bool, on_progress: ProgressCallback | None
 ) -> bytes:
     attachment = None
-    if not tender and paper.edition != "request":
+    # The project has the typed prices and the budget.
+    if not tender and shows_amounts(paper.edition, paper.chapters):
         attachment = project_attachment(offer, language)
     content = pdf(offer, language, attachment, paper.edition, paper.brand, on_progress, paper.chapters)
     return content if paper.certificate is None else sign_pdf(content, paper.certificate)

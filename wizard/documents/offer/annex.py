@@ -216,7 +216,7 @@ def calculation_chapter(source: DocumentSource) -> Iterable[Block]:
     render = source.formatter.render
     yield Heading(1, render(Text("Calculations")), "calculations")
     yield Paragraph(render(Text("Every figure in this offer, with its formula, inputs and underlying rules.")))
-    if not source.offer.as_sized:
+    if source.shows_amounts and not source.offer.as_sized:
         note = Text(
             "Price totals here cover machines and subscriptions only, excluding the other items and discounts in the "
             "offer."

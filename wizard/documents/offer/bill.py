@@ -78,7 +78,7 @@ def items_table(source: DocumentSource) -> Table:
         Column(render(Text("Per year")), "money"),
     )
     count = _COLUMNS_WITHOUT_PRICES
-    if source.shows_prices and not offer.packaged:
+    if source.shows_amounts and not offer.packaged:
         count = len(columns) if any(line.per == "year" for line in offer.lines) else len(columns) - 1
         for row in sum_rows(source):
             label, once, yearly = row.cells
@@ -220,7 +220,7 @@ def example_product(line: OfferLine) -> str:
 
 
 def _example_note(source: DocumentSource, line: OfferLine) -> str:
-    example = "" if source.shows_prices else example_product(line)
+    example = "" if source.shows_amounts else example_product(line)
     return example and source.formatter.render(Text("for example {product}", product=example))
 
 
@@ -234,7 +234,7 @@ def _excluded_line_note(source: DocumentSource, line: OfferLine) -> str:
 def has_options_table(source: DocumentSource) -> bool:
     """Return whether the lines outside the total have a table. A brief offer lists them as its extras instead."""
     excluded = _excluded_lines(source)
-    if not excluded or not source.shows_prices:
+    if not excluded or not source.shows_amounts:
         return False
     choice_count = len(excluded) + len(source.offer.remedies)
     are_extras = source.is_brief and source.has_decision_pages and choice_count <= MAX_CHOICES

@@ -30,7 +30,7 @@ def bill_blocks(source: DocumentSource, fits: PageTest | None) -> Iterator[Block
     if not source.offer.lines:
         yield from _head_blocks(source)
         yield Paragraph(source.formatter.render(Text("Nothing needs to be ordered.")))
-    elif source.shows_prices:
+    elif source.shows_amounts:
         first_page, crowding = fit_first_page(partial(_first_page, source), fits)
         yield from first_page
         yield PageBreak(soft=True)

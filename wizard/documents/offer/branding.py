@@ -34,13 +34,6 @@ BRAND_COLOURS: tuple[BrandColour, ...] = get_args(BrandColour)
 _MAX_PARAGRAPH_LENGTH = 4_000
 _MAX_PARAGRAPHS = 400
 _REQUIRED_GLYPHS = "AZaz09äöüÄÖÜßéÉ€.,:;()–"
-FREE_SOFTWARE = Text(
-    "Proxmox is free software (GNU AGPL v3). There are no licence fees, either per core or per virtual machine, and "
-    "all features are included. A subscription covers tested updates and, depending on the level, manufacturer "
-    "support; if it expires, everything keeps running. Your data is stored in open formats, and you remain free to "
-    "choose your hardware and service provider."
-)
-"""Default text, used if the branding has no ``software`` text."""
 
 
 @dataclass(frozen=True)

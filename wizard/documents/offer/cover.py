@@ -8,7 +8,7 @@ from wizard.documents.blocks import CoverBlock, Fact, KeyFigure
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.parties import address_lines, reference_facts, sender_lines
 from wizard.documents.offer.price import describe_status, example_price_notes, price_box
-from wizard.documents.offer.self_assessment import estimated_price_figures
+from wizard.documents.offer.self_assessment import estimated_price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text, format_contact, format_offer_number
 from wizard.model.values.text import Text
@@ -20,6 +20,9 @@ def build_cover(source: DocumentSource, title: str) -> CoverBlock:
     has_price = not (is_annex or offer.check_only)
     is_quote = has_price and not source.is_self_assessment
     has_small_print = not (is_annex or source.is_self_assessment)
+    price = None
+    if has_price:
+        price = price_box(source, with_parts=True) if is_quote else estimated_price_box(source)
     return CoverBlock(
         eyebrow=eyebrow_text(source),
         title=title,
@@ -28,7 +31,7 @@ def build_cover(source: DocumentSource, title: str) -> CoverBlock:
         label=" ".join(_price_caveats(source)) if has_price else "",
         facts=tuple(_cover_facts(source, with_validity=is_quote)),
         figures=_cover_figures(source),
-        price=price_box(source, with_parts=True) if is_quote else None,
+        price=price,
         small_print=(source.formatter.render(_describe_small_print(source)),) if has_small_print else (),
     )
 
@@ -76,7 +79,7 @@ def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
             note=source.format_sentence(verdict.because),
         )
         return (verdict_figure,)
-    return estimated_price_figures(source) if source.is_self_assessment else ()
+    return ()
 
 
 def _describe_small_print(source: DocumentSource) -> Text:

@@ -8,7 +8,6 @@ from typing import NamedTuple
 from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
-from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 
 
@@ -73,12 +72,9 @@ _NOTE = Text(
 
 
 def datacenter_manager_section(source: DocumentSource) -> Iterator[Block]:
-    """Yield the functions and their network requirements, for a design with several clusters.
-
-    A brief offer names only the functions, and does not count a standby cluster.
-    """
+    """Yield the functions and their network requirements, for a design with several clusters."""
     design = source.offer.design
-    if not design.is_fleet and (source.is_brief or len(design.clusters) <= 1):
+    if not design.is_fleet and len(design.clusters) <= 1:
         return
     render = source.formatter.render
     updates = _OFFLINE_UPDATES if source.offer.project.air_gapped else _UPDATES
@@ -87,11 +83,6 @@ def datacenter_manager_section(source: DocumentSource) -> Iterator[Block]:
         functions.append(_CEPH_MONITORING)
     functions += _OTHER_FUNCTIONS
     yield Heading(2, render(Text("Proxmox Datacenter Manager")), "datacenter-manager", kept_blocks=1)
-    if source.is_brief:
-        text = Text("It manages all clusters: {functions}. The technical annex lists what the network must allow.")
-        benefits = join_texts((function.benefit for function in functions), "; ")
-        yield Paragraph(render(text.filled(functions=benefits)))
-        return
     columns = (
         Column(render(Text("What it provides"))),
         Column(render(Text("What the network must allow")), weight=2.8),

@@ -24,7 +24,7 @@ from wizard.documents.offer.annex import (
     topologies_chapter,
 )
 from wizard.documents.offer.bill_document import bill_blocks, summary_blocks
-from wizard.documents.offer.branding import FREE_SOFTWARE, render_brand_text, text_blocks
+from wizard.documents.offer.branding import render_brand_text, text_blocks
 from wizard.documents.offer.business_case import case_blocks
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.changes import changes_chapter
@@ -37,7 +37,6 @@ from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import Edition
 from wizard.documents.offer.existing_servers import existing_servers_chapter, extension_options_chapter
 from wizard.documents.offer.exploration import exploration_chapter
-from wizard.documents.offer.failure_table import failure_table_blocks
 from wizard.documents.offer.first_page import first_page_blocks
 from wizard.documents.offer.growth import growth_chapter
 from wizard.documents.offer.option_comparison import option_comparison_chapter
@@ -48,8 +47,7 @@ from wizard.documents.offer.requirements import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
 from wizard.documents.offer.same_sites import with_equal_sites_merged
 from wizard.documents.offer.scope import scope_chapter
-from wizard.documents.offer.second_page import further_prerequisites_chapter, second_page_blocks
-from wizard.documents.offer.self_assessment import design_choice_blocks
+from wizard.documents.offer.second_page import second_page_blocks
 from wizard.documents.offer.sizing import sizing_chapter
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.supplier_request import supplier_request
@@ -78,20 +76,19 @@ def _select_chapters(
     has_extension_options = has("topologies") and not is_annex and not offer.check_only
     has_exploration = not (is_annex or is_report or source.is_bid or offer.is_configured)
     has_assumptions = has("assumptions") or (offer.check_only and not is_report)
-    has_price_dates = is_offer and has("prices") and any(line.quoted for line in offer.lines)
+    has_price_dates = has("prices") and any(line.quoted for line in offer.lines)
     return (
         (_summary_chapter, is_sale and not source.has_decision_pages),
         (partial(parts_chapter, crowding=crowding), is_sale),
         (partial(sizing_chapter, crowding=crowding), True),
         (scope_chapter, is_sale and not source.has_decision_pages),
-        (further_prerequisites_chapter, is_sale and source.has_decision_pages),
         (option_comparison_chapter, is_offer),
-        (cost_chapter, is_offer and has("running")),
+        (cost_chapter, has("running")),
         (changes_chapter, is_offer),
         (case_blocks, not source.has_decision_pages),
-        (running_cost_chapters, is_offer and has("running")),
+        (running_cost_chapters, has("running")),
         (costing_chapters, is_sale),
-        (partial(_free_software_chapter, brand), _has_software_text(brand, source)),
+        (partial(_free_software_chapter, brand), source.has_decision_pages and has("software")),
         (requirements_chapter, has("request")),
         (existing_servers_chapter, has_existing_servers),
         (design_chapters, has("design")),
@@ -123,7 +120,7 @@ def _document_blocks(source: DocumentSource, brand: Brand | None, title: str, fi
         opening = build_opening(source)
         first_page, crowding = fit_first_page(lambda level: (opening, *first_page_blocks(source, title, level)), fits)
         yield from (opening, *letter, *first_page[1:])
-        yield from _second_page(source, brand)
+        yield from second_page_blocks(source, has_terms=bool(render_brand_text(brand, "terms", source)))
     else:
         yield from (build_cover(source, title), *letter)
     if source.has_chapter("contents"):
@@ -134,16 +131,6 @@ def _document_blocks(source: DocumentSource, brand: Brand | None, title: str, fi
         if included:
             yield from build_chapter(source)
     yield from _terms_chapter(brand, source)
-
-
-def _second_page(source: DocumentSource, brand: Brand | None) -> Iterable[Block]:
-    yield PageBreak(soft=True)
-    yield from failure_table_blocks(source)
-    yield from case_blocks(source)
-    if source.is_self_assessment:
-        yield from design_choice_blocks(source)
-    yield from second_page_blocks(source, has_terms=bool(render_brand_text(brand, "terms", source)))
-    yield PageBreak(soft=not source.has_chapter("contents"))
 
 
 def offer_document(
@@ -213,18 +200,11 @@ def _cover_letter(brand: Brand | None, source: DocumentSource) -> Iterable[Block
         yield PageBreak()
 
 
-def _has_software_text(brand: Brand | None, source: DocumentSource) -> bool:
-    """Return whether the document says why Proxmox. A customer who runs it gets only the partner's own words."""
-    if not (source.has_decision_pages and source.has_chapter("software")):
-        return False
-    return not source.offer.project.existing.runs_proxmox or bool(render_brand_text(brand, "software", source))
-
-
 def _free_software_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:
-    """Yield the text on free software, the partner's if there is one."""
-    render = source.formatter.render
-    yield Heading(1, render(Text("Why Proxmox")), "software")
-    yield from text_blocks(render_brand_text(brand, "software", source) or render(FREE_SOFTWARE), "software")
+    """Yield the partner's text on free software, if there is one."""
+    if blocks := text_blocks(render_brand_text(brand, "software", source), "software"):
+        yield Heading(1, source.formatter.render(Text("Why Proxmox")), "software")
+        yield from blocks
 
 
 def _terms_chapter(brand: Brand | None, source: DocumentSource) -> Iterable[Block]:

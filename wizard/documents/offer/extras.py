@@ -1,20 +1,19 @@
-"""Additions the customer can choose: remedies, options and alternatives, each with a letter and a price."""
+"""Additions the customer can choose: remedies, options and alternatives, each with its surcharge."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
-from string import ascii_uppercase
 
 from wizard.documents.blocks import CHECKBOX, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
-from wizard.documents.formatting import MAX_NAME_LENGTH, round_to_two_digits, truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, round_to_two_digits, truncate_line
 from wizard.documents.offer.bill import MAX_CHOICES, line_location
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.sales.offer import OfferLine
 from wizard.model.sales.remedy import Remedy
 from wizard.model.values.money import ZERO, to_cents
-from wizard.model.values.text import TAX, Text
+from wizard.model.values.text import Text
 
 CHOICES_ANCHOR = "choices"
 
@@ -47,11 +46,6 @@ def list_choices(source: DocumentSource) -> list[OfferChoice]:
     return choices
 
 
-def assign_letters(choices: Sequence[OfferChoice]) -> Iterator[tuple[str, OfferChoice]]:
-    """Pair the choices shown on the second page with their letters."""
-    return zip(ascii_uppercase[:MAX_CHOICES], choices, strict=False)
-
-
 def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
     formatter = source.formatter
 
@@ -59,9 +53,11 @@ def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
         if not amount:
             return ""
         if remedy.estimated and not remedy.positions:
-            rounded = formatter.with_currency(formatter.number(round_to_two_digits(amount)))
+            rounded = formatter.with_currency(
+                formatter.render(Text("{amount:+number}", amount=round_to_two_digits(amount)))
+            )
             return formatter.render(Text("about {amount}", amount=rounded))
-        return formatter.estimate(amount)
+        return formatter.estimate(amount, signed=True)
 
     return OfferChoice(
         title=formatter.render(remedy.title),
@@ -98,7 +94,7 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
         notes.append(f"{render(Text('Change in total'))} {formatter.estimate(change, signed=True)}")
     else:
         change_per_period = change if is_one_off else to_cents(change / offer.years)
-        amount = formatter.estimate(change_per_period, signed=base is not None)
+        amount = formatter.estimate(change_per_period, signed=True)
     return OfferChoice(
         title=truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH),
         note=" · ".join(filter(None, notes)),
@@ -108,52 +104,29 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
     )
 
 
-def remedy_label(source: DocumentSource, letter: str, choice: OfferChoice) -> str:
-    """Return a remedy's letter and price as a label."""
-    render = source.formatter.render
-    amounts = []
-    if choice.once:
-        amounts.append(choice.once)
-    if choice.per_year:
-        amounts.append(render(Text("{amount} a year", amount=choice.per_year)))
-    price = " + ".join(amounts) if amounts else source.formatter.estimate(ZERO)
-    return render(Text("Option {letter}: {price}", letter=letter, price=price))
-
-
 def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Iterator[Block]:
-    """Yield the table of choices with tick boxes."""
+    """Yield the additions with their surcharges. An offer that is signed has a tick box for those that it sells."""
     if not choices:
         return
     render = source.formatter.render
-    yield Heading(2, render(Text("Optional extras")), CHOICES_ANCHOR, front_matter=True)
-    has_tick_boxes = any(choice.orderable for choice in choices[:MAX_CHOICES]) and not source.is_self_assessment
-    first_column = 0 if has_tick_boxes else 1
-    columns = (
-        Column("", weight=18),
-        Column("", weight=16, muted=True),
-        Column("", weight=284, strong=True),
-        Column(render(Text("one-off")), "money", weight=88),
-        Column(render(Text("per year")), "money", weight=84),
-    )
+    yield Heading(2, render(Text("You can add")), CHOICES_ANCHOR, front_matter=True)
+    has_tick_boxes = source.offer.mode == "binding" and not source.is_self_assessment
+    columns = [
+        Column("", weight=124, strong=True),
+        Column("", weight=245),
+        Column(render(Text("Surcharge, net")), "money", weight=130),
+    ]
+    if has_tick_boxes:
+        columns.append(Column("", weight=18))
     rows = []
-    for letter, choice in assign_letters(choices):
-        tick_box = CHECKBOX if choice.orderable else ""
-        cells = (tick_box, letter, choice.title, choice.once or UNKNOWN_MARK, choice.per_year or UNKNOWN_MARK)
-        price_link = "bill" if choice.orderable else "findings"
-        links = (None, None, None, price_link, price_link)
-        rows.append(Row(cells[first_column:], note=choice.note, links=links[first_column:]))
-    yield Table(columns[first_column:], tuple(rows), heading_column=2 - first_column, plain=True)
-    if not source.is_self_assessment:
-        yield Paragraph(" ".join(map(render, _small_print(choices))), "small")
-
-
-def _small_print(choices: Sequence[OfferChoice]) -> Iterator[Text]:
-    yield Text("Prices exclude {tax}, include all discounts and are each calculated separately.", tax=TAX)
-    if not all(choice.orderable for choice in choices):
-        if any(choice.orderable for choice in choices):
-            yield Text("Items without a tick box can be added to the offer on request.")
-        else:
-            yield Text("We can add these to the offer on request.")
+    for choice in choices[:MAX_CHOICES]:
+        yearly = choice.per_year and render(Text("{amount} a year", amount=choice.per_year))
+        # A line may break only between the two amounts.
+        price = ", ".join(amount.replace(" ", NBSP) for amount in (choice.once, yearly) if amount) or UNKNOWN_MARK
+        cells = (choice.title, choice.note, price, CHECKBOX if choice.orderable else "")
+        rows.append(Row(cells[: len(columns)]))
+    yield Table(tuple(columns), tuple(rows), heading_column=0, plain=True)
     omitted = len(choices) - MAX_CHOICES
     if omitted > 0:
-        yield Text("The bill of materials has {n:more optional item|more optional items}.", n=omitted)
+        text = Text("The bill of materials has {n:more optional item|more optional items}.", n=omitted)
+        yield Paragraph(render(text), "small")

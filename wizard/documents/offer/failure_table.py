@@ -1,15 +1,13 @@
-"""A plain-language table of failure scenarios and their outcomes, with a remedy for each gap."""
+"""A plain-language table of failure scenarios and their outcomes."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from math import ceil
 
-from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
+from wizard.documents.blocks import Block, Heading, Paragraph, Row, labelled_table
 from wizard.documents.formatting import truncate_line
-from wizard.documents.offer.extras import assign_letters, list_choices
-from wizard.documents.offer.plain_language import approximate_duration
+from wizard.documents.offer.plain_language import approximate_duration, describe_lost_work
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_power_cut
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -20,19 +18,19 @@ from wizard.model.results.failures import NO_PROMISE_NOTICE, Failure
 from wizard.model.results.findings import NO_REBUILD_RULES
 from wizard.model.results.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
 from wizard.model.sales.offer import Offer
-from wizard.model.sales.remedy import RemedyKey
 from wizard.model.sales.self_assessment import FailureOutcome
 from wizard.model.sales.survey_answers import has_own_ups
 from wizard.model.values.text import Text
-from wizard.model.values.units import Exact
 
-WORK_CONTINUES = Text("Work continues")
+WORK_CONTINUES = Text("Work goes on")
 WORK_STOPS = Text("Work stops")
 NOT_COVERED = Text("Not covered")
 _YOUR_BACKUP = Text("Your backup")
 _SERVER_FAILS = Text("A server fails")
 _FIRE = Text("Fire or theft")
 _MAX_SITE_NAME_LENGTH = 30
+_OFFSITE_RULES = ("backup.offsite_copies", "backup.copies")
+_OFFLINE_RULES = ("backup.offline_copies", "backup.media_kinds")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +40,8 @@ class FailureScenario:
     outcome: Text
     event: Text
     consequences: tuple[Text, ...]
-    remedy: RemedyKey | None = None
+    rules: tuple[str, ...] = ()
+    """The rules of the design's limits that it states, so that no other chapter repeats them."""
 
 
 def failure_table_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -54,27 +53,12 @@ def failure_table_blocks(source: DocumentSource) -> Iterator[Block]:
     if source.has_blockers:
         yield Paragraph(render(NO_PROMISE_NOTICE))
         return
-    columns = (Column("", weight=80, strong=True), Column("", weight=118), Column("", weight=296))
-    yield Table(columns, tuple(_scenario_rows(source)), heading_column=1, plain=True, keep_together=True)
-
-
-def _scenario_rows(source: DocumentSource) -> Iterator[Row]:
-    """Yield the scenarios by outcome, which only the first row of each names."""
-    render = source.formatter.render
     scenarios = list(failure_scenarios(source.offer))
-    remedy_references: dict[RemedyKey | None, Text] = {
-        choice.remedy.key: Text("See option {letter}.", letter=letter)
-        for letter, choice in assign_letters(list_choices(source))
-        if choice.remedy
-    }
-    for outcome in (WORK_CONTINUES, WORK_STOPS, NOT_COVERED):
-        with_outcome = [scenario for scenario in scenarios if scenario.outcome == outcome]
-        for index, scenario in enumerate(with_outcome):
-            label = render(outcome) if index == 0 else ""
-            sentences = list(scenario.consequences)
-            if scenario.remedy in remedy_references:
-                sentences.append(remedy_references[scenario.remedy])
-            yield Row((label, render(scenario.event), " ".join(map(render, sentences))))
+    for outcome in (WORK_CONTINUES, WORK_STOPS, NOT_COVERED, _YOUR_BACKUP):
+        matching = (scenario for scenario in scenarios if scenario.outcome == outcome)
+        rows = [Row((render(scenario.event), " ".join(map(render, scenario.consequences)))) for scenario in matching]
+        if rows:
+            yield labelled_table(rows, render(outcome))
 
 
 def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
@@ -88,7 +72,7 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         event = Text("Deletion, fire, ransomware")
         if _has_failover_for_every_site(offer.design):
             event = Text("Deletion, ransomware")
-        yield FailureScenario(_YOUR_BACKUP, event, (unchecked_backup_notice(offer.design.backup_product),), "backup")
+        yield FailureScenario(_YOUR_BACKUP, event, (unchecked_backup_notice(offer.design.backup_product),))
     else:
         yield from _data_loss_scenarios(offer)
 
@@ -135,13 +119,11 @@ def _hardware_scenarios(offer: Offer) -> Iterator[FailureScenario]:
 
 
 def _single_point_scenarios(design: Design) -> Iterator[FailureScenario]:
-    """Yield each device without a spare that the drill has found. Those with the same consequence share a row."""
-    titles: dict[Text, list[Text]] = {}
+    """Yield each device without a spare that the drill has found."""
     for failure in design.failures:
         if failure.is_single_point:
-            titles.setdefault(_describe_single_point(failure), []).append(failure.title)
-    for consequence, devices in titles.items():
-        yield FailureScenario(WORK_STOPS, Text("Failure: {devices}", devices=join_texts(devices, "; ")), (consequence,))
+            event = Text("{site} fails", site=failure.title)
+            yield FailureScenario(WORK_STOPS, event, (_describe_single_point(failure),))
 
 
 def _describe_single_point(failure: Failure) -> Text:
@@ -149,7 +131,7 @@ def _describe_single_point(failure: Failure) -> Text:
         return Text("All servers may restart, until one site is powered off. Two independent routes prevent this.")
     if failure.state == "manual" and not failure.guests.down:
         return Text("All VMs may stop until an administrator powers off one site.")
-    text = Text("{n:VM is|VMs are} down until an administrator steps in; no other server takes over by itself.")
+    text = Text("{n:VM is|VMs are} down until an administrator steps in.")
     return text.filled(n=failure.guests.down)
 
 
@@ -159,7 +141,7 @@ def _power_scenario(offer: Offer, event: Text) -> FailureScenario:
         return FailureScenario(WORK_STOPS, event, (power_cut,))
     if has_own_ups(offer.project):
         return FailureScenario(WORK_STOPS, event, (Text("Work continues only while your UPS lasts."),))
-    return FailureScenario(WORK_STOPS, event, (Text("Without a UPS, work stops until power is restored."),), "ups")
+    return FailureScenario(WORK_STOPS, event, (Text("Without a UPS, the servers stay off until it is back."),))
 
 
 def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[FailureScenario]:
@@ -168,11 +150,13 @@ def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failur
     wants_redundancy = availability is None or availability.disk_failures != 0
     if any(design.storage.is_single_drive for design in designs):
         outcome = WORK_STOPS if offer.sized.includes_backup else NOT_COVERED
-        yield FailureScenario(outcome, event, (Text("Its data is lost unless it has been backed up."),), "drives")
+        yield FailureScenario(
+            outcome, event, (Text("Its data is lost unless it has been backed up."),), ("default.disk_failures",)
+        )
     elif not all(design.storage.specified for design in designs):
-        yield FailureScenario(NOT_COVERED, event, (Text("Not checked: the existing storage is not specified."),))
+        yield FailureScenario(NOT_COVERED, event, (Text("We cannot tell, because we do not know your storage."),))
     elif not any(design.storage.existing for design in designs) and wants_redundancy:
-        yield FailureScenario(WORK_CONTINUES, event, (Text("No interruption, and nothing is lost."),))
+        yield FailureScenario(WORK_CONTINUES, event, (Text("Nothing stops, and nothing is lost."),))
 
 
 def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[FailureScenario]:
@@ -188,20 +172,20 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
             event = Text("A server fails ({sites})", sites=abbreviate_names(names))
         shortfalls = [design.recovery.shortfall for design in matching if design.recovery.shortfall]
         if shortfalls:
-            yield FailureScenario(WORK_STOPS, event, (shortfalls[0],), "memory")
+            yield FailureScenario(WORK_STOPS, event, (shortfalls[0],))
             continue
         consequences = [_describe_downtime(matching, reserve=reserve), _describe_data_loss(offer, matching)]
         if not reserve:
-            yield FailureScenario(WORK_STOPS, event, tuple(consequences), "failover")
+            yield FailureScenario(WORK_STOPS, event, tuple(consequences))
             continue
         is_manual = any(design.recovery.manual_restart for design in matching)
         waiting = 0 if is_manual else _count_vms_without_ha(offer, clusters)
         if waiting:
-            text = Text("{n:less critical system|less critical systems} may have to wait for the repair.", n=waiting)
+            text = Text("{n:less critical VM|less critical VMs} may have to wait for the repair.", n=waiting)
             consequences.append(text)
         if _cannot_rebuild(matching):
-            consequences.append(Text("Its copies of the data are not rebuilt until it is repaired."))
-            yield FailureScenario(WORK_CONTINUES, event, tuple(consequences), "healing")
+            consequences.append(Text("Until it is repaired, your data has one copy less."))
+            yield FailureScenario(WORK_CONTINUES, event, tuple(consequences), NO_REBUILD_RULES)
         else:
             yield FailureScenario(WORK_CONTINUES, event, tuple(consequences))
 
@@ -224,12 +208,12 @@ def _count_vms_without_ha(offer: Offer, clusters: Sequence[SiteDesign]) -> int:
 def _describe_downtime(designs: Sequence[Design], *, reserve: bool) -> Text:
     times = [design.recovery.rto_minutes for design in designs]
     if None in times:
-        return Text("Its applications are down until it is repaired.")
+        return Text("Its VMs are down until it is repaired.")
     time = approximate_duration(max(minutes or 0 for minutes in times))
     if any(design.recovery.manual_restart for design in designs):
-        return Text("An administrator starts its applications on another server; this takes {time}.", time=time)
+        return Text("An administrator starts its VMs on another server; this takes {time}.", time=time)
     if reserve:
-        return Text("Another server takes over after {time}.", time=time)
+        return Text("Its VMs restart on another server in {time}.", time=time)
     return Text("It is repaired, and work resumes after {time}.", time=time)
 
 
@@ -239,28 +223,22 @@ def _describe_data_loss(offer: Offer, designs: Sequence[Design]) -> Text:
         if not (offer.sized.includes_backup or offer.sized.backup_product):
             return Text("Its data may be lost.")
         return Text("Anything entered since the last backup is then lost.")
-    return _describe_lost_work(max(minutes or 0 for minutes in times))
-
-
-def _describe_lost_work(minutes: Exact | int) -> Text:
-    if minutes:
-        return Text("Up to {time} of work is lost.", time=approximate_duration(ceil(minutes)))
-    return Text("Saved data is not lost.")
+    return describe_lost_work(max(minutes or 0 for minutes in times))
 
 
 def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     copies = offer.sized.copy_rule
     deleted = Text("Files are deleted")
-    attack = Text("Ransomware attack")
+    attack = Text("Ransomware strikes")
     yield from _site_failover_scenarios(offer.design)
     if not _has_failover_for_every_site(offer.design):
         yield _unprotected_site_scenario(offer)
     if not offer.sized.includes_backup:
-        yield FailureScenario(NOT_COVERED, deleted, (Text("Backup is not included."),), "backup")
+        yield FailureScenario(NOT_COVERED, deleted, (Text("Backup is not included."),))
         return
-    yield FailureScenario(WORK_CONTINUES, deleted, (Text("You can restore them from the last backup."),))
+    yield FailureScenario(WORK_CONTINUES, deleted, (Text("You restore them from the last backup."),))
     if copies is None or not copies.offline:
-        yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), "offline")
+        yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), _OFFLINE_RULES)
         return
     restore = Text("You restore from the off-site server. It fetches its copies, so the cluster cannot delete them.")
     if copies.has_portable_media:
@@ -278,7 +256,7 @@ def _site_failover_scenarios(design: Design) -> Iterator[FailureScenario]:
     event = Text("A whole site fails")
     for failover in site_failovers(design):
         time = approximate_duration(failover.rto_minutes)
-        lost = _describe_lost_work(failover.rpo_minutes or 0)
+        lost = describe_lost_work(failover.rpo_minutes or 0)
         if failover.rooms:
             rooms = tuple(truncate_line(room, _MAX_SITE_NAME_LENGTH) for room in failover.rooms)
             takeover = Text("Another of these sites takes over after {time}.", time=time)
@@ -292,13 +270,13 @@ def _site_failover_scenarios(design: Design) -> Iterator[FailureScenario]:
             takeover = Text("Another site takes over after {time}.", time=time)
             yield FailureScenario(WORK_CONTINUES, event, (takeover, lost))
         else:
-            manual = Text("Failover is manual: work resumes at the standby site after {time}.")
+            manual = Text("An administrator starts the VMs at the standby site, which takes {time}.")
             if standby.site is None:
-                manual = Text("Failover is manual: work resumes at another site after {time}.")
+                manual = Text("An administrator starts the VMs at another site, which takes {time}.")
             consequences = [manual.filled(time=time), lost]
             if standby.unprotected_guests:
                 consequences.append(Text("{n:VM is|VMs are} not covered.", n=standby.unprotected_guests))
-            yield FailureScenario(WORK_STOPS, event, tuple(consequences))
+            yield FailureScenario(WORK_STOPS, event, tuple(consequences), ("fleet.failover",))
 
 
 def _unprotected_site_scenario(offer: Offer) -> FailureScenario:
@@ -310,7 +288,7 @@ def _branch_fire_scenario(offer: Offer) -> FailureScenario:
     event = Text("Fire or theft at another site")
     if not offer.sized.includes_backup:
         return FailureScenario(NOT_COVERED, event, (Text("The data is lost along with the servers."),))
-    return FailureScenario(WORK_STOPS, event, (Text("You need new servers. A backup is safe off site."),))
+    return FailureScenario(WORK_STOPS, event, (Text("You restore the off-site copy to new servers."),))
 
 
 def _fire_scenario(offer: Offer) -> FailureScenario:
@@ -319,14 +297,14 @@ def _fire_scenario(offer: Offer) -> FailureScenario:
     if not offer.sized.includes_backup:
         return FailureScenario(NOT_COVERED, _FIRE, (Text("The data is lost along with the servers."),))
     if copies is not None and copies.offsite:
-        consequences = [Text("You need new servers. A backup is safe off site.")]
+        consequences = [Text("You restore the off-site copy to new servers.")]
         if recovery.site_rpo_minutes is not None:
-            consequences.append(_describe_lost_work(recovery.site_rpo_minutes))
+            consequences.append(describe_lost_work(recovery.site_rpo_minutes))
         return FailureScenario(WORK_STOPS, _FIRE, tuple(consequences))
     if copies is not None and copies.has_portable_media:
         consequence = Text("You need new servers. Only backups that you keep off site are safe.")
-        return FailureScenario(WORK_STOPS, _FIRE, (consequence,), "offsite")
+        return FailureScenario(WORK_STOPS, _FIRE, (consequence,), _OFFSITE_RULES)
     consequence = Text("Both data and backups are lost.")
     if offer.design.active_site_count > 1 or offer.design.standby_nodes:
         consequence = Text("At the backup server’s site, both data and backups are lost.")
-    return FailureScenario(NOT_COVERED, _FIRE, (consequence,), "offsite")
+    return FailureScenario(NOT_COVERED, _FIRE, (consequence,), _OFFSITE_RULES)

@@ -11,9 +11,10 @@ from wizard.documents.offer.existing_servers import describe_replacement_price
 from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
 from wizard.documents.offer.opening import opening_blocks
 from wizard.documents.offer.picture import first_page_picture
-from wizard.documents.offer.price import budget_notes, caveat_blocks, price_box, price_note_blocks
+from wizard.documents.offer.plain_language import ESTIMATE_NOTICE
+from wizard.documents.offer.price import budget_notes, caveat_blocks, licence_notes, price_box, price_note_blocks
 from wizard.documents.offer.scope import scope_lists
-from wizard.documents.offer.self_assessment import estimated_price_section
+from wizard.documents.offer.self_assessment import estimated_price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text
 
@@ -29,8 +30,11 @@ def first_page_blocks(source: DocumentSource, title: str, crowding: Crowding) ->
     if source.offer.check_only:
         return
     if source.is_self_assessment:
-        yield from estimated_price_section(source)
+        yield estimated_price_box(source)
+        yield from caveat_blocks(source)
         yield scope_lists(source)
+        notes = (source.formatter.render(ESTIMATE_NOTICE), *licence_notes(source, with_amount=False))
+        yield Paragraph(" ".join(notes), "small")
         return
     yield price_box(source, with_parts=True)
     yield from caveat_blocks(source)

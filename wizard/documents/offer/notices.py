@@ -12,8 +12,8 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
 from wizard.documents.offer.annex import MAX_FINDINGS
-from wizard.documents.offer.extras import list_choices
 from wizard.documents.offer.failure_table import failure_scenarios
+from wizard.documents.offer.prerequisites import LINK_RULES, link_facts
 from wizard.documents.offer.self_assessment import budget_verdict_notes
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import LEVEL_LABELS
@@ -51,8 +51,12 @@ def before_order_section(source: DocumentSource) -> Iterator[Block]:
     texts = []
     for finding in offer.findings:
         is_repeated = finding in stated or finding.rule in _RULES_OF_PAGE_ONE
+        if finding.role == "prerequisite" and finding.rule in LINK_RULES:  # The links are listed one by one.
+            continue
         if (finding.level is Level.WARNING or finding.role in roles) and not is_repeated:
             texts.append(source.format_sentence(finding.text))
+    if source.is_bill:
+        texts += (f"{fact.label}: {fact.value}" for fact in link_facts(source))
     for acceptance in offer.accepted:
         if offer.shows(acceptance.finding):
             text = Text(
@@ -70,15 +74,13 @@ def before_order_section(source: DocumentSource) -> Iterator[Block]:
 
 
 def _findings_on_second_page(source: DocumentSource) -> list[Finding]:
-    """Return the findings that the failures or the upgrades of an offer state in plain language."""
+    """Return the limits that the failures or the upgrades of an offer state in plain language."""
+    offer = source.offer
     if not source.has_decision_pages:
         return []
-    keys = {scenario.remedy for scenario in failure_scenarios(source.offer)} | {"offline"}
-    listed = [choice.remedy for choice in list_choices(source)]
-    remedies = (remedy for remedy in source.offer.remedies if remedy.key in keys or remedy in listed)
-    return [
-        finding
-        for remedy in remedies
-        for finding in remedy.mends
-        if finding.level is Level.ADVICE or remedy.key in keys
-    ]
+    rules = {rule for scenario in failure_scenarios(offer) for rule in scenario.rules}
+    if any(failure.is_single_point and failure.what == "link" for failure in source.failures):
+        rules.add("network.production_links")
+    stated = [finding for finding in offer.findings if all(cause.rule in rules for cause in finding.causes)]
+    stated += (finding for remedy in offer.remedies for finding in remedy.mends)
+    return [finding for finding in stated if finding.level is Level.ADVICE]

@@ -5,56 +5,65 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from textwrap import wrap
 
-from wizard.documents.blocks import Block, Column, Figure, Heading, Paragraph, Row, SignatureBlock, Table
-from wizard.documents.drawings.timeline import timeline_alt_text, timeline_scene
+from wizard.documents.blocks import (
+    Block,
+    Heading,
+    Paragraph,
+    Row,
+    SignatureBlock,
+    labelled_table,
+)
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, truncate_line
 from wizard.documents.offer.extras import OfferChoice
-from wizard.documents.offer.parties import address_lines, contact_notice
+from wizard.documents.offer.parties import address_lines
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import format_offer_number
+from wizard.model.sales.schedule import Schedule
 from wizard.model.values.text import TAX, Text
 
 SELF_ASSESSMENT_NOTICE = Text(
-    "This report was generated automatically from the answers to a questionnaire. It shows the approximate "
-    "size and price of an infrastructure. It is not an offer; a partner reviews it before anything is ordered."
+    "This report is calculated from your answers, and is not an offer. Send it to a Proxmox partner, who can open it "
+    "in Rackwright, check it and quote."
 )
-_MAX_TERMS_IN_ONE_PARAGRAPH = 500
-"""In characters; longer terms get a table."""
-
-
-def schedule_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the estimated schedule, if the offer has one."""
-    schedule = source.offer.schedule
-    if schedule is None:
-        return
-    formatter = source.formatter
-    yield Heading(2, formatter.render(Text("Estimated schedule")), "schedule", front_matter=True)
-    scene = timeline_scene(schedule, formatter, source.measure)
-    yield Figure(scene, caption="", alternative=timeline_alt_text(schedule, formatter))
-    yield Paragraph(formatter.render(schedule.basis), "small")
 
 
 def order_blocks(source: DocumentSource, choices: Sequence[OfferChoice], *, has_terms: bool) -> Iterator[Block]:
-    """Yield the terms and the order form. Non-binding and internal documents have no signature lines."""
+    """Yield the next step with its dates and terms. Only a customer's binding offer has signature lines."""
     offer = source.offer
     render = source.formatter.render
+    blocks: list[Block] = []
     if source.is_self_assessment:
-        yield Heading(2, render(Text("Next step")), "order", front_matter=True)
-        yield Paragraph(" ".join((render(SELF_ASSESSMENT_NOTICE), *contact_notice(source))))
-    elif offer.mode == "indication":
-        step = Text("Tell us what you would like to change or add. We will then send you a binding offer to sign.")
-        term = Text("The yearly price applies to a term of {years:year|years}.", years=offer.years)
-        sentences = (term, step) if offer.per_year_net else (step,)
-        yield Heading(2, render(Text("Next step")), "order", front_matter=True)
-        yield from _terms_blocks(source)
-        yield Paragraph(" ".join((*map(render, sentences), *contact_notice(source))))
-    elif not source.is_internal and not source.has_blockers:
-        yield Heading(2, render(Text("Your order")), "order", front_matter=True)
-        yield from _terms_blocks(source)
-        yield _signature_block(source, choices, has_terms=has_terms)
-    elif terms := tuple(_terms_blocks(source)):
-        yield Heading(2, render(Text("Commercial terms")), "conditions", front_matter=True)
-        yield from terms
+        blocks.append(Paragraph(render(SELF_ASSESSMENT_NOTICE)))
+    else:
+        if offer.mode == "indication":
+            step = Text("Tell us what you would like to change, and we will send you a binding offer to sign.")
+            blocks.append(Paragraph(render(step), "strong"))
+        if offer.schedule is not None:
+            blocks.append(Paragraph(" ".join(map(render, _describe_schedule(offer.schedule)))))
+        blocks += _terms_blocks(source)
+        if offer.mode != "indication" and not source.is_internal and not source.has_blockers:
+            blocks.append(_signature_block(source, choices, has_terms=has_terms))
+    if blocks:
+        yield Heading(2, render(Text("Next step")), "order", front_matter=True, kept_blocks=len(blocks))
+        yield from blocks
+
+
+def _describe_schedule(schedule: Schedule) -> Iterator[Text]:
+    work = [step for step in schedule.milestones if not step.is_given]
+    ordered, installed, *trial, finished = work
+    text = Text("If you order by {ordered}, we expect to install by {installed}, and to move your VMs by {finished}.")
+    if trial:
+        text = Text(
+            "If you order by {ordered}, we expect to install by {installed}, move {vms} as a trial by {trial}, and "
+            "finish by {finished}.",
+            vms=trial[0].note,
+            trial=trial[0].day,
+        )
+    yield text.filled(ordered=ordered.day, installed=installed.day, finished=finished.day)
+    yield schedule.basis
+    for contract_end in schedule.milestones:
+        if contract_end.is_given and contract_end.day < finished.day:
+            yield Text("Today’s contract ends before the migration does, on {day}.", day=contract_end.day)
 
 
 def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -69,16 +78,12 @@ def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
         (Text("Payment"), offer.particulars.payment),
         (Text("Warranty"), offer.particulars.warranty),
     )
-    stated = [(render(label), text) for label, text in conditions if text.strip()]
-    if sum(len(text) for _, text in stated) > _MAX_TERMS_IN_ONE_PARAGRAPH:
-        rows = []
-        for label, text in stated:
-            for index, part in enumerate(wrap(text, MAX_SENTENCE_LENGTH)):
-                row_label = label if index == 0 else ""
-                rows.append(Row((row_label, part)))
-        yield Table((Column("", weight=92, strong=True), Column("", weight=398)), tuple(rows), plain=True)
-    elif stated:
-        yield Paragraph(" ".join(f"{label}: {text.strip().removesuffix('.')}." for label, text in stated))
+    rows = []
+    for label, text in conditions:
+        for index, part in enumerate(wrap(text, MAX_SENTENCE_LENGTH)):
+            rows.append(Row((render(label) if index == 0 else "", part)))
+    if rows:
+        yield labelled_table(rows)
 
 
 def _signature_block(source: DocumentSource, choices: Sequence[OfferChoice], *, has_terms: bool) -> SignatureBlock:
@@ -101,7 +106,7 @@ def _signature_block(source: DocumentSource, choices: Sequence[OfferChoice], *, 
         )
     ]
     if any(choice.orderable for choice in choices):
-        statements.append(Text("We also order the optional extras ticked."))
+        statements.append(Text("We also order the additions that we ticked."))
     if has_terms:
         statements.append(Text("The terms at the end of this offer apply."))
     labels = (Text("Place, date"), Text("Name, position"), Text("Customer’s signature"))

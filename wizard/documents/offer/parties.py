@@ -8,7 +8,7 @@ from dataclasses import replace
 from wizard.documents.blocks import Fact, LetterOpening
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.source import DocumentSource
-from wizard.documents.offer.titles import format_contact, format_offer_number
+from wizard.documents.offer.titles import format_offer_number
 from wizard.model.values.text import Text
 
 _MAX_ADDRESS_LINES = 5
@@ -66,16 +66,3 @@ def address_lines(address: str) -> tuple[str, ...]:
 
 def _non_empty_lines(lines: Iterable[str]) -> tuple[str, ...]:
     return tuple(filter(None, (truncate_line(line, MAX_NAME_LENGTH) for line in lines)))
-
-
-def contact_notice(source: DocumentSource) -> Iterator[str]:
-    """Yield the sentence on whom to contact, if a vendor or contact person is known."""
-    vendor = truncate_line(source.offer.vendor, MAX_NAME_LENGTH)
-    contact = format_contact(source)
-    addressee = vendor or contact
-    if not addressee:
-        return
-    if vendor and contact:
-        addressee = f"{vendor} ({contact})"
-    text = Text("If you have any questions, please contact {vendor}.", vendor=addressee.rstrip("."))
-    yield source.formatter.render(text)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from fractions import Fraction
+from math import ceil
 from typing import Final
 
 from wizard.documents.offer.site_figures import describe_site_capacity
@@ -98,6 +99,20 @@ def approximate_duration(minutes: Fraction | int) -> Text:
     return Text("about {n:minute|minutes}", n=max(round(Fraction(minutes)), 1))
 
 
+def lost_time(minutes: Fraction | int) -> Text:
+    """Return the time whose work a failure loses. It is an upper limit, so it is rounded up."""
+    if minutes > 2 * _MINUTES_PER_HOUR:
+        return Text("{n:hour|hours}", n=ceil(minutes / _MINUTES_PER_HOUR))
+    return Text("{n:minute|minutes}", n=ceil(minutes))
+
+
+def describe_lost_work(minutes: Fraction | int) -> Text:
+    """Return the data loss of a failure as a sentence."""
+    if minutes:
+        return Text("Up to {time} of work is lost.", time=lost_time(minutes))
+    return Text("No saved data is lost.")
+
+
 def describe_consequences(design: Design, assessment: Assessment | None = None) -> list[Text]:
     """Return plain-language statements on how a design affects its users; the assessment adds the growth."""
     if design.blockers:
@@ -159,11 +174,8 @@ def _describe_server_failure(design: Design) -> list[Text]:
     rpo_minutes = recovery.rpo_minutes
     if rpo_minutes is None:
         statements.append(Text("Anything entered since the last backup is then lost."))
-    elif rpo_minutes == 0:
-        statements.append(Text("Saved data is not lost."))
     else:
-        lost_work = approximate_duration(rpo_minutes)
-        statements.append(Text("The most recent changes are lost: at most {time} of work.", time=lost_work))
+        statements.append(describe_lost_work(rpo_minutes))
     return statements
 
 

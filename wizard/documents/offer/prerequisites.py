@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from wizard.documents.blocks import (
@@ -10,11 +10,11 @@ from wizard.documents.blocks import (
     Block,
     Column,
     Fact,
-    FactList,
     Heading,
     Paragraph,
     Row,
     Table,
+    labelled_table,
 )
 from wizard.documents.locations import (
     LAN_PORTS_TITLE,
@@ -33,31 +33,29 @@ from wizard.documents.offer.machines import MAX_DESIGN_ROWS
 from wizard.documents.offer.requirements import describe_existing_storage
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_connection, locations_with_ups
-from wizard.model.labels.names import BACKUP_TARGET_LABELS, abbreviate_names, customer_backup_label, join_texts
+from wizard.model.labels.names import (
+    abbreviate_names,
+    join_with_and,
+)
 from wizard.model.results.findings import SITE_LINKS_RULE
 from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location
+from wizard.model.sales.offer import Offer
 from wizard.model.sales.survey_answers import has_core_licences, has_own_ups, lacks_linux_skills
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
 PREREQUISITES_TITLE = Text("What you provide")
 _UNNAMED_LOCATION_NEEDS = {
-    OFF_SITE: (Text("Room for the off-site backup"), Text("in another building; please tell us its address")),
-    THIRD_SITE: (Text("Room for the witness"), Text("apart from the others; please tell us its address")),
+    OFF_SITE: (Text("Off-site backup"), Text("A room in another building")),
+    THIRD_SITE: (Text("Witness"), Text("A room apart from the others")),
 }
 _INDEPENDENT_ROUTES = Text("The two routes must be independent: if both are cut, all servers may restart")
-_PLANNED_WITH = Text("Planned with: {figures}")
-_RULES_OF_ROWS = (SITE_LINKS_RULE, "replication.link_share", "offsite.link_share", "network.production_gbps")
+_PLANNED_WITH = Text("You stated {figures}")
+LINK_RULES = (SITE_LINKS_RULE, "replication.link_share", "offsite.link_share")
+_RULES_OF_ROWS = (*LINK_RULES, "network.production_gbps")
 """The rules of the prerequisites that the rows for links and ports state."""
-_COLUMN_WEIGHTS = (1.15, 0.98, 1.42, 2.55)
+_COLUMN_WEIGHTS = (124, 75, 120, 180)
 _MAX_STORAGE_ROWS = 6
-
-
-class Prerequisites(NamedTuple):
-    """A row for each location with its name, space, power and ports, and what is needed beyond that."""
-
-    locations: Sequence[Row]
-    facts: Sequence[Fact]
 
 
 class _LinkStatement(NamedTuple):
@@ -68,94 +66,69 @@ class _LinkStatement(NamedTuple):
     text: Text
 
 
-def list_prerequisites(source: DocumentSource) -> Prerequisites:
-    """Return what the customer's rooms, links and equipment must provide."""
-    facts = [*_room_facts(source), *_link_facts(source), *_equipment_facts(source), *_ups_facts(source)]
-    return Prerequisites(_location_rows(source), facts)
-
-
 def prerequisite_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield all prerequisites, without a heading."""
-    yield from prerequisite_tables(source, list_prerequisites(source))
-    yield from general_prerequisites(source)
+    """Yield what the customer's rooms, links and equipment must provide."""
+    blocks: list[Block] = []
+    facts = [*_room_facts(source), *link_facts(source), *_equipment_facts(source), *_ups_facts(source)]
+    if source.offer.design.has_several_locations:
+        blocks += _location_blocks(source)
+    else:
+        facts = [*_only_location_facts(source), *facts]
+    if facts:
+        blocks.append(labelled_table(Row((fact.label, fact.value), links=(None, fact.link)) for fact in facts))
+    blocks += (Paragraph(source.format_sentence(text)) for text in _describe_further_needs(source.offer))
+    if blocks:
+        yield Heading(2, source.formatter.render(PREREQUISITES_TITLE), "provided", front_matter=True)
+        yield from blocks
 
 
-def general_prerequisites(source: DocumentSource) -> Iterator[Block]:
-    """Yield the prerequisites that belong to no location."""
-    offer = source.offer
-    render = source.formatter.render
-    if not (offer.design.nodes or offer.design.keeps_servers):
-        yield Paragraph(render(Text("Space, power and ports are unknown, as the items do not determine the hardware.")))
-    for finding in offer.design.findings:
+def _describe_further_needs(offer: Offer) -> Iterator[Text]:
+    design = offer.design
+    if not (design.nodes or design.keeps_servers):
+        yield Text("Space, power and ports are unknown, as the items do not determine the hardware.")
+    for finding in design.findings:
         is_further = finding.role == "prerequisite" and finding.rule not in _RULES_OF_ROWS
-        if is_further or finding.rule == "mirror.storage":
-            yield Paragraph(source.format_sentence(finding.text))
+        is_on_backup = finding.rule in ("backup.product", "backup.target") and finding.level is Level.ADVICE
+        if is_further or is_on_backup or finding.rule == "mirror.storage":
+            yield finding.text
     if has_core_licences(offer.project) and offer.licensable_cores:
-        cores = Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
-        yield Paragraph(render(cores))
+        yield Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
     has_training = any(line.counted and line.group == "training" for line in offer.lines)
     if lacks_linux_skills(offer.project) and not has_training:
-        yield Paragraph(render(Text("The staff who run the servers need Linux skills or training.")))
-    yield from _backup_prerequisites(source)
+        yield Text("The staff who run the servers need Linux skills or training.")
+    if design.is_fleet:
+        yield Text("Proxmox Datacenter Manager, which manages all clusters, must be able to reach each of them.")
 
 
-def _backup_prerequisites(source: DocumentSource) -> Iterator[Block]:
+def _only_location_facts(source: DocumentSource) -> Iterator[Fact]:
     design = source.offer.design
-    if design.backup_product:
-        title = customer_backup_label(design.backup_product)
-    elif design.outside_backup is not None:
-        title = BACKUP_TARGET_LABELS[design.outside_backup.target]
-    else:
-        return
-    yield Heading(2, source.formatter.render(title), "customer-backup")
-    for finding in design.findings:
-        if finding.rule in ("backup.product", "backup.target") and finding.level is Level.ADVICE:
-            yield Paragraph(source.format_sentence(finding.text))
-
-
-def _location_rows(source: DocumentSource) -> list[Row]:
-    """Return the name, space, power and ports of each location; an only one has no name."""
-    design = source.offer.design
-    power = source.offer.design.power
-    if design.has_several_locations:
-        return [Row((name, *needs)) for name, needs in group_equal_needs(design, source.formatter)]
+    power = design.power
     location = design.locations[0] if design.locations else Location(name=None, role="main", count=1, power=power)
     needs = describe_needs(location, source.formatter)
-    links = (None, source.link_to(power.rack_units), source.link_to(power.maximum_watts), "cabling")
-    return [Row(("", *needs), links=links)] if any(needs) else []
+    if needs.space:
+        yield source.linked_fact(SPACE_TITLE, needs.space, power.rack_units)
+    if needs.power:
+        most = source.formatter.render(Text("Up to {amount}", amount=needs.power))
+        yield source.linked_fact(Text("Power and cooling"), most, power.maximum_watts)
+    if needs.ports:
+        yield Fact(source.formatter.render(Text("Free switch ports")), needs.ports, "cabling")
 
 
-def prerequisite_tables(
-    source: DocumentSource, prerequisites: Prerequisites, *, plain: bool = False
-) -> Iterator[Block]:
-    """Yield the locations without empty columns, and the other prerequisites."""
+def _location_blocks(source: DocumentSource) -> Iterator[Block]:
+    """Yield the space, power and ports of each location."""
     render = source.formatter.render
-    rows, facts = prerequisites
+    rows = []
+    for name, needs in group_equal_needs(source.offer.design, source.formatter):
+        rows.append(Row((name, *(need or UNKNOWN_MARK for need in needs))))
+    titles = (LOCATION_TITLE, SPACE_TITLE, POWER_TITLE, LAN_PORTS_TITLE)
+    columns = tuple(
+        Column(render(title), weight=weight, strong=title is LOCATION_TITLE)
+        for title, weight in zip(titles, _COLUMN_WEIGHTS, strict=True)
+    )
     if rows:
-        yield _location_table(source, rows, plain=plain)
-    omitted = len(rows) - MAX_DESIGN_ROWS
-    if omitted > 0:
-        yield Paragraph(render(Text("and {n:more row|more rows}", n=omitted)), "small")
-    if facts and plain:
-        widths = (Column("", weight=sum(_COLUMN_WEIGHTS[:2])), Column("", weight=sum(_COLUMN_WEIGHTS[2:])))
-        yield Table(widths, tuple(Row((fact.label, fact.value)) for fact in facts), heading_column=0, plain=True)
-    elif facts:
-        yield FactList(tuple(facts))
-
-
-def _location_table(source: DocumentSource, rows: Sequence[Row], *, plain: bool) -> Table:
-    columns = []
-    shown_indexes = []
-    for index, title in enumerate((LOCATION_TITLE, SPACE_TITLE, POWER_TITLE, LAN_PORTS_TITLE)):
-        if any(row.cells[index] for row in rows):
-            columns.append(Column(source.formatter.render(title), weight=_COLUMN_WEIGHTS[index]))
-            shown_indexes.append(index)
-    shown_rows = []
-    for row in rows[:MAX_DESIGN_ROWS]:
-        cells = tuple(row.cells[index] or UNKNOWN_MARK for index in shown_indexes)
-        links = tuple(row.links[index] for index in shown_indexes) if row.links else ()
-        shown_rows.append(Row(cells, links=links))
-    return Table(tuple(columns), tuple(shown_rows), heading_column=0, plain=plain)
+        yield Table(columns, tuple(rows[:MAX_DESIGN_ROWS]), heading_column=0, plain=True)
+    if len(rows) > MAX_DESIGN_ROWS:
+        yield Paragraph(render(Text("and {n:more row|more rows}", n=len(rows) - MAX_DESIGN_ROWS)), "small")
 
 
 def _room_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -163,8 +136,8 @@ def _room_facts(source: DocumentSource) -> Iterator[Fact]:
     design = source.offer.design
     formatter = source.formatter
     if design.keeps_servers:
-        condition = Text("in working order and as described; their space, power and cooling are not included here")
-        yield Fact(formatter.render(Text("Servers retained")), formatter.render(condition))
+        condition = Text("They must work as described. Their space and power are not counted here.")
+        yield Fact(formatter.render(Text("Your servers")), formatter.render(condition))
     for location in design.locations:
         if location.name in _UNNAMED_LOCATION_NEEDS:
             room, condition = _UNNAMED_LOCATION_NEEDS[location.name]
@@ -192,9 +165,12 @@ def _equipment_facts(source: DocumentSource) -> Iterator[Fact]:
     backup = source.offer.project.backup
     is_on_backup_server = design.backup is not None and backup is not None and backup.qdevice
     if existing.qdevice_on_storage and design.needs_customers_qdevice and not is_on_backup_server:
-        yield Fact(render(Text("QDevice")), render(Text("a Debian VM or container on your storage system")))
+        yield Fact(render(Text("Witness")), render(Text("A Debian VM or container on your storage system")))
     elif existing.quorum_host and any(cluster.quorum.qdevice for cluster in clusters):
-        yield Fact(render(Text("QDevice")), render(Text("a machine outside the cluster for the third vote")))
+        yield Fact(
+            render(Text("Witness")),
+            render(Text("A machine outside the cluster, which decides which server takes over")),
+        )
 
 
 def _ups_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -211,13 +187,13 @@ def _ups_facts(source: DocumentSource) -> Iterator[Fact]:
         yield Fact(render(label), render(connection))
     uses_own_network = any(location.switch_ports or location.storage_ports for location in design.locations)
     if by_connection and (uses_own_network or design.keeps_servers):
-        condition = Text("battery backup too; their power draw is not counted")
+        condition = Text("They need a UPS too; the offered one is not sized for them.")
         yield Fact(render(Text("Your switches and storage")), render(condition))
     elif not by_connection and has_own_ups(source.offer.project):
-        yield Fact(render(Text("Your UPS")), render(Text("capacity for this equipment; not checked")))
+        yield Fact(render(Text("Your UPS")), render(Text("It must carry this equipment, which we have not checked.")))
 
 
-def _link_facts(source: DocumentSource) -> Iterator[Fact]:
+def link_facts(source: DocumentSource) -> Iterator[Fact]:
     """Yield the links between locations, with what they must carry and what was stated about them.
 
     Links of the same kind share a row.
@@ -226,7 +202,7 @@ def _link_facts(source: DocumentSource) -> Iterator[Fact]:
     ends_by_value = dict[str, list[str]]()
     for ends, texts in _link_texts(source).items():
         distinct_sentences = dict.fromkeys(map(render, texts))
-        value = ". ".join(distinct_sentences)
+        value = ". ".join(distinct_sentences) + "."
         ends_by_value.setdefault(value, []).append(ends)
     for value, links in list(ends_by_value.items())[:MAX_DESIGN_ROWS]:
         yield Fact(render(Text("Link {sites}", sites=abbreviate_names(links))), value, "request")
@@ -265,7 +241,9 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
                     speed = Text("{mbps:number} Mbit/s", mbps=offsite_mbps)
                     yield _LinkStatement(location.name, end, _PLANNED_WITH.filled(figures=speed))
                 if link.round_trip_ms is not None:
-                    yield _LinkStatement(location.name, end, Text("Round trip below {ms} ms", ms=link.round_trip_ms))
+                    yield _LinkStatement(
+                        location.name, end, Text("The round trip must stay below {ms} ms", ms=link.round_trip_ms)
+                    )
                 if link.purpose == "cluster" and may_reset_all:
                     yield _LinkStatement(location.name, end, _INDEPENDENT_ROUTES)
 
@@ -277,7 +255,7 @@ def _stated_links(source: DocumentSource) -> Iterator[_LinkStatement]:
         if link.gbps is not None:
             figures.append(Text("{gbps:number} Gbit/s", gbps=link.gbps))
         if link.rtt_ms is not None:
-            figures.append(Text("round trip up to {ms:number} ms", ms=link.rtt_ms))
+            figures.append(Text("a round trip of {ms:number} ms", ms=link.rtt_ms))
         if figures:
             start, end = link.between
-            yield _LinkStatement(start, end, _PLANNED_WITH.filled(figures=join_texts(figures)))
+            yield _LinkStatement(start, end, _PLANNED_WITH.filled(figures=join_with_and(figures)))

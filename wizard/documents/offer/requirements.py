@@ -351,7 +351,7 @@ def _availability_facts(source: DocumentSource) -> Iterable[Fact]:
         yield _field_fact(source, "existing.storage", describe_existing_storage(source, store))
     yield from _backup_facts(source)
     yield from _extra_requirement_facts(source)
-    if project.budget.net is not None and source.offer.assessment.budget_net is not None:
+    if source.shows_amounts and project.budget.net is not None and source.offer.assessment.budget_net is not None:
         yield _field_fact(source, "budget.net", _format_budget(source))
 
 

@@ -2,23 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
 
 from wizard.documents.blocks import Block, Heading, Panel, SideBySide
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.documents.offer.datacenter_manager import datacenter_manager_section
-from wizard.documents.offer.prerequisites import PREREQUISITES_TITLE, prerequisite_blocks
+from wizard.documents.offer.prerequisites import prerequisite_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, ROUNDING_ID
 from wizard.model.inputs.revisions import existing_as_sized
-from wizard.model.labels.names import customer_backup_label
+from wizard.model.labels.names import customer_backup_label, join_with_and
+from wizard.model.parts.catalogue import Cable, Part, Switch, TapeDrive, Ups
 from wizard.model.parts.ups import UPS_HEADING
+from wizard.model.results.bill import SERVER_COUNTS, ServerRole
 from wizard.model.results.gpu import is_gpu_licence
+from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
 from wizard.model.values.text import Text
 
 _SERVICE_GROUPS = ("services", "training", "support", "other")
 _MAX_SERVICES = 6
+_DEVICE_COUNTS: Mapping[type[Part], Text] = {
+    Switch: Text("{n:switch|switches}"),
+    Ups: Text("{n:UPS|UPS units}"),
+    TapeDrive: Text("{n:tape drive|tape drives}"),
+    Cable: Text("cables"),
+}
 
 
 def scope_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -26,16 +35,14 @@ def scope_chapter(source: DocumentSource) -> Iterable[Block]:
     render = source.formatter.render
     yield Heading(1, render(Text("Scope of supply and customer prerequisites")), "scope")
     yield scope_lists(source)
-    yield Heading(2, render(PREREQUISITES_TITLE), "provided")
     yield from prerequisite_blocks(source)
-    yield from datacenter_manager_section(source)
 
 
 def scope_lists(source: DocumentSource) -> SideBySide:
     """Return the side-by-side lists of included and excluded items."""
     render = source.formatter.render
     lists = (
-        (render(Text("Included in the price")), tuple(_included_items(source))),
+        (render(Text("What you get")), tuple(_included_items(source))),
         (render(Text("Not included")), tuple(map(render, excluded_items(source)))),
     )
     return SideBySide(tuple(Panel(title, items) for title, items in lists if items))
@@ -60,10 +67,7 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
     if any(is_gpu_licence(line.part) for line in counted):
         yield render(Text("NVIDIA licences for the VMs with a GPU share"))
     if any(line.group == LICENCE_HEADING for line in counted):
-        if source.is_self_assessment:
-            yield render(Text("Microsoft licences"))
-        else:
-            yield render(Text("The Microsoft licences in the bill of materials"))
+        yield render(Text("Microsoft licences"))
     services = [line for line in counted if line.group in _SERVICE_GROUPS and line.key != ROUNDING_ID]
     if services:
         yield _name_services(source, services)
@@ -77,26 +81,29 @@ def _name_services(source: DocumentSource, services: list[OfferLine]) -> str:
     omitted = len(services) - _MAX_SERVICES
     if omitted > 0:
         names.append(source.formatter.render(Text("and {n:more|more}", n=omitted)))
-    return " · ".join(names)
+    return "; ".join(names)
 
 
 def _describe_hardware(source: DocumentSource) -> Text:
-    """Return the number of new servers and switches; after manual changes, the bill is the only reference."""
-    if source.is_self_assessment:
-        return Text("The new machines and parts")
-    design = source.offer.design
-    designed_lines = [line for line in source.offer.lines if line.goods and not line.own]
-    is_as_designed = all(line.counted and not line.on_request for line in designed_lines)
-    servers = sum(nodes.count for nodes in design.nodes if not nodes.owned)
-    if not (servers and is_as_designed and design.locations):
+    """Return the machines that the items sell, by their purpose."""
+    servers = Counter[ServerRole]()
+    devices = Counter[type[Part]]()
+    has_additions = False
+    for block in (block for section in bill_sections(source.offer) for block in section.blocks):
+        sold = [line for line in block.lines if line.counted and line.priced and not line.on_request]
+        if sold and block.server is not None:
+            has_additions |= block.server.is_existing
+            servers[block.server.role] += 0 if block.server.is_existing else block.server.count
+        for line in sold:
+            if line.part in source.parts:
+                devices[type(source.parts[line.part])] += int(line.quantity)
+    texts = [SERVER_COUNTS[role].filled(n=count) for role, count in servers.items() if count]
+    texts += (text.filled(n=devices[kind]) for kind, text in _DEVICE_COUNTS.items() if devices[kind])
+    if has_additions:
+        texts.append(Text("parts for your servers"))
+    if not texts:
         return Text("The machines and parts in the bill of materials")
-    switches = 0
-    for location in design.locations:
-        switches += location.count * sum(devices.count for devices in location.devices if devices.kind == "switch")
-    if switches:
-        text = Text("{n:new server|new servers}, {switches:switch|switches} and the other listed parts")
-        return text.filled(n=servers, switches=switches)
-    return Text("{n:new server|new servers} and the other listed parts", n=servers)
+    return Text("{text:title}", text=join_with_and(texts))
 
 
 def _has_forum_support_only(source: DocumentSource) -> bool:

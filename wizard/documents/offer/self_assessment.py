@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from wizard.documents.blocks import (
     UNKNOWN_MARK,
@@ -10,17 +11,14 @@ from wizard.documents.blocks import (
     Column,
     Figure,
     Heading,
-    KeyFigure,
-    KeyFigures,
     NoteBlock,
-    Paragraph,
+    PriceBox,
     Row,
     Table,
 )
 from wizard.documents.drawings.scene import scaled_scene
 from wizard.documents.drawings.system.choices import choices_scene
-from wizard.documents.offer.plain_language import ESTIMATE_NOTICE, INSTALLATION_NOTICE
-from wizard.documents.offer.price import licence_notes
+from wizard.documents.offer.price import price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.page_theme import TEXT_WIDTH
 from wizard.model.sales.self_assessment import Concession, DesignChoice, PriceEstimate, SelfAssessment
@@ -47,39 +45,14 @@ def budget_verdict_notes(source: DocumentSource) -> Iterator[NoteBlock]:
         yield NoteBlock("plain" if estimate.fits else "warning", render(estimate.verdict), render(explanation))
 
 
-def estimated_price_section(source: DocumentSource) -> Iterator[Block]:
-    """Yield the rounded price and its caveats, for the first page."""
-    render = source.formatter.render
-    yield Heading(2, render(Text("Estimated price")), "sums", front_matter=True)
-    yield KeyFigures(estimated_price_figures(source))
-    notes = [render(ESTIMATE_NOTICE)]
-    if not any(line.counted and line.group == "services" for line in source.offer.lines):
-        notes.append(render(INSTALLATION_NOTICE))
-    yield Paragraph(" ".join((*notes, *licence_notes(source))), "small")
-    if source.offer.caveat is not None:
-        yield Paragraph(render(source.offer.caveat), "strong")
-
-
-def estimated_price_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
-    """Return the rounded totals."""
+def estimated_price_box(source: DocumentSource) -> PriceBox:
+    """Return the price box of an offer with rounded amounts, and without tax."""
     offer = source.offer
-    formatter = source.formatter
-    once = PriceEstimate(offer.once_net, offer.currency).rounded
-    yearly = PriceEstimate(offer.per_year_net, offer.currency).rounded
-    return (
-        KeyFigure(formatter.render(Text("One-off, net")), formatter.approximately(once)),
-        KeyFigure(formatter.render(Text("Per year, net")), formatter.approximately(yearly)),
-        estimated_total_figure(source),
-    )
-
-
-def estimated_total_figure(source: DocumentSource) -> KeyFigure:
-    """Return the rounded total over the term, with the verdict on the budget."""
-    estimate = price_estimate(source)
-    formatter = source.formatter
-    label = formatter.render(Text("Total over {years:year|years}, net", years=source.offer.years))
-    note = "" if estimate.budget_note is None else formatter.render(estimate.budget_note)
-    return KeyFigure(label, formatter.approximately(estimate.rounded), note)
+    exact = price_box(source, with_parts=True)
+    approximately = source.formatter.approximately
+    amounts = (PriceEstimate(net, offer.currency).rounded for net in (offer.once_net, offer.per_year_net))
+    parts = tuple(replace(part, value=approximately(net)) for part, net in zip(exact.parts, amounts, strict=False))
+    return PriceBox(replace(exact.total, value=approximately(price_estimate(source).rounded)), parts)
 
 
 def design_choice_blocks(source: DocumentSource) -> Iterator[Block]:

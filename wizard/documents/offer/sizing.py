@@ -51,7 +51,7 @@ def sizing_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
         yield from missed_requirement_notes(source)
         yield from system_blocks(source)
     sentences = list(map(render, _describe_basis(source)))
-    if source.shows_prices:  # A reason may name the customer's sites and VMs.
+    if not source.is_request:  # A reason may name the customer's sites and VMs.
         sentences += (*_explain_choice(source), *describe_work(source), *_import_notes(source))
     if not has_first_page:
         sentences += describe_existing_verdict(source)
@@ -64,10 +64,11 @@ def sizing_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
         yield from _result_blocks(source)
     else:
         yield from _backup_notes(source)
-    if source.shows_prices and source.is_brief and offer.design.has_nodes and source.has_chapter("glance"):
+    if not source.is_request and source.is_brief and offer.design.has_nodes and source.has_chapter("glance"):
         yield from gpu_section(source)
-        yield from replication_section(source)
-    if source.shows_prices and not source.has_chapter("advice"):
+        if not source.has_decision_pages:  # These state the failover and the links.
+            yield from replication_section(source)
+    if not source.is_request and not source.has_chapter("advice"):
         yield from before_order_section(source)
 
 
@@ -147,7 +148,7 @@ def _cluster_blocks(
     title = Text("{site}: {reason}", site=sites, reason=capacity_title(cluster)) if sites else capacity_title(cluster)
     yield Heading(2, render(title), anchor, is_numbered=False)
     is_main = any(cluster is listed.design and listed.role == "main" for listed in source.offer.design.clusters)
-    if not is_main and source.shows_prices and not source.is_bid and cluster.explanation is not None:
+    if not is_main and not source.is_request and not source.is_bid and cluster.explanation is not None:
         yield Paragraph(render(cluster.explanation))  # The main cluster's is stated above.
     yield capacity_table(source, [*rows, *filter(None, [backup])])
     yield from capacity_notes(source, rows)

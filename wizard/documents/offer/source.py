@@ -15,12 +15,13 @@ from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.bill_titles import BillTitles
 from wizard.documents.offer.editions import (
-    DEFAULT_CHAPTERS,
     OFFER_EDITIONS,
     DocumentKind,
     Edition,
+    default_chapters,
     document_of,
     is_bill,
+    shows_amounts,
 )
 from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
 from wizard.model.inputs.project import Keep
@@ -75,7 +76,7 @@ class DocumentSource:
         if chapter == "topologies" and self.is_bid:
             return False
         if self.chapters is None:
-            return chapter in DEFAULT_CHAPTERS[self.edition]
+            return chapter in default_chapters(self.edition, self.offer.mode)
         return chapter in self.chapters
 
     @property
@@ -94,9 +95,14 @@ class DocumentSource:
         return self.has_chapter("contents") or not (self.is_bill or self.has_decision_pages)
 
     @property
-    def shows_prices(self) -> bool:
+    def shows_amounts(self) -> bool:
         """Whether the document may state any amount."""
-        return self.edition != "request"
+        return shows_amounts(self.edition, self.chapters)
+
+    @property
+    def is_request(self) -> bool:
+        """Whether the document goes to a supplier, who must learn nothing about the customer."""
+        return self.edition == "request"
 
     @property
     def is_brief(self) -> bool:
@@ -137,7 +143,7 @@ class DocumentSource:
     @cached_property
     def marks_examples(self) -> bool:
         """Whether the items at example prices are marked, because others have the vendor's own."""
-        return self.shows_prices and not self.offer.packaged and self.offer.example_items.is_mixed
+        return self.shows_amounts and not self.offer.packaged and self.offer.example_items.is_mixed
 
     @property
     def is_self_assessment(self) -> bool:
@@ -159,6 +165,8 @@ class DocumentSource:
         exploration = offer.assessment.exploration
         if exploration is not None and not self.is_bid:
             calculations += exploration.calculations
+        if not self.shows_amounts:
+            return tuple(figure for figure in calculations if not _has_amounts(figure, offer.currency))
         return tuple(calculations)
 
     @property
@@ -373,3 +381,7 @@ class DocumentSource:
 def _key_prefixer(prefix: str) -> Callable[[str], str]:
     """Return a function that prefixes the calculation keys of an alternative topology or extension."""
     return lambda key: f"{prefix}.{key}"
+
+
+def _has_amounts(calculation: Calculation, currency: str) -> bool:
+    return any(currency in unit for unit in (calculation.unit, *calculation.units.values()))

@@ -84,7 +84,7 @@ def page_stamp(source: DocumentSource) -> str:
     render = source.formatter.render
     if source.is_internal:
         return render(Text("Internal copy: do not distribute"))
-    if not source.shows_prices:
+    if source.is_request:
         return render(Text("Request for a quote"))
     if source.is_self_assessment:
         return render(Text("Self-assessment, non-binding"))

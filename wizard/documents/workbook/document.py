@@ -15,7 +15,14 @@ from wizard.documents import fonts
 from wizard.documents.drawings.scene import PALETTE, ColourRole
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.business_case import CASE_TITLE
-from wizard.documents.offer.editions import DEFAULT_CHAPTERS, INTERNAL_CHAPTERS, Edition, is_bill
+from wizard.documents.offer.editions import (
+    DEFAULT_CHAPTERS,
+    INTERNAL_CHAPTERS,
+    PRICE_CHAPTERS,
+    Edition,
+    is_bill,
+    shows_amounts,
+)
 from wizard.documents.offer.option_comparison import COMPARISON_TITLE
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.supplier_request import supplier_request
@@ -78,11 +85,15 @@ def create_workbook(
         # A bid has one total, and says nothing about today's costs.
         offer = replace(offer, costs=None, expansion=None)
     left_out = frozenset() if offer.view == "internal" else INTERNAL_CHAPTERS - chapters
+    source_edition = edition if is_bill(edition) else "complete"
+    if not shows_amounts(edition, chapters):
+        source_edition = edition
+        left_out |= PRICE_CHAPTERS
     source = DocumentSource(
         offer,
         Formatter(language, offer.assessment.currency),
         fonts.measure_label,
-        edition if is_bill(edition) else "complete",
+        source_edition,
         chapters=DEFAULT_CHAPTERS["complete"] - left_out,
     )
     file = Workbook(target, dict(_WORKBOOK_OPTIONS))
@@ -108,8 +119,8 @@ def workbook(
 ) -> bytes:
     """Return the offer as a workbook: summary, bill, order list, technical sheets, calculations and prices.
 
-    The ``bill`` edition has only the bill and its sizing, and an offer hides the technical sheets, which ``annex`` and
-    ``complete`` show. Of ``chapters``, only the internal ones have an effect.
+    The ``bill`` edition has only the bill and its sizing. An offer hides the technical sheets, and leaves out those
+    without a named cell. ``annex`` has only the technical sheets, unless ``chapters`` has one about prices.
     """
     target = io.BytesIO()
     book = create_workbook(target, offer, language, edition, chapters, palette)
@@ -117,16 +128,18 @@ def workbook(
     book.progress = progress
     steps = _BILL_SHEETS if book.source.is_bill else _OFFER_SHEETS + len(book.cell_index.entries)
     progress.begin_stage(_WRITING_SHARE, steps)
-    if not book.source.shows_prices:
+    if book.source.is_request:
         write_request_sheet(book)
         write_sizing_sheet(book)
     elif book.source.is_bill:
         _write_bill_sheets(book)
         write_sizing_sheet(book)
+    elif book.source.shows_amounts:
+        _write_offer_sheets(book, shows_all=edition in ("annex", "complete"))
     else:
-        _write_offer_sheets(book)
-        if edition not in ("annex", "complete"):
-            _hide_technical_sheets(book)
+        _write_technical_sheets(book, with_unnamed=True)
+        write_calculations(add_calculation_sheet(book), book)
+        write_rules_sheet(book)
     progress.begin_stage(1 - _WRITING_SHARE, 1)
     book.file.close()
     progress.advance()
@@ -153,50 +166,60 @@ def _write_bill(book: WorkbookWriter) -> BillReferences:
     return write_bill_sheet(sheet, book)
 
 
-def _write_bill_sheets(book: WorkbookWriter) -> BillReferences:
+def _write_bill_sheets(book: WorkbookWriter, *, with_options: bool = False) -> BillReferences:
     bill_refs = _write_bill(book)
-    if not book.source.is_bill or _has_items_outside_total(book.source.offer):
+    if with_options or _has_items_outside_total(book.source.offer):
         write_options_sheet(book.add_sheet(Text("Options"), OPTION_WIDTHS), book, bill_refs)
     write_order_list_sheet(book, bill_refs)
     return bill_refs
 
 
-def _write_offer_sheets(book: WorkbookWriter) -> None:
+def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool) -> None:
     source = book.source
+    # A customer gets a hidden sheet only because scripts read its named cells.
+    with_unnamed = shows_all or source.is_internal
     summary = book.add_sheet(Text("Summary"), (46, 24, 60))
-    bill_refs = _write_bill_sheets(book)
-    write_summary_sheet(summary, book, bill_refs)
+    bill_refs = _write_bill_sheets(book, with_options=with_unnamed)
     write_option_comparison_sheet(book)
-    write_sizing_sheet(book)
-    write_capacity_sheet(book)
-    write_locations_sheet(book)
-    write_network_sheets(book)
-    write_drill_sheets(book)
-    write_existing_server_sheets(book)
-    write_backup_sheet(book)
-    write_replication_sheet(book)
+    _write_technical_sheets(book, with_unnamed=with_unnamed)
     write_running_costs_sheet(book, bill_refs)
-    write_assumptions_sheet(book)
     write_calculations(add_calculation_sheet(book), book)
     write_unused_case_names(book)
-    write_rules_sheet(book)
-    write_prices_sheet(book)
+    if with_unnamed:
+        write_rules_sheet(book)
+        write_prices_sheet(book)
     if source.is_internal:
         write_costing_sheet(book, bill_refs)
     if source.is_internal and not source.offer.is_configured:
         write_search_sheet(book)
+    hidden_sheets = [] if shows_all else _hide_technical_sheets(book)
+    write_summary_sheet(summary, book, bill_refs, hidden_sheets)
     summary.activate()
 
 
-def _hide_technical_sheets(book: WorkbookWriter) -> None:
-    """Leave the commercial sheets visible. The others stay in the file, for its names and formulas."""
+def _write_technical_sheets(book: WorkbookWriter, *, with_unnamed: bool) -> None:
+    """Write the sheets without amounts; ``with_unnamed`` includes those that have no named cell."""
+    write_sizing_sheet(book)
+    write_capacity_sheet(book)
+    write_network_sheets(book)
+    write_backup_sheet(book)
+    if with_unnamed:
+        write_locations_sheet(book)
+        write_drill_sheets(book)
+        write_existing_server_sheets(book)
+        write_replication_sheet(book)
+        write_assumptions_sheet(book)
+
+
+def _hide_technical_sheets(book: WorkbookWriter) -> list[str]:
+    """Leave the commercial sheets visible, and return the names of the others."""
     offer = book.source.offer
     titles = [Text("Summary"), Text("Bill"), Text("Order list"), Text("Sizing"), Text("Internal costing")]
     titles += (COMPARISON_TITLE, CASE_TITLE)
     if _has_items_outside_total(offer):
         titles.append(Text("Options"))
-    sheets = {sheet.get_name(): sheet for sheet in book.file.worksheets()}
     visible_names = set(map(book.sheet_name, titles))
-    for name, sheet in sheets.items():
-        if name not in visible_names:
-            sheet.hide()
+    hidden = [sheet for sheet in book.file.worksheets() if sheet.get_name() not in visible_names]
+    for sheet in hidden:
+        sheet.hide()
+    return [sheet.get_name() for sheet in hidden]

@@ -7,7 +7,6 @@ from decimal import Decimal
 
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, line_kind_label
-from wizard.documents.offer.extras import OfferChoice, list_choices
 from wizard.documents.workbook.bill import (
     PROTECTION_OPTIONS,
     BillReferences,
@@ -54,20 +53,17 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     """Write the lines excluded from the totals, and the total with all options."""
     offer = book.source.offer
     render = book.render
-    source = book.source
     _write_header(sheet, book)
     excluded = [line for line in offer.lines if line.priced and not line.counted]
     row = BILL_HEADER_ROW + 1
     for line in excluded:
         _write_line(sheet, book, line, row, bill_refs)
         row += 1
-    extras = [choice for choice in list_choices(source) if choice.remedy and not choice.remedy.positions]
-    if not excluded and not extras:
+    if not excluded:
         book.write_text(sheet, row, BillColumn.DESCRIPTION, render(Text("This offer has no options.")))
         row += 1
     _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
-    last_row = _write_extras(sheet, book, extras, row + 5)
-    sheet.print_area(0, 0, last_row, _OPTION_CHANGE)
+    sheet.print_area(0, 0, row + 4, _OPTION_CHANGE)
     sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, options={"hidden": True})
     sheet.protect("", PROTECTION_OPTIONS)
 
@@ -119,20 +115,6 @@ def _write_header(sheet: Worksheet, book: WorkbookWriter) -> None:
     book.write_header_row(sheet, BILL_HEADER_ROW, [book.render(title) for title in titles], numeric_columns)
     for column in (BillColumn.PART_NUMBER, BillColumn.EAN, BillColumn.LOCATION):
         book.write_text(sheet, BILL_HEADER_ROW, column, book.render(column.title), book.header_format())
-
-
-def _write_extras(sheet: Worksheet, book: WorkbookWriter, extras: Sequence[OfferChoice], row: int) -> int:
-    """Write the optional extras that are not items yet, worded as in the PDF; return the last row."""
-    if not extras:
-        return row - 1
-    title = book.render(Text("Optional extras on request, not in these totals"))
-    book.write_text(sheet, row, BillColumn.DESCRIPTION, title, book.cell_format(bold=True, indent=1, align="left"))
-    amount_format = book.cell_format(align="right", text_wrap=True)
-    for extra_row, extra in enumerate(extras, start=row + 1):
-        book.write_text(sheet, extra_row, BillColumn.DESCRIPTION, f"{extra.title}: {extra.note}")
-        book.write_text(sheet, extra_row, BillColumn.ONCE, extra.once, amount_format)
-        book.write_text(sheet, extra_row, BillColumn.YEAR, extra.per_year, amount_format)
-    return row + len(extras)
 
 
 def _write_change(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, bill_refs: BillReferences) -> None:

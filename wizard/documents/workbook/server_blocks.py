@@ -122,5 +122,5 @@ def watch_server_quantities(sheet: Worksheet, book: WorkbookWriter, server_rows:
 
 def write_changed_servers_warning(sheet: Worksheet, book: WorkbookWriter, row: int, column: int, **style: Any) -> None:
     """Write the warning that appears when the number of servers, or a quantity in them, is changed."""
-    if book.source.shows_prices and any(map(_is_editable, book.source.offer.lines)):
+    if book.source.shows_amounts and any(map(_is_editable, book.source.offer.lines)):
         book.write_warning(sheet, row, column, f"{_CHANGES_NAME}>0", _CHANGED_WARNING, **style)

@@ -32,7 +32,9 @@ from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.text import TAX, Text
 
 
-def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences) -> None:
+def write_summary_sheet(
+    sheet: Worksheet, book: WorkbookWriter, bill_refs: BillReferences, hidden_sheets: Sequence[str]
+) -> None:
     """Write the cover's information, with totals that refer to the bill."""
     facts = _summary_facts(book)
     write_changed_servers_warning(sheet, book, row=1, column=0)
@@ -46,6 +48,9 @@ def write_summary_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     status = ". ".join(map(book.render, describe_status(book.source)))
     book.write_across(sheet, row, range(3), status)
     row = _write_licences(sheet, book, row + 1)
+    if hidden_sheets:
+        note = Text("This file also has these hidden sheets: {names}.", names=", ".join(hidden_sheets))
+        book.write_across(sheet, row, range(3), book.render(note), font_color=PALETTE["quiet"])
     sheet.print_area(0, 0, row, 2)
 
 

@@ -49,10 +49,10 @@ def estimate_schedule(offer: Offer, project: Project) -> Schedule | None:
     until = offer.project.offer.costs.contract_until
     if until is not None and until > offer.valid_until:
         milestones.append(_contract_end(until, milestones[-1].day))
-    basis = Text("Estimated, with delivery {n:week|weeks} after the order. We agree the dates with you.", n=delivery)
+    basis = Text("We assume delivery within {n:week|weeks}.", n=delivery)
     return Schedule(
         tuple(sorted(milestones, key=lambda milestone: milestone.day)),
-        basis if delivery else Text("Estimated. We agree the dates with you."),
+        basis if delivery else Text("We agree the dates with you."),
     )
 
 

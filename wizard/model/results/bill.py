@@ -133,7 +133,7 @@ _SERVER_ROLES: dict[ServerRole, Text] = {
     "qdevice": Text("witness (QDevice host)"),
     "storage": Text("storage system"),
 }
-_SERVER_COUNTS: dict[ServerRole, Text] = {
+SERVER_COUNTS: dict[ServerRole, Text] = {
     "compute": Text("{n:node|nodes}"),
     "tie-breaker": Text("{n:witness|witnesses}"),
     "backup": Text("{n:backup server|backup servers}"),
@@ -176,7 +176,7 @@ class ServerType:
         """The number of the machines and what they are for."""
         if self.is_existing:
             return Text("For the existing {servers}", servers=self.label)
-        text = _SERVER_COUNTS[self.role].filled(n=self.count)
+        text = SERVER_COUNTS[self.role].filled(n=self.count)
         return text if self.cluster is None else Text("{role} ({cluster})", role=text, cluster=self.cluster)
 
 

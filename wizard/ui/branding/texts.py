@@ -9,7 +9,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QTextCursor, QTextFormat
 from PySide6.QtWidgets import QHBoxLayout, QTextEdit
 
-from wizard.documents.offer.branding import FREE_SOFTWARE, PLACEHOLDERS, BrandProblem
+from wizard.documents.offer.branding import PLACEHOLDERS, BrandProblem
 from wizard.model.inputs.brand import BrandTextKind
 from wizard.model.values.text import Language, Text
 from wizard.ui import theme
@@ -106,14 +106,6 @@ class TextsCard(Card):
         """Show the template of the selected slot and language."""
         file = self._brand_editor.brand.texts.get(self._template_key)
         text = "" if file is None else file.content.decode("utf-8", "replace").replace("\r\n", "\n")
-        default = (
-            FREE_SOFTWARE.render(self._load_language(self.language_code))
-            if self.slot_combo.currentData() == "software"
-            else ""
-        )
-        self.editor.setPlaceholderText(default)
-        if not self.editor.hasFocus():  # do not refill an editor that the user has just emptied
-            text = text or default
         if self.editor.toPlainText() != text and (text.strip() or self.editor.toPlainText().strip()):
             self.editor.set_text_silently(text)
         self._update_error_labels()

@@ -15,7 +15,7 @@ from wizard.ui.widgets.base import create_button, create_label
 _HINTS: Final[dict[DocumentKind, Text]] = {
     "bill": Text("Machines, total, parts and sizing."),
     "offer": Text("For the customer’s decision: summary, failures, scope, bill and terms."),
-    "annex": Text("For technical staff: design, networks, cabling and calculations, without prices."),
+    "annex": Text("For technical staff: design, networks and cabling, without prices."),
     "self-assessment": Text("A non-binding report with rounded prices."),
 }
 

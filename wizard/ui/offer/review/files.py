@@ -11,10 +11,10 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, 
 
 from wizard.documents.line_layouts import bundled_layouts
 from wizard.documents.offer.editions import (
-    DEFAULT_CHAPTERS,
     DOCUMENTS,
     OPTIONAL_CHAPTERS,
     Edition,
+    default_chapters,
     document_of,
     has_chapter_choice,
 )
@@ -174,7 +174,7 @@ class FilesCard(Card):
 
     def _on_reset_chapters(self) -> None:
         edition = self.edition_combo.currentData()
-        self._set_edition(edition, DEFAULT_CHAPTERS[edition])
+        self._set_edition(edition, default_chapters(edition, self.session.project.offer.mode))
 
     def _set_edition(self, edition: Edition, chapters: frozenset[str] | None) -> None:
         self._set_export_options(edition=edition, chapters=chapters)
