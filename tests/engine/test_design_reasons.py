@@ -20,17 +20,17 @@ def sized(count, availability=None, **preferences):
 
 def test_a_stated_requirement_is_the_reason():
     assessment = sized(32, {"rpo_minutes": 0})
-    expected = "Ceph, because no data may be lost if a server fails. 3 nodes, because 2 of them can run all 32 VMs."
+    expected = "No data may be lost if a node fails, so we use Ceph. All 32 VMs fit on 2 of the 3 nodes."
     assert str(assessment.recommendation) == str(assessment.choice) == expected
 
 
 @pytest.mark.parametrize(
     ("availability", "pins", "cause", "beginning"),
     [
-        ({}, {}, "assumption", "Ceph, because we assume that no data may be lost"),
-        ({"ha": False}, {}, "requirement", "One server, because no VM has to restart automatically"),
-        ({"rpo_minutes": 15}, {}, "price", "ZFS replication, chosen by price"),
-        ({}, {"topology": "hci-ceph"}, "specified", "Ceph, as specified."),
+        ({}, {}, "assumption", "We assume that no data may be lost"),
+        ({"ha": False}, {}, "requirement", "The VMs may wait for a repair, so one server is enough."),
+        ({"rpo_minutes": 15}, {}, "price", "Among the designs that meet our standard, we chose ZFS replication"),
+        ({}, {"topology": "hci-ceph"}, "specified", "We use Ceph, as specified."),
     ],
 )
 def test_the_cause_of_the_topology_is_named(availability, pins, cause, beginning):
@@ -39,9 +39,9 @@ def test_the_cause_of_the_topology_is_named(availability, pins, cause, beginning
 
 
 def test_the_cause_of_the_node_count_is_named():
-    assert reasons(sized(12, nodes_per_site=4))["nodes"] == ("specified", "4 nodes, as specified.")
+    assert reasons(sized(12, nodes_per_site=4))["nodes"] == ("specified", "The cluster has the specified 4 nodes.")
     cause, text = reasons(sized(100))["nodes"]
-    assert (cause, text.startswith("4 nodes, our standard at this size")) == ("standard", True)
+    assert (cause, text.startswith("Our standard asks for 4 nodes")) == ("standard", True)
 
 
 @pytest.mark.parametrize(
@@ -70,16 +70,18 @@ def test_a_stated_reason_is_true_of_the_design(seed):
     design = assessment.chosen
     (topology_cause, topology), (_, nodes) = reasons(assessment)["topology"], reasons(assessment)["nodes"]
     assert not re.search("cheapest|warning|rank", str(assessment.recommendation))
-    assert nodes.startswith(f"{design.node_count} nodes")
-    assert ("we assume" in topology) == (not availability)
-    if "no data may be lost" in topology:
+    assert f"{design.node_count} nodes" in nodes or nodes == "Fewer, larger nodes would cost more."
+    if "We assume" in topology:
+        assert not availability
+        assert sized(count, {"rpo_minutes": 15}, vm=vm).chosen.topology is not design.topology
+    if "no data may be lost" in topology.lower():
         assert design.recovery.rpo_minutes == 0
     if topology_cause == "price":
         others = [judged.design for judged in assessment.topologies if judged.design and not judged.design.deviations]
         assert all(other.ranking_net >= design.ranking_net for other in others if other.node_count <= design.node_count)
-    if match := re.search(r"(\d+) of them can run all (\d+) VMs", nodes):
-        assert (int(match[1]), int(match[2])) == (design.node_count - 1, count)
-        assert int(match[1]) * design.nodes[0].guest_memory_bytes >= count * int(vm["memory"].split()[0]) * GIB
+    if match := re.search(r"All (\d+) VMs fit on (\d+) of", nodes):
+        assert (int(match[1]), int(match[2])) == (count, design.node_count - 1)
+        assert int(match[2]) * design.nodes[0].guest_memory_bytes >= count * int(vm["memory"].split()[0]) * GIB
         return
     fewer = sized(count, availability, vm=vm, topology=design.topology, nodes_per_site=design.node_count - 1).chosen
     is_possible = fewer is not None and fewer.topology is design.topology and not fewer.deviations

@@ -53,3 +53,16 @@ def test_shared_switches_without_enough_ports_are_a_blocker():
     crowded = further.changed(groups=(further.groups[0].changed(count=30),))
     deal.answer({"configuration": deal.hardware.changed(clusters=(main, crowded))})
     assert any("shared switches do not have enough suitable ports" in str(one.text) for one in deal.design.blockers)
+
+
+def test_the_free_ports_of_a_site_include_those_of_the_backup_server():
+    (ports,) = (finding for finding in deal_of(30, "branch").design.findings if "Two existing" in str(finding.text))
+    assert "8 × 10 Gbit/s" in str(ports.text)
+
+
+def test_the_uplinks_of_shared_switches_count_once():
+    shared = deal_of(100, "DMZ", preferences__new_switches=True)
+    assert switches(shared) == 2
+    assert shared.design.locations[0].switch_ports[0].count == 2
+    (ports,) = (finding for finding in shared.design.findings if "must be free" in str(finding.text))
+    assert ": 2 × 25 Gbit/s" in str(ports.text)

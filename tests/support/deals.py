@@ -188,3 +188,11 @@ def deal_of(guests=30, *features, sizer=SIZER, **answers):
     """Return a deal with equal VMs; the keywords are answers, with ``__`` for the dots."""
     project = Project.model_validate(project_data(features, guests))
     return Deal(with_answers(project, {path.replace("__", "."): value for path, value in answers.items()}), sizer)
+
+
+def vm_groups(*rows):
+    """Return a group for each count, number of vCPUs, memory [GiB] and disk space [GiB]."""
+    return [
+        {"name": f"Group {number}", "count": count, "vcpus": vcpus, "memory": f"{memory} GiB", "disk": f"{disk} GiB"}
+        for number, (count, vcpus, memory, disk) in enumerate(rows, start=1)
+    ]

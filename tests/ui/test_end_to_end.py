@@ -109,11 +109,9 @@ def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, An
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert person.figure("cores") == cores
     memory = compute["memory_needed_after_failure_bytes"], compute["memory_after_failure_bytes"]
-    assert person.figure("memory") == " of ".join(FORMATTER.size(size) for size in memory)
-    assert (
-        person.figure("storage")
-        == f"{FORMATTER.size(storage['needed_bytes'])} of {FORMATTER.size(storage['usable_bytes'])}"
-    )
+    rough = FORMATTER.language.rough_size
+    assert person.figure("memory") == " of ".join(rough(size) for size in memory)
+    assert person.figure("storage") == f"{rough(storage['needed_bytes'])} of {rough(storage['usable_bytes'])}"
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
 
 

@@ -59,7 +59,8 @@ CASES = [
     ),
     (
         ADVICE,
-        "With 3 nodes, Ceph does not rebuild a failed node’s copies until it is repaired; that needs 4.",
+        "With 3 nodes, Ceph does not rebuild a failed node’s copies until it is repaired. "
+        "With 4 nodes, it would do so by itself.",
         lambda: ceph_findings(4, 4, 4),
         lambda: ceph_findings(4, 4, 4, 4),
     ),

@@ -146,8 +146,11 @@ def test_ranking_names_drawbacks_and_never_a_price():
 def test_every_recommendation_text_has_a_test_case():
     tested_above = ("Also needs", "Not every VM", "Our choice")
     about_storage = ("The existing storage", "The specified topology does")  # test_what_yields.py
+    without_ha = ("Without HA",)  # test_recovery.py
     templates = [
-        text for text in sentence_templates(recommendation) if not text.startswith(tested_above + about_storage)
+        text
+        for text in sentence_templates(recommendation)
+        if not text.startswith(tested_above + about_storage + without_ha)
     ]
     sentences = [part for *_, sentence in CASES for part in sentence.split("Its reason.")]
     assert uncovered_templates(templates, [sentence.strip() for sentence in sentences]) == []

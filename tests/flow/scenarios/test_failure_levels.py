@@ -9,6 +9,7 @@ from wizard.flow.scenarios.failure_levels import (
     describe_card,
     describe_failure,
     price_failure_levels,
+    price_level,
 )
 from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.parts.topology import Topology
@@ -84,3 +85,11 @@ def test_a_topology_at_one_site_is_sized_and_leaves_the_other_site_alone():
     assert not deal.design.blockers
     assert [cluster.topology for cluster in deal.hardware.clusters] == [Topology.CLUSTER_REPLICATED, shop.topology]
     assert machines(deal.hardware.clusters[1]) == machines(shop)
+
+
+def test_the_cards_of_two_rooms_name_all_servers_and_a_missed_requirement():
+    deal = deal_of(30, "rooms")
+    assert "even if 2 nodes fail at once" in str(describe_failure(deal.design))
+    card = str(describe_card(price_level("basic", deal.pricer)))
+    assert card.startswith("3 nodes with Ceph and 3 standby nodes.")
+    assert "this design does not do that" in card

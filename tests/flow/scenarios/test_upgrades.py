@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.deals import SIZER, deal_of
+from tests.support.deals import SIZER, deal_of, vm_groups
 from wizard.flow.scenarios.design_prices import further_prices
 from wizard.flow.scenarios.topology_prices import price_topology
 from wizard.model.parts.topology import Topology
@@ -68,3 +68,14 @@ def test_a_second_card_changes_nothing_else_and_stays(state):
     deal.include("cards").answer({"workload.groups.0.count": 59})
     assert deal.design.cluster_nodes[0].platform == servers.platform
     assert not any(finding.key.endswith("/one-card") for finding in deal.design.findings)
+
+
+def test_more_memory_and_then_switches_leave_the_drives_and_the_standard_alone():
+    deal = deal_of(workload__groups=vm_groups((18, 4, 12, 150), (3, 8, 48, 600), (2, 4, 16, 1500)))
+    assert "Usable storage falls from 16.43 TiB to 10.58 TiB." in str(upgrades(deal)["healing"].details)
+    (before,) = deal.plus("memory_per_node").design.cluster_nodes
+    assert deal.design.deviations == ()
+    found = upgrades(deal)
+    for key in ("switches", "healing"):
+        (after,) = found[key].design.cluster_nodes
+        assert (after.drives, after.memory_modules) == (before.drives, before.memory_modules)

@@ -3,6 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit, QPushButton
 
+from tests.support.deals import deal_of
 from tests.support.documents.scenes import labels_of
 from tests.support.engine.equal_vms import plain_project
 from tests.support.flow.configurator import example
@@ -45,7 +46,7 @@ def test_the_missing_copy_is_added_in_the_picture(person):  # noqa: F811
 def test_the_reason_stays_and_only_an_edit_on_this_step_is_reported(person):  # noqa: F811
     page = show(person, example())
     reason = page.lead.text()
-    assert reason.startswith("Ceph, ")
+    assert "Ceph" in reason
     person.go(StepId.WORKLOAD)
     person.session.apply_change(with_answer(person.session.project, "workload.years", 4), Text("Planning period"))
     person.wait()
@@ -80,3 +81,18 @@ def test_next_stays_in_one_place(person):  # noqa: F811
         person.go(step)
         places.add(button.mapTo(person.window, button.rect().center()).toTuple())
     assert len(places) == 1
+
+
+def test_notices_neither_cut_the_picture_nor_hide_the_budget(person):  # noqa: F811
+    deal = deal_of(40, "rooms")
+    person.window.resize(1366, 768)
+    page = show(person, with_answer(deal.project, "budget.net", deal.total - 100))
+    unedited = person.session.project
+    for _ in range(2):
+        person.click(person.found(QPushButton, "plus-nodes_per_site"))
+        person.wait()
+    wait_for_prices(person)
+    assert person.session.project_before_edits is unedited
+    assert page.picture.board.verticalScrollBar().maximum() == 0
+    assert page.redesign.label.visibleRegion().boundingRect() == page.redesign.label.rect()
+    assert page.tabs.buttons[1].text().endswith("(relaxed)")

@@ -46,7 +46,7 @@ def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
     assert [group.name for group in newcomer.session.project.workload.groups] == ["files", "mail"]
     newcomer.go(StepId.DESIGN)
     newcomer.wait()
-    assert "Ceph, because we assume that no data may be lost" in newcomer.words()
+    assert "We assume that no data may be lost" in newcomer.words()
     newcomer.go(StepId.OFFER)
     click_tab(newcomer, "terms")
     newcomer.fill("offer.vendor", "Example Systems")

@@ -35,7 +35,7 @@ def test_a_rule_is_waived_on_the_budget_step(person):
     person.wait()
     assert person.session.project.preferences.waived == ("subscription",)
     person.go(StepId.DESIGN)
-    assert "The subscription level is Basic; the standard asks for Standard." in person.words()
+    assert "The design has Basic subscriptions; we recommend Standard subscriptions." in person.words()
     person.go(StepId.BUDGET)
     person.press("Ctrl+Z")
     person.wait()

@@ -108,8 +108,8 @@ def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     }
     assert texts == {
         "cores": "84 of 96 | 88 %",
-        "memory": "1.07 TiB of 1.45 TiB | 74 %",
-        "storage": "25.4 TiB of 32.7 TiB | 78 %",
+        "memory": "1.1 TiB of 1.5 TiB | 74 %",
+        "storage": "25 TiB of 33 TiB | 78 %",
         "price": "155,837 EUR | ",
     }
 

@@ -93,8 +93,8 @@ def _check_host_count(figures: CephFigures, rules: Rulebook) -> Iterator[RawFind
     short_sites = [site for site in figures.sites if len(site) < needed]
     if short_sites:
         text = Text(
-            "With {hosts:node|nodes}, Ceph does not rebuild a failed node’s copies until it is repaired; that needs "
-            "{needed}.",
+            "With {hosts:node|nodes}, Ceph does not rebuild a failed node’s copies until it is repaired. With "
+            "{needed:node|nodes}, it would do so by itself.",
             needed=needed,
             hosts=min(len(site) for site in short_sites),
         )

@@ -174,10 +174,18 @@ def platform_memory_sets(
 
 
 def exact_memory_set(
-    size: int, platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, *, must_fit: bool = True
+    size: int,
+    platform: Platform,
+    sockets: int,
+    catalogue: Catalogue,
+    rules: Rulebook,
+    standard: Limits = NO_LIMITS,
+    *,
+    must_fit: bool = True,
 ) -> MemorySet | None:
     """Return identical modules with exactly ``size`` bytes: the cheapest of the most evenly populated sets.
 
+    A set within the design standard comes first.
     If no set fits the platform and ``must_fit`` is false, return the one with the fewest modules.
     """
     limits = chassis_limits(platform, sockets)
@@ -192,11 +200,13 @@ def exact_memory_set(
     def has_wrong_type(option: MemorySet) -> bool:
         return option.module.type != platform.memory_type
 
-    def rank(option: MemorySet) -> tuple[bool, bool, bool, int]:
+    within_standard = platform_memory_sets(platform, min(sockets, platform.sockets), catalogue, rules, standard)
+
+    def rank(option: MemorySet) -> tuple[bool, bool, bool, bool, int]:
         is_balanced = option in _sets_for_module(option.module, platform, sockets, rules)
         is_supported = is_supported_population(Fraction(option.count, sockets), platform.channels_per_socket, rules)
         has_equal_sockets = option.count % sockets == 0
-        return not is_balanced, not is_supported, not has_equal_sockets, option.cents
+        return not is_balanced, not is_supported, not has_equal_sockets, option not in within_standard, option.cents
 
     fitting = [
         option for option in sets if not has_wrong_type(option) and sockets <= option.count <= limits.memory_slots

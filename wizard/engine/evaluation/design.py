@@ -39,6 +39,7 @@ from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.restart import find_restart_failure, restart_warning
 from wizard.engine.evaluation.runway import backup_runway, resource_runways
+from wizard.engine.fleet.shared_switches import own_runs
 from wizard.engine.gpu.figures import build_gpu_figures
 from wizard.engine.gpu.installed import fullest_nodes
 from wizard.engine.gpu.licences import gpu_licence_items
@@ -479,11 +480,16 @@ def _check_cabling(
     if figures.per_site:
         # The nodes of a fleet come first, and the design of each site has checked their cables.
         machines = machines[len(figures.nodes) :]
+    cluster_runs: list[CableRun] = []
+    for site in figures.per_site:
+        if site.count == 1:
+            cluster_runs += (replace(run, site=run.site or site.site or MAIN_SITE) for run in own_runs(site))
     locations: list[str] = []
     if equipment.names:
-        locations = list(dict.fromkeys(node_set.site or "" for node_set in machines))
+        names = [*(run.site for run in cluster_runs), *(node_set.site for node_set in machines)]
+        locations = list(dict.fromkeys(name or "" for name in names))
     yield from as_blockers(quorum_cable_violations(configuration, context))
-    yield from check_cable_runs(cables, machines, parts, context, locations)
+    yield from check_cable_runs(cables, machines, parts, context, locations, cluster_runs)
     if figures.storage.existing:
         yield from check_existing_array_ports(cables, parts, context)
 

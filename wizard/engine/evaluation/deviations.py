@@ -79,7 +79,7 @@ def project_deviations(
 
     def check(limits: Limits) -> MissedLimits:
         if level is not None and SUBSCRIPTION_LEVELS.index(level) < SUBSCRIPTION_LEVELS.index(limits.subscription):
-            text = Text("The subscription level is {level}; the standard asks for {least}.")
+            text = Text("The design has {level} subscriptions; we recommend {least} subscriptions.")
             yield "subscription", text.filled(level=level.title(), least=limits.subscription.title())
         if backup is not None:
             yield from missed_backup_limits(configuration, backup, limits, context)

@@ -11,6 +11,7 @@ from wizard.engine.bill.ups import UpsPlan
 from wizard.engine.bill.ups_load import Place
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
+from wizard.engine.fleet.shared_switches import own_runs
 from wizard.engine.network.port_findings import uncabled_bmc_count
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import backup_location, is_tie_breaker_distant, qdevice_location
@@ -67,7 +68,7 @@ class ClusterSite:
             role=site.role,
             count=site.count,
             nodes=design.nodes,
-            runs=design.cabling,
+            runs=own_runs(site),
             racks=design.racks,
             traffic=design.traffic,
             uses_qdevice=design.quorum.qdevice and not design.quorum.tie_breaker,

@@ -31,6 +31,15 @@ def switch_devices(cluster: ClusterConfiguration) -> dict[str, SwitchSet]:
     return devices
 
 
+def own_runs(site: SiteDesign) -> list[CableRun]:
+    """Return a cluster's cables without those of shared switches, which the cluster that buys them has too."""
+    devices = switch_devices(site.design.configuration.clusters[0])
+    shared = {device for device, switch_set in devices.items() if switch_set.shared}
+    return [
+        run for run in site.design.cabling if run.start.device not in shared or run.network not in SWITCH_OWN_NETWORKS
+    ]
+
+
 class SiteSwitches:
     """The switches of one site, with the cables that are plugged into them so far."""
 

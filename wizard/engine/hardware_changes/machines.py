@@ -12,6 +12,7 @@ from wizard.engine.gpu.installed import with_dedicated_cards
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.storage.bays_and_boot_drives import cheapest_controller, count_sata_drives, with_controller
 from wizard.engine.violations.assembly import machine_faults
 from wizard.model.parts.catalogue import ConfiguredPlatform, Cpu, Platform
@@ -77,7 +78,7 @@ def set_memory(edit: ClusterEdit, size: int) -> ClusterEdit:
     assert nodes.chassis is not None
     if is_built_to_order(nodes):
         kit = exact_memory_set(
-            size, nodes.chassis.part, nodes.sockets or 1, context.catalogue, context.rules, must_fit=False
+            size, nodes.chassis.part, nodes.sockets or 1, context.catalogue, context.rules, edit.limits, must_fit=False
         )
         modules: tuple[Modules, ...] = (Modules(part=kit.module, count=kit.count),) if kit else ()
     else:
@@ -103,13 +104,15 @@ def memory_steps(edit: ClusterEdit, direction: int) -> Iterator[int]:
     def beyond(sizes: Iterable[int]) -> list[int]:
         return sorted({size for size in sizes if (size - current) * direction > 0}, reverse=direction < 0)
 
-    def sizes_of(platform: Platform, sockets: int) -> Iterator[int]:
-        return (kit.bytes for kit in platform_memory_sets(platform, sockets, context.catalogue, context.rules))
+    def sizes_of(platform: Platform, sockets: int, limits: Limits = NO_LIMITS) -> Iterator[int]:
+        return (kit.bytes for kit in platform_memory_sets(platform, sockets, context.catalogue, context.rules, limits))
 
     if not is_built_to_order(nodes):
         fewest = nodes.changed(memory=with_total(nodes.memory, _fixed_modules(nodes) or nodes.sockets or 1))
         yield from beyond(kit.bytes for kit in larger_memory_sets(fewest, context.rules))
         return
+    if direction > 0:  # More memory should not bring a deviation from the standard.
+        yield from beyond(sizes_of(nodes.chassis.part, nodes.sockets or 1, edit.limits))
     yield from beyond(sizes_of(nodes.chassis.part, nodes.sockets or 1))
     if direction <= 0:
         return

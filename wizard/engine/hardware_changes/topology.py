@@ -30,6 +30,18 @@ from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
+_SERVER_VALUES = (
+    "nodes_per_site",
+    "platform",
+    "cpu",
+    "sockets",
+    "memory_per_node",
+    "drive",
+    "drives_per_node",
+    "copies",
+    "gpu",
+)
+
 
 class ChosenValues(NamedTuple):
     """The values of a cluster that the user set, by the name of their pin."""
@@ -241,6 +253,12 @@ def set_topology(edit: ClusterEdit, topology: Topology, chosen: ChosenValues) ->
         changed = with_quoted_nodes(edit, edit.nodes.changed(count=edit.cluster.nodes), topology)
         return replace(changed, required=dict.fromkeys(NODE_PINS, reason))
     wanted = _values_that_apply(edit, topology, chosen.values)
+    if edit.cluster.topology is Topology.HCI_CEPH_MESH and topology is Topology.HCI_CEPH:
+        # Switches ask nothing else of the servers, so only their network is searched again.
+        contents = {pin: edit.values[pin] for pin in _SERVER_VALUES if pin in edit.values}
+        same = searched_cluster(edit, topology, wanted | _values_that_apply(edit, topology, contents))
+        if same is not None:
+            return replace(with_searched_cluster(edit, same), required=dict.fromkeys(NODE_PINS, reason))
     found = searched_cluster(edit, topology, {})
     if found is None:
         changed = with_searched_cluster(edit, _closest(edit, topology, wanted))

@@ -18,6 +18,10 @@ from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
 ONE_CARD_RULE = "network.production_links"
+_TWO_SWITCHES_KEY = "network.production_gbps"
+_SLOWER_NETWORK_KEY = "network.uplinks_per_switch/slower-network"
+_FREE_PORTS_KEY = "network.uplinks_per_switch/free-ports"
+LAN_PORT_KEYS = (_TWO_SWITCHES_KEY, _SLOWER_NETWORK_KEY, _FREE_PORTS_KEY)
 
 
 def check_cable_runs(
@@ -26,6 +30,7 @@ def check_cable_runs(
     parts: Mapping[str, Part],
     context: Context,
     locations: Sequence[str] = (),
+    cluster_runs: Sequence[CableRun] = (),
 ) -> tuple[Finding, ...]:
     """Report the ports needed on the customer's network, and bonds that depend on a single card.
 
@@ -39,13 +44,16 @@ def check_cable_runs(
         The specifications of the cables, by id.
     locations
         The locations of these machines, if the design has several; the ports are then reported for each.
+    cluster_runs
+        The cables of a fleet's clusters, which need ports in the same network as ``runs``.
     """
     locations_by_finding: dict[Finding, list[str]] = {}
     # Without locations, None stands for the whole design.
     for location in locations or (None,):
         local_runs = [run for run in runs if location in (None, run.site)]
         local_machines = [nodes for nodes in machines if location in (None, nodes.site)]
-        lan_findings = _check_lan_ports(local_runs, parts, context)
+        local_cluster_runs = [run for run in cluster_runs if location in (None, run.site)]
+        lan_findings = _check_lan_ports([*local_cluster_runs, *local_runs], parts, context)
         bmc_findings = _check_bmc_ports(local_runs, local_machines, context)
         for finding in (*lan_findings, *bmc_findings):
             names = locations_by_finding.setdefault(finding, [])
@@ -72,9 +80,7 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
     has_fast_nodes = any(run.network == "production" and run.gbps > 1 for run in lan_runs)
     if existing_gbps is None and has_fast_nodes:
         text = Text("Two existing switches must have these ports free: {ports}.")
-        yield context.advice(
-            "prerequisite", "network.production_gbps", text.filled(ports=_format_port_counts(required))
-        )
+        yield context.advice("prerequisite", _TWO_SWITCHES_KEY, text.filled(ports=_format_port_counts(required)))
     elif existing_gbps is not None and existing_gbps < max(gbps for gbps, _ in required):
         text = Text(
             "{told} That network is assumed to run at {stated} Gbit/s. RJ45 ports adapt to this speed; other types "
@@ -85,10 +91,10 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
         # A new switch's SFP28 uplink also runs at the 10 Gbit/s of a fast existing network.
         too_fast = {run.network for run in lan_runs if run.gbps > existing_gbps}
         is_minor = too_fast == {UPLINK_NETWORK} and existing_gbps >= context.rules("network.production_gbps")
-        key = "network.uplinks_per_switch/slower-network"
+        key = _SLOWER_NETWORK_KEY
         yield context.finding(Level.ADVICE, key, text) if is_minor else context.advice("prerequisite", key, text)
     else:
-        yield context.finding(Level.ADVICE, "network.uplinks_per_switch", text)
+        yield context.finding(Level.ADVICE, _FREE_PORTS_KEY, text)
 
 
 def check_existing_array_ports(
@@ -155,10 +161,14 @@ def single_card_networks(runs: Sequence[CableRun]) -> tuple[str, ...]:
 
 def _check_single_card_networks(runs: Sequence[CableRun], context: Context) -> Iterator[Finding]:
     """Report networks whose ports are all on one card, so that a card failure takes down the whole bond."""
-    if on_one_card := single_card_networks(runs):
-        text = Text(
-            "Both ports are on one card ({networks}). If that card fails, the node’s VMs may be cut off until an "
-            "administrator steps in.",
-            networks=join_labels(NETWORK_LABELS, *on_one_card),
-        )
-        yield context.advice("limit", f"{ONE_CARD_RULE}/one-card", text)
+    on_one_card = single_card_networks(runs)
+    if not on_one_card:
+        return
+    cause = Text("One network ({networks}) depends on a single card in a node.")
+    if len(on_one_card) > 1:
+        cause = Text("Each of these networks depends on a single card in a node: {networks}.")
+    text = Text(
+        "{cause} If such a card fails, the node’s VMs may be cut off until an administrator steps in.",
+        cause=cause.filled(networks=join_labels(NETWORK_LABELS, *on_one_card)),
+    )
+    yield context.advice("limit", f"{ONE_CARD_RULE}/one-card", text)

@@ -51,7 +51,7 @@ class PlatformFilter:
     must_fit: bool = True
     """If false, pinned parts are combined even if they are incompatible, so that the evaluation can report it."""
     memory_class: Limits = NO_LIMITS
-    """The limits on the number of memory modules, unless the memory size is pinned."""
+    """The limits on the number of memory modules. A pinned size meets them where it can."""
     licensed_cores: bool = False
     """Whether software is licensed by the nodes' cores, so that a dearer processor with fewer cores can win."""
 
@@ -202,7 +202,9 @@ def _allowed_memory(
 ) -> tuple[MemorySet, ...]:
     if criteria.memory is None:
         return platform_memory_sets(platform, min(sockets, platform.sockets), catalogue, rules, criteria.memory_class)
-    exact = exact_memory_set(criteria.memory, platform, sockets, catalogue, rules, must_fit=criteria.must_fit)
+    exact = exact_memory_set(
+        criteria.memory, platform, sockets, catalogue, rules, criteria.memory_class, must_fit=criteria.must_fit
+    )
     return () if exact is None else (exact,)
 
 

@@ -53,7 +53,7 @@ def _given_nodes_reason(cluster: Design, context: Context) -> DesignReason | Non
     failures = cluster.compute.failures_tolerated
     restarts_all = not (cluster.blockers or cluster.recovery.shortfall or context.demand.non_ha_guests)
     if not (failures and restarts_all and context.demand.guests > 1):
-        return DesignReason("nodes", "specified", Text("{n:node|nodes}.", n=hardware.nodes))
-    text = Text("{n:node|nodes}, of which {left} can run all {vms:VM|VMs}.")
+        return DesignReason("nodes", "specified", Text("The cluster has {n:node|nodes}.", n=hardware.nodes))
+    text = Text("All {vms:VM|VMs} fit on {left} of the {n:node|nodes}.")
     text = text.filled(n=hardware.nodes, left=hardware.nodes - failures, vms=context.demand.guests)
     return DesignReason("nodes", "specified", text)

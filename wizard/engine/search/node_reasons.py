@@ -40,7 +40,7 @@ def describe_node_count(
     if shape.nodes == 1:
         return None
     if context.answers.pins.nodes_per_site is not None:
-        return _reason("specified", Text("{n:node|nodes}, as specified."), shape)
+        return _reason("specified", Text("The cluster has the specified {n:node|nodes}."), shape)
     smaller = [other for other in kind.shapes(context) if other.nodes < shape.nodes]
     if not smaller:
         return _enough_nodes_reason(shape, context.demand)
@@ -50,10 +50,10 @@ def describe_node_count(
     if any(missed_node_limits(fewer, context.limits, context)):
         return _reason("standard", _standard_against(fewer, context), shape)
     if result.has_smaller_candidate:
-        return _reason("price", Text("{n:node|nodes}, because fewer and larger ones would cost more."), shape)
+        return _reason("price", Text("Fewer, larger nodes would cost more."), shape)
     if not is_complete:
-        return _reason("price", Text("{n:node|nodes}, because fewer would cost more or not suffice."), shape)
-    text = Text("{n:node|nodes}, because fewer of the available servers do not meet the requirements and our standard.")
+        return _reason("price", Text("Fewer than {n:node|nodes} would cost more or not suffice."), shape)
+    text = Text("With the available servers, the requirements and our standard need {n:node|nodes}.")
     return _reason("standard", text, shape)
 
 
@@ -62,39 +62,39 @@ def _enough_nodes_reason(shape: Shape, demand: Demand) -> DesignReason:
     nodes = shape.nodes
     survivors = shape.survivors
     if shape.sites > 1 and survivors < nodes:
-        text = Text("{n:node|nodes}, so that the {left} at the remaining sites can run the VMs if one site is lost.")
+        text = Text("If a site is lost, the other {left} of the {n:node|nodes} can run the VMs.")
         if shape.sites == 2:
-            text = Text("{n:node|nodes}, so that either site can run the VMs alone.")
+            text = Text("Either site can run the VMs alone.")
     elif survivors == nodes:
-        text = Text("{n:node|nodes}, the fewest for this topology.")
+        text = Text("This topology needs at least {n:node|nodes}.")
     elif demand.non_ha_guests:
-        text = Text("{n:node|nodes}, because {left} of them can run the VMs that must restart after a failure.")
+        text = Text("The VMs that must restart after a failure fit on {left} of the {n:node|nodes}.")
     elif demand.guests == 1:
-        text = Text("{n:node|nodes}, so that the VM can restart after a failure.")
+        text = Text("With {n:node|nodes}, the VM can restart after a failure.")
     else:
-        text = Text("{n:node|nodes}, because {left} of them can run all {vms:VM|VMs}.")
+        text = Text("All {vms:VM|VMs} fit on {left} of the {n:node|nodes}.")
     return DesignReason("nodes", "requirement", text.filled(n=nodes, left=survivors, vms=demand.guests))
 
 
 def _requirement_against(fewer: Shape, context: Context) -> Text:
     on_racks = list(distribute_over_racks([fewer], context))
     if not on_racks:
-        return Text("{n:node|nodes}, because fewer cannot survive the loss of a rack.")
+        return Text("Fewer than {n:node|nodes} cannot survive the loss of a rack.")
     if not filter_by_anti_affinity(on_racks, context):
-        return Text("{n:node|nodes}, because fewer cannot keep the VMs apart that must not share a node.")
+        return Text("Some VMs must not share a node, so we need {n:node|nodes}.")
     if not meets_rto(on_racks[0], context):
-        return Text("{n:node|nodes}, because fewer would take too long to restart the VMs.")
-    return Text("{n:node|nodes}, because fewer do not meet the requirements.")
+        return Text("Fewer than {n:node|nodes} would take too long to restart the VMs.")
+    return Text("Fewer than {n:node|nodes} do not meet the requirements.")
 
 
 def _standard_against(fewer: Shape, context: Context) -> Text:
     limits = context.limits
     if fewer.storage is StorageKind.CEPH and fewer.nodes < limits.min_ceph_nodes:
-        return Text("{n:node|nodes}, our standard at this size, so that Ceph can repair itself after a node fails.")
+        return Text("Our standard asks for {n:node|nodes} here, so that Ceph can repair itself after a failure.")
     if limits.vms_per_node is not None and context.demand.guests > limits.vms_per_node * fewer.survivors:
-        text = Text("{n:node|nodes}, because our standard allows at most {most:VM|VMs} on a node after a failure.")
+        text = Text("Our standard allows {most:VM|VMs} on a node after a failure, so we need {n:node|nodes}.")
         return text.filled(most=limits.vms_per_node)
-    return Text("{n:node|nodes}, the fewest that our standard allows at this size.")
+    return Text("Our standard asks for at least {n:node|nodes} at this size.")
 
 
 def _reason(cause: ReasonCause, text: Text, shape: Shape) -> DesignReason:

@@ -51,6 +51,8 @@ def _describe_misses(design: Design, answers: Answers) -> Iterator[Text]:
             "The project specifies this topology, which does not survive the loss of a site automatically: the VMs "
             "are started manually at another site."
         )
+    elif needs_manual_failover and not answers.ha:
+        yield Text("Without HA, no site can take over automatically.")
     elif needs_manual_failover:
         yield Text(
             "No topology survives the loss of a site automatically. This one comes closest: the VMs are started "

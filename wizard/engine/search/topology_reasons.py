@@ -25,32 +25,32 @@ def topology_reason(design: Design, answers: Answers, rules: Rulebook, *, is_sea
 
 def _requirement_for(design: Design, answers: Answers, rules: Rulebook) -> tuple[ReasonCause, Text] | None:
     if design.retained_nodes:
-        return "requirement", Text("{topology}, on the servers that you keep.")
+        return "requirement", Text("We use {topology} and keep your hardware.")
     if answers.pins.topology is design.topology:
-        return "specified", Text("{topology}, as specified.")
+        return "specified", Text("We use {topology}, as specified.")
     if design.rooms and answers.survive_site_loss:
-        text = Text("{topology} across {n:site|sites}, because the VMs must restart automatically if one is lost.")
+        text = Text("The VMs must restart automatically if a site is lost, so we use {topology} across {n:site|sites}.")
         return "requirement", text.filled(n=len(design.rooms))
     if design.storage.erasure_profile and answers.guests.asks_for_erasure:
-        return "requirement", Text("{topology}, because erasure coding is required.")
+        return "requirement", Text("Erasure coding is required, so we use {topology}.")
     if design.uses_owned_storage:
         return None
     if design.configuration.clusters[0].nodes == 1:
         if answers.ha or answers.is_standby:
             return None
-        return "requirement", Text("One server, because no VM has to restart automatically after a failure.")
+        return "requirement", Text("The VMs may wait for a repair, so one server is enough.")
     if design.storage.is_ceph and not enforced_limits(answers, rules).replication:
-        return "standard", Text("{topology}, our standard at this size. No data is lost if a server fails.")
+        return "standard", Text("Ceph is our standard at this size. No data is lost if a node fails.")
     if answers.rpo_minutes != 0 or design.topology in REPLICATED_TOPOLOGIES or answers.relaxed.allows_data_loss:
         return None
     if answers.assumes_no_data_loss:
         return None  # only a further search shows whether the assumption decided
-    return "requirement", Text("{topology}, because no data may be lost if a server fails.")
+    return "requirement", Text("No data may be lost if a node fails, so we use {topology}.")
 
 
 def with_assumption_named(design: Design) -> Design:
     """Return a design whose topology was chosen by price, with the assumption that ruled out a cheaper one."""
-    text = Text("{topology}, because we assume that no data may be lost if a server fails.")
+    text = Text("We assume that no data may be lost if a node fails, so we use {topology}.")
     assumed = DesignReason("topology", "assumption", text.filled(topology=_short_name(design)))
     if design.uses_owned_storage:
         return design
@@ -62,31 +62,32 @@ def with_assumption_named(design: Design) -> Design:
 
 def _choice_of(design: Design, is_searched: bool) -> tuple[ReasonCause, Text]:
     if not is_searched:
-        return "specified", _with_data_loss(Text("{topology}."), design)
+        return "specified", _with_data_loss(Text("We use {topology}."), design)
     if design.uses_owned_storage:
-        return "price", Text("{topology}, because new storage would not cost less.")
-    text = Text("{topology}, chosen by price within our standard.")
+        return "price", Text("New storage would not cost less, so we use {topology}.")
+    text = Text("Among the designs that meet our standard, we chose {topology} by price.")
     if design.deviations:
-        text = Text("{topology}, chosen by price among the designs that come closest to our standard.")
+        text = Text("Among the designs closest to our standard, we chose {topology} by price.")
     return "price", _with_data_loss(text, design)
 
 
 def _with_data_loss(reason: Text, design: Design) -> Text:
     if design.topology not in REPLICATED_TOPOLOGIES or not design.recovery.rpo_minutes:
         return reason
-    text = Text("{reason} If a server fails, up to {n:minute|minutes} of data may be lost.")
+    text = Text("{reason} If a node fails, up to {n:minute|minutes} of data may be lost.")
     return text.filled(reason=reason.filled(topology=_short_name(design)), n=ceil_exact(design.recovery.rpo_minutes))
 
 
 def _short_name(design: Design) -> Text:
+    """Return the topology as the object of a sentence."""
     assert design.topology is not None
     if design.uses_owned_storage:
-        return Text("Your storage system")
+        return Text("your storage system")
     if design.topology in SHARED_FAMILY:
-        return Text("A shared storage system")
+        return Text("a shared storage system")
     if design.topology in REPLICATED_TOPOLOGIES:
         return Text("ZFS replication")
-    return Text("Ceph") if design.storage.is_ceph else Text("One server")
+    return Text("Ceph") if design.storage.is_ceph else Text("a single server")
 
 
 def fleet_reason(design: Design, *, is_searched: bool) -> DesignReason:
@@ -94,13 +95,13 @@ def fleet_reason(design: Design, *, is_searched: bool) -> DesignReason:
     if design.standby is not None:
         method = REPLICATION_LABELS[design.standby.method]
         if is_searched and not design.missed_requirements:
-            text = Text("{method}, chosen by price among the methods that meet the requirements for a lost site.")
+            text = Text("{method} meets the requirements for a lost site, and was chosen by price.")
             return DesignReason("topology", "price", text.filled(method=method))
-        text = Text("The VMs are copied to the standby site: {method}.", method=method)
+        text = Text("{method} keeps a copy of the VMs at the standby site.", method=method)
     elif design.active_site_count > max(1, len(design.failover_rooms)):
         text = Text("Each site has its own servers, because VMs run at {n:site|sites}.", n=design.active_site_count)
     else:
-        text = Text("{n:cluster|clusters}, because some VMs must run apart from the others.", n=len(design.per_site))
+        text = Text("Some VMs must run apart from the others, so we use {n:cluster|clusters}.", n=len(design.per_site))
     return DesignReason("topology", "requirement", text)
 
 

@@ -191,7 +191,8 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
     nodes_per_site = shape.nodes // shape.sites
     if nodes_per_site < nodes_to_heal:
         text = Text(
-            "With {n:node|nodes} per site, Ceph does not rebuild a failed node’s copies; that needs {heal} per site.",
+            "With {n:node|nodes} per site, Ceph does not rebuild a failed node’s copies until it is repaired. With "
+            "{heal} per site, it would do so by itself.",
             n=nodes_per_site,
             heal=nodes_to_heal,
         )

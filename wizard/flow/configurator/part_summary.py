@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from wizard.engine.evaluation.backup_requests import describe_items, items_in
+from wizard.engine.evaluation.deviations import subscription_level
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import brief_part_name, design_values
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, DesignPartKind, parts_of
@@ -21,6 +22,7 @@ from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 _CHANGED_VALUES: Final = {
+    "subscription": Text("Subscription"),
     "topology": Text("Topology"),
     "nodes_per_site": Text("Nodes"),
     "platform": Text("Server"),
@@ -75,7 +77,8 @@ def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
     """Return what differs between two designs, each value as “old → new”."""
     old = before.configuration
     new = after.configuration
-    changes: list[Text] = []
+    # The budget may change the level unasked, so it comes first and is never among the changes left unnamed.
+    changes = list(_changed_values(_subscription_value(old), _subscription_value(new), {}))
     are_single_clusters = len(old.clusters) == len(new.clusters) == 1
     pairs = [(0, 0)] if are_single_clusters else list(_same_sites(before, after))
     parts = old.parts() | new.parts()
@@ -104,6 +107,11 @@ def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
     if items := _backup_items(before) - _backup_items(after):
         changes.append(Text("Removed: {parts}", parts=describe_items(items)))
     return changes
+
+
+def _subscription_value(hardware: Configuration) -> dict[str, str]:
+    level = subscription_level(hardware)
+    return {} if level is None else {"subscription": level.title()}
 
 
 def _backup_items(design: Design) -> set[str]:

@@ -30,6 +30,7 @@ MAX_TITLE_LENGTH: Final = 40
 class _Candidate(NamedTuple):
     design: ComparedDesign | None
     offer: Offer | None
+    title: Text | None = None
 
 
 def has_comparison(project: Project) -> bool:
@@ -37,20 +38,31 @@ def has_comparison(project: Project) -> bool:
     return bool(project.options if project.comparison is None else project.comparison)
 
 
-def compare_options(project: Project, size: SizeFunction, on: date, offered: Offer | None = None) -> OptionComparison:
+def compare_options(
+    project: Project, size: SizeFunction, on: date, offered: Offer | None = None, *, unedited: Project | None = None
+) -> OptionComparison:
     """Return the comparison of a project's designs; this runs one assessment for each.
 
     ``project`` must include the vendor's pricing terms. ``offered`` is its offer, if that is already built.
+    ``unedited`` is the project before the user's edits. It gets a column if there is room, and no other has its design.
     """
     offered = offered or _try_offer(project, size, on)
     first = _Candidate(_identify_offered(project, offered), offered)
     candidates = [first, *_other_candidates(project, first, size, on if offered is None else offered.date)]
+    if unedited is not None and len(candidates) < MAX_COMPARED:
+        earlier = _try_offer(unedited, size, on)
+        if earlier is not None and not any(_is_same(earlier, candidate.offer) for candidate in candidates):
+            candidates.insert(1, _Candidate(None, earlier, Text("Before your edits")))
     offers = [candidate.offer for candidate in candidates]
     return OptionComparison(
         tuple(_build_column(project, candidate) for candidate in candidates),
         comparison_rows(offers),
         next((offer.currency for offer in offers if offer is not None), ""),
     )
+
+
+def _is_same(offer: Offer, other: Offer | None) -> bool:
+    return other is not None and (offer.total_net, offer.sized.nodes) == (other.total_net, other.sized.nodes)
 
 
 def design_title(design: ComparedDesign | None) -> Text:
@@ -126,10 +138,10 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
 
 
 def _build_column(project: Project, candidate: _Candidate) -> ComparisonColumn:
-    design, offer = candidate
+    design, offer, title = candidate
     if offer is not None:
         problem = next((blocker.text for blocker in offer.sized.blockers), None)
-        return ComparisonColumn(design_title(design), design, offer.sized, problem)
+        return ComparisonColumn(title or design_title(design), design, offer.sized, problem)
     # The fault itself is not quoted, because it may mention the budget.
     hardware = (project if design is None else select_design(project, design)).configuration
     problem = Text("No design can be offered for the current answers.")

@@ -9,9 +9,11 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
+from wizard.engine.evaluation.deviations import subscription_level
 from wizard.model.inputs.offer_terms import LICENCE_HEADING
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import POOL_LABELS, join_texts, short_part_name
+from wizard.model.labels.part_kinds import describe_part_kind
 from wizard.model.results.bill import DriveSet, NodeSet
 from wizard.model.results.design import Design
 from wizard.model.results.loads import resource_loads, used_share
@@ -58,10 +60,10 @@ def comparison_rows(offers: Sequence[Offer | None]) -> tuple[ComparisonRow, ...]
 def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowSpec]:
     yield "topology", Text("Topology"), lambda offer: offer.title
     yield "nodes", Text("Nodes"), _describe_node_count
-    yield "server", Text("Server"), partial(_describe_nodes, _describe_platform)
+    yield "server", Text("Server"), _describe_platforms
     yield "processors", Text("Processors per node"), partial(_describe_nodes, _describe_processors)
     yield "memory", Text("Memory per node"), partial(_describe_nodes, _describe_memory)
-    yield "drives", Text("Drives per node"), partial(_describe_nodes, lambda nodes: _describe_drives(nodes.drives))
+    yield "drives", Text("Drives per node"), _describe_node_drives
     yield "array", Text("Storage system"), _describe_array
     yield from _capacity_specs(offers)
     yield "load", Text("Load after a failure"), _describe_load
@@ -71,6 +73,10 @@ def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowS
     yield "site-loss", Text("Site failure: data loss / recovery"), _describe_site_loss
     yield "backup", Text("Backup / full restore"), _describe_backup_times
     yield "power", Text("Typical power"), _describe_power
+    if len({_describe_ups(offer) for offer in offers}) > 1:
+        yield "ups", Text("UPS"), _describe_ups
+    if len({_describe_subscription(offer) for offer in offers}) > 1:
+        yield "subscription", Text("Subscription"), _describe_subscription
     yield "checks", Text("Checks"), _describe_checks
     is_separate = any(offer.sized.licences_to_buy for offer in offers)
     yield "licences", Text("Licences, not included") if is_separate else Text("Licences, included"), _licence_cost
@@ -103,8 +109,23 @@ def _describe_node_count(offer: Offer) -> Text | None:
     return Text("{n:number}", n=count) if count else None
 
 
-def _describe_platform(nodes: NodeSet) -> Text:
-    return Text("{name:part}", name=nodes.platform_text) if nodes.platform else Text("existing server")
+def _describe_part(part_id: str, name: str, design: Design) -> Text:
+    """Return a part as the bill describes it; ``name`` is for one that has no short name there."""
+    part = design.configuration.parts().get(part_id)
+    kind = None if part is None else describe_part_kind(part)
+    model = next((line.article.short_name for line in design.bill if line.part == part_id), None)
+    if kind is None or not model:
+        return Text("{name:part}", name=name)
+    return join_texts((kind, Text("{name:part}", name=model)))
+
+
+def _describe_platforms(offer: Offer) -> Text | None:
+    def describe(nodes: NodeSet) -> Text:
+        if not nodes.platform:
+            return Text("existing server")
+        return _describe_part(nodes.platform, nodes.platform_text, offer.sized)
+
+    return _describe_nodes(describe, offer)
 
 
 def _describe_processors(nodes: NodeSet) -> Text:
@@ -118,19 +139,24 @@ def _describe_memory(nodes: NodeSet) -> Text:
     return Text("{size:size}", size=nodes.memory_bytes)
 
 
-def _describe_drives(drive_sets: Iterable[DriveSet]) -> Text | None:
-    counts: Counter[str] = Counter()
+def _describe_node_drives(offer: Offer) -> Text | None:
+    return _describe_nodes(lambda nodes: _describe_drives(nodes.drives, offer.sized), offer)
+
+
+def _describe_drives(drive_sets: Iterable[DriveSet], design: Design) -> Text | None:
+    counts: Counter[Text] = Counter()
     for drives in drive_sets:
         if drives.use != "boot":
-            counts[drives.text] += drives.count
-    texts = [Text("{n} × {name:part}", n=count, name=name) for name, count in counts.items()]
+            counts[_describe_part(drives.part, drives.text, design)] += drives.count
+    texts = [Text("{n} × {part}", n=count, part=name) for name, count in counts.items()]
     return join_texts(texts, " + ") if texts else None
 
 
 def _describe_array(offer: Offer) -> Text | None:
     if (system := offer.sized.storage_system) is None:
         return None
-    return join_texts(filter(None, (Text("{name:part}", name=system.text), _describe_drives(system.drives))))
+    chassis = _describe_part(system.part, system.text, offer.sized)
+    return join_texts(filter(None, (chassis, _describe_drives(system.drives, offer.sized))), "; ")
 
 
 def _pools_by_medium(design: Design) -> dict[str, Storage]:
@@ -189,14 +215,13 @@ def _describe_ports(nodes: NodeSet) -> Text | None:
 
 
 def _describe_switches(offer: Offer) -> Text | None:
-    counts: Counter[str] = Counter()
+    counts: Counter[Text] = Counter()
     for cluster in offer.sized.configuration.clusters:
         branches = branch_count(offer.project, cluster.site)
         for switch_set in cluster.switch_sets:
-            counts[short_part_name(switch_set.model)] += branches * sum(
-                switches.count for switches in switch_set.switches
-            )
-    texts = (Text("{n} × {name:part}", n=count, name=name) for name, count in counts.items())
+            name = _describe_part(switch_set.model.id, short_part_name(switch_set.model), offer.sized)
+            counts[name] += branches * sum(switches.count for switches in switch_set.switches)
+    texts = (Text("{n} × {part}", n=count, part=name) for name, count in counts.items())
     return _list_distinct(texts) or Text("existing switches")
 
 
@@ -227,6 +252,15 @@ def _describe_power(offer: Offer) -> Text | None:
         return None
     text = Text("{watts:number} W for the new parts") if offer.sized.keeps_servers else Text("{watts:number} W")
     return text.filled(watts=watts)
+
+
+def _describe_ups(offer: Offer) -> Text | None:
+    return Text("included") if offer.sized.ups_net else None
+
+
+def _describe_subscription(offer: Offer) -> Text | None:
+    level = subscription_level(offer.sized.configuration)
+    return None if level is None else Text("{name}", name=level.title())
 
 
 def _describe_checks(offer: Offer) -> Text:

@@ -24,7 +24,7 @@ from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_labels, join_te
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import Scenario, ScenarioRunner, design_sizer
-from wizard.model.sales.priced_servers import describe_unused_price
+from wizard.model.sales.priced_servers import describe_changed_price
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -225,11 +225,11 @@ def describe_ways_out(pricer: ChangePricer) -> list[Text]:
 
 
 def describe_new_design(pricer: ChangePricer) -> list[Text]:
-    """Return the window's notice as lines: that a typed price is unused, and the new design that is worth taking."""
+    """Return the window's notice as lines: that a typed price has changed, and the new design that is worth taking."""
     assessment = pricer.assessment
     if assessment.chosen is None:
         return []
-    lines = list(filter(None, [describe_unused_price(pricer.project.offer, assessment.chosen.bill)]))
+    lines = list(filter(None, [describe_changed_price(pricer.project.offer, assessment.chosen.bill)]))
     # Above the budget, the new design is the first way out.
     if budget_shortfall(assessment) is None and (redesign := find_redesign(pricer)) is not None:
         lines.append(describe_way(redesign, assessment.currency))

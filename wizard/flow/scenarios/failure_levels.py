@@ -16,7 +16,7 @@ from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios.purchases import Purchase, price_purchase
 from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy, with_answers
 from wizard.model.inputs.project import Availability, Project
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.parts.configuration import allows_node_count
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
@@ -218,7 +218,11 @@ def describe_failure(design: Design) -> Text:
     nodes = Text("{n:node|nodes} with Ceph") if main.storage.is_ceph else Text("{n:node|nodes}")
     if main.topology in REPLICATED_TOPOLOGIES:
         nodes = Text("{n:node|nodes} with replication")
-    return Text("{nodes}. {outage}", nodes=nodes.filled(n=main.node_count), outage=describe_outage(design))
+    nodes = nodes.filled(n=main.node_count)
+    standby = sum(node_set.count for node_set in design.standby_nodes)
+    if standby:
+        nodes = join_with_and([nodes, Text("{n:standby node|standby nodes}", n=standby)])
+    return Text("{nodes}. {outage}", nodes=nodes, outage=describe_outage(design))
 
 
 def describe_card(change: PricedChange) -> Text | None:
@@ -226,7 +230,7 @@ def describe_card(change: PricedChange) -> Text | None:
     design = change.design
     if design is None or not design.has_nodes:
         return change.obstacle
-    sentences = [describe_failure(design), change.details]
+    sentences = [describe_failure(design), *design.missed_requirements[:1], change.details]
     if change.key == "takeover" and unexplained_deviations(design):
         sentences.append(Text("This is outside our standard."))
     return join_texts(filter(None, sentences), " ")
@@ -234,9 +238,15 @@ def describe_card(change: PricedChange) -> Text | None:
 
 def describe_outage(design: Design) -> Text:
     """Return the outage and data loss if a node of the main cluster fails."""
-    recovery = main_site_design(design).recovery
+    main = main_site_design(design)
+    recovery = main.recovery
+    failures = main.compute.failures_tolerated
     outage = Text("The outage lasts until the VMs are restored.")
-    if recovery.rto_minutes is not None:
+    if recovery.rto_minutes is not None and failures > 1:
+        # The time is that of the planned failure. The picture shows a shorter one for a single node.
+        outage = Text("The outage lasts up to {time:minutes}, even if {n:node fails|nodes fail} at once.")
+        outage = outage.filled(time=ceil(recovery.rto_minutes), n=failures)
+    elif recovery.rto_minutes is not None:
         outage = Text("The outage lasts {time}.", time=approximate_duration(recovery.rto_minutes))
     if recovery.rpo_minutes == 0:
         loss = Text("No data is lost.")

@@ -31,7 +31,10 @@ def find_redesign(pricer: ChangePricer) -> PricedChange | None:
     if offered is None or not project.workload.groups or not needs_new_search(assessment):
         return None
     is_over_budget = budget_shortfall(assessment) is not None
-    if not is_over_budget and (assessment.configured is None or is_unchanged_since_sent(project)):
+    # The budget steers the recommendation by list prices, so a discount may pay for a rule that it has lowered.
+    is_relaxed = any(deviation.cause == "budget" for deviation in offered.deviations)
+    may_improve = assessment.configured is not None or is_relaxed
+    if not is_over_budget and (not may_improve or is_unchanged_since_sent(project)):
         return None
     search = partial(searched_again, size=pricer.size, on=pricer.on)
     priced = pricer.price(Change("fit-budget", FIT_TO_BUDGET, search))
@@ -87,11 +90,11 @@ def _missed_rules(design: Design) -> set[str]:
 
 
 def summarise_changes(before: Design, after: Design) -> Text:
-    """Name the first few differences between two designs."""
+    """Name the first few changes that a proposed design would bring."""
     changes = describe_hardware_changes(before, after)
     if not changes:
-        return Text("Only smaller parts differ.")
+        return Text("Only smaller parts would change.")
     if len(changes) > _MAX_NAMED_CHANGES:
         further = Text("{n:further change|further changes}", n=len(changes) - _MAX_NAMED_CHANGES)
         changes = [*changes[:_MAX_NAMED_CHANGES], further]
-    return Text("{changes}.", changes=join_texts(changes, "; "))
+    return Text("Proposed changes: {changes}.", changes=join_texts(changes, "; "))

@@ -16,6 +16,7 @@ from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
+from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.findings import ASSUMED_LOSS_REASON, NO_REBUILD_RULES
@@ -46,7 +47,16 @@ def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> Pr
         return replace(priced, details=priced.obstacle)
     offered = offered or priced.design
     texts = [*describe_tradeoffs(priced.design, offered), describe_drawback(priced.design, offered)]
-    return replace(priced, details=join_texts(filter(None, texts), " ") if any(texts) else None)
+    if priced.design.storage_system is not None and offered.storage_system is None:
+        texts += _describe_avoided_array(topology, pricer.assessment)
+    return replace(priced, details=join_texts(dict.fromkeys(filter(None, texts)), " ") if any(texts) else None)
+
+
+def _describe_avoided_array(topology: Topology, assessment: Assessment) -> Iterator[Text]:
+    """Yield why the search avoids a new storage system. Choosing one waives that rule for the priced design."""
+    for judged in assessment.topologies:
+        if judged.id is topology and judged.design is not None:
+            yield from (deviation.text for deviation in judged.design.deviations if deviation.rule == "array")
 
 
 def describe_tradeoffs(design: Design, offered: Design) -> Iterator[Text]:

@@ -96,7 +96,14 @@ def describe_smaller_nodes(before: Design, after: Design) -> Text | None:
     if new.cores >= old.cores and new.memory_bytes >= old.memory_bytes and new_drives >= _data_drive_bytes(old):
         return None
     text = Text("Each node then has {cores:core|cores}, {memory:size} and {drives:sold} of drives.")
-    return text.filled(cores=new.cores, memory=new.memory_bytes, drives=new_drives)
+    text = text.filled(cores=new.cores, memory=new.memory_bytes, drives=new_drives)
+    usable_before = main_site_design(before).storage.usable_bytes
+    usable = main_site_design(after).storage.usable_bytes
+    if usable >= usable_before:
+        return text
+    return Text(
+        "{nodes} Usable storage falls from {old:size} to {new:size}.", nodes=text, old=usable_before, new=usable
+    )
 
 
 def _data_drive_bytes(nodes: NodeSet) -> int:

@@ -16,7 +16,7 @@ class ComparisonColumn:
 
     title: Text
     design: ComparedDesign | None
-    """The option or standard; None if the offered design is neither."""
+    """The option or standard; None if the design is neither."""
     evaluation: Design | None
     """The design as it would be offered; None if there is none, so that the column has no figures."""
     problem: Text | None

@@ -280,3 +280,16 @@ def describe_unused_price(terms: OfferTerms, bill: Sequence[BillLine]) -> Text |
     if all((price.group, price.model) in sold for price in terms.server_prices if price.rows):
         return None
     return Text("The server model has changed, so the price that you typed no longer applies.")
+
+
+def describe_changed_price(terms: OfferTerms, bill: Sequence[BillLine]) -> Text | None:
+    """Say that a server is no longer sold at its typed price, because its model or its parts have changed."""
+    unused = describe_unused_price(terms, bill)
+    if unused is not None or not terms.server_prices:
+        return unused
+    for server in price_servers(find_builds(bill, terms), terms):
+        typed = server_selling_price(server.source, terms).listed_net
+        if server.origin == "changed" and typed != server.price.unit_net:
+            text = Text("The server’s parts have changed, so your price of {old:number} has become {new:number}.")
+            return text.filled(old=typed, new=server.price.unit_net)
+    return None

@@ -109,12 +109,13 @@ class ComparisonTool(ToolDialog):
         if not self.isVisible():
             return
         project = self.session.project
+        unedited = self.session.project_before_edits
         size = self.session.services.size
         today = self.session.services.today()
         self._job.run(
             tr("Comparing …"),
             tr("The options cannot be compared."),
-            lambda: compare_options(project, size, today),
+            lambda: compare_options(project, size, today, unedited=unedited),
             self._show_comparison,
             self.reject,
         )
@@ -152,7 +153,9 @@ class ComparisonTool(ToolDialog):
         designs += (ComparedDesign(standard=standard) for standard in DESIGN_STANDARDS)
         if designs != list(self._choices):
             self._build_choices(designs)
-        shown = [column.design for column in comparison.columns]
+        offered, *others = comparison.columns
+        # The design before the edits gives way to a chosen column.
+        shown = [offered.design, *(column.design for column in others if column.design is not None)]
         for design, box in self._choices.items():
             box.blockSignals(True)
             box.setChecked(design in shown)

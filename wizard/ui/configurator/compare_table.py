@@ -145,7 +145,7 @@ class ColumnActions(QWidget):
         """Show the buttons that apply to a column."""
         self._design = column.design
         name = localise(column.title)
-        self._offer.setVisible(not is_offered and column.is_available)
+        self._offer.setVisible(not is_offered and column.is_available and column.design is not None)
         self._offer.setAccessibleName(f"{self._offer.text()}: {name}")
         for button in (self._rename, self._remove):
             button.setVisible(bool(self._option_name))

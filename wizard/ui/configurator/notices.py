@@ -33,6 +33,7 @@ class NoticeRow(QFrame):
         self._session = session
         self.finding: Finding | None = None
         self._changes: list[PricedChange] = []
+        self._links_to_availability = False
         self.setProperty("role", "notice")
         self.setMinimumHeight(_MIN_HEIGHT)
         self.text = create_label("", wrap=True)
@@ -57,12 +58,14 @@ class NoticeRow(QFrame):
         self.setToolTip(escape_tooltip(format_source_name(finding.source)) if finding else "")
         design = offered_solution(self._session.assessment)
         is_chosen_there = finding is not None and design is not None and is_mended_on_availability(finding, design)
-        self.availability_button.setVisible(is_chosen_there and level is Level.WARNING)
+        self._links_to_availability = is_chosen_there and level is Level.WARNING
         self.availability_button.setAccessibleDescription(text)
 
     def show_changes(self, changes: Sequence[PricedChange]) -> None:
         """Show a button for each change, with what it adds to the total; without a design, with the whole total."""
         self._changes = list(changes[:_MAX_REMEDIES])
+        # Beside a fix, the link would leave the text too little room.
+        self.availability_button.setVisible(self._links_to_availability and not changes)
         for number, button in enumerate(self.fix_buttons):
             button.setVisible(number < len(self._changes))
         for button, change in zip(self.fix_buttons, self._changes, strict=False):

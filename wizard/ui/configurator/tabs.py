@@ -31,7 +31,8 @@ _MAX_TITLE_LENGTH: Final = 22
 _MAX_TABS_PER_ROW: Final = 6
 _MIN_TAB_WIDTH: Final = 145
 _NAME_WIDTH = 130
-_PRICE_WIDTH = 90
+_PRICE_WIDTH = 55
+_REMARK_WIDTH = 90
 _PADDING = 26
 
 
@@ -94,12 +95,19 @@ class DesignTabs(QWidget):
         for number, (button, tab) in enumerate(zip(self.buttons, self._tabs, strict=False)):
             button.setObjectName(f"design-{tab.key}")
             set_checked_silently(button, tab.is_offered)
-            width = button.fontMetrics().horizontalAdvance(_short_title(tab)) + _PRICE_WIDTH
+            width = button.fontMetrics().horizontalAdvance(_short_title(tab)) + 2 * _PADDING
+            if tab.key != "current":
+                width += _PRICE_WIDTH
+            if tab.key != "current" and assessment.budget_net is not None:
+                width += _REMARK_WIDTH
+            if not tab.is_option:
+                button.setMaximumWidth(width)
             self._rows[number // _MAX_TABS_PER_ROW].setStretchFactor(button, width)
 
     def _add_button(self) -> None:
         if len(self.buttons) % _MAX_TABS_PER_ROW == 0:
             self._rows.append(QHBoxLayout())
+            self._rows[-1].addStretch()
             self._column.addLayout(self._rows[-1])
         self.buttons.append(button := _TabButton())
         button.toggled.connect(self._on_toggled)
@@ -121,7 +129,11 @@ class DesignTabs(QWidget):
                 amount = localise(signed_number(round(prices[tab.key].difference_net or 0)))
             title = _short_title(tab)
             priced = f"{title} {amount}".strip()
-            button.show_texts(f"{priced} ({remark})" if remark else priced, priced, title)
+            if remark:
+                # Where the remark does not fit beside a price, an asterisk points to the tooltip.
+                button.show_texts(f"{priced} ({remark})", f"{priced}*" if amount else title, title)
+            else:
+                button.show_texts(priced, title)
             button.setAccessibleName(f"{localise(tab.title)}, {total}")
             button.setToolTip(escape_tooltip("\n".join(filter(None, (button.accessibleName(), localise(tab.hint))))))
 
@@ -231,4 +243,6 @@ def _remark_on(assessment: Assessment | None) -> str:
     if budget_shortfall(assessment) is not None:
         return tr("over budget")
     relaxation = assessment.budget_relaxation if assessment.configured is None else None
+    if any(deviation.cause == "budget" for deviation in assessment.chosen.deviations):
+        return tr("relaxed")
     return tr("relaxed") if relaxation is not None and relaxation.changes_design else ""

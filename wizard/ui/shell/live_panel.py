@@ -27,7 +27,7 @@ from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.results.loads import used_share
 from wizard.model.results.pools import stated_pools
 from wizard.model.sales.offer import blocker_notice
-from wizard.model.sales.priced_servers import describe_unused_price
+from wizard.model.sales.priced_servers import describe_changed_price
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
@@ -265,7 +265,7 @@ class SizingPanel(ScrollArea):
             if key not in ("cores", "memory") and not design.storage.specified:
                 self.figures[key].show_figure(tr("not specified"))
                 continue
-            format_value = formatter.number if key == "cores" else formatter.size
+            format_value = formatter.number if key == "cores" else formatter.language.rough_size
             value = tr("{needed} of {available}", needed=format_value(load.needed), available=format_value(load.there))
             self.figures[key].show_figure(value, "" if share is None else _whole_percent(share))
 
@@ -277,7 +277,7 @@ class SizingPanel(ScrollArea):
         self.price_remark.setText(describe_budget_gap(total, assessment))
         notes = [
             Text("At example prices.") if has_example_prices(assessment) else None,
-            describe_unused_price(self._session.project.offer, solution.bill),
+            describe_changed_price(self._session.project.offer, solution.bill),
             blocker_notice(solution),
             unpriced_items_note(solution.bill),
             separate_licence_note(solution, partial(format_amount, assessment=assessment)),

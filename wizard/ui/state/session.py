@@ -103,6 +103,8 @@ class Session(Undoable[Project, str], QObject):
         self.assessed_project: Project | None = None
         self.pin_scope = WHOLE_PROJECT
         """The cluster that the configurator shows."""
+        self.project_before_edits: Project | None = None
+        """The project before the latest edits, as long as all of them were made on the Design step."""
         self.is_result_outdated = False
         self.faults: tuple[str, ...] = ()
         self.missing_rates: tuple[MissingRate, ...] = ()
@@ -324,6 +326,7 @@ class Session(Undoable[Project, str], QObject):
         self.assessment = None
         self.faults = ()
         self.pin_scope = WHOLE_PROJECT
+        self.project_before_edits = None
         self._clear_outdated()
         self.requirements_path = self.bid = self.conversion_note = None
         self.replaced.emit()
@@ -437,6 +440,13 @@ class Session(Undoable[Project, str], QObject):
             if self.project.catalogue_currency:
                 self._history.mark_unsaved()
         self._after_change()
+
+    def note_edit(self, *, is_on_design_step: bool) -> None:
+        """Update ``project_before_edits`` after the project has changed."""
+        if not is_on_design_step or self.project is self.project_before_edits:
+            self.project_before_edits = None
+        elif self.project_before_edits is None and self.redo_name is None:
+            self.project_before_edits = self._history.value_before
 
     def result_before_last_action(self) -> tuple[Project, Assessment] | None:
         """Return what undoing would show, if it was shown recently."""

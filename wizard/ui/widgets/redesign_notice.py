@@ -10,7 +10,7 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.redesign import find_redesign
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
-from wizard.model.sales.priced_servers import describe_unused_price
+from wizard.model.sales.priced_servers import describe_changed_price
 from wizard.model.values.money import ZERO
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
@@ -59,11 +59,11 @@ class RedesignNotice(QWidget):
         sentences = []
         if assessment is not None and is_over_budget:
             sentences.append(f"{describe_budget_gap(assessment.offer_total_net or ZERO, assessment)}.")
-        unused_price = None
+        changed_price = None
         if assessment is not None and assessment.chosen is not None:
-            unused_price = describe_unused_price(self._session.project.offer, assessment.chosen.bill)
-        if unused_price is not None:
-            sentences.append(localise(unused_price))
+            changed_price = describe_changed_price(self._session.project.offer, assessment.chosen.bill)
+        if changed_price is not None:
+            sentences.append(localise(changed_price))
         if change is not None:
             sentences.append(localise(change.details))
             self.button.setText(f"{localise(change.title)} · {format_difference(change)}")

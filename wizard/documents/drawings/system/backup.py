@@ -102,7 +102,7 @@ def draw_copies(
         places[0] = Text("on an off-site server")
     detail = join_with_and(places)
     if not rule.offsite:
-        detail = join_texts((detail, Text("none off site")))
+        detail = Text("{media}, to be taken off site", media=detail)
     canvas.arrow((above.centre, above.bottom + 6), (above.centre, column.y - 6))
     if remote is not None:
         title = _title(remote, title) if len(places) == 1 else title

@@ -172,7 +172,9 @@ def _draw_backups(
             bars.append(bar)
         elif len(servers) == 1 and site is sites[-1] and not (design.copy_rule and design.copy_rule.offsite):
             canvas.missing_box(bar)
-            canvas.text((bar.centre, bar.middle + 4), [Text("No backup copy")], QUIET, bar.width)
+            canvas.text(
+                (bar.centre, bar.middle + 4), [Text("No backup at this site"), Text("No backup here")], QUIET, bar.width
+            )
     if len(bars) == len(sites) == 2:
         y = bars[0].middle
         canvas.arrow((bars[0].right + 8, y), (bars[1].x - 8, y))

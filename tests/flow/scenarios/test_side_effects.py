@@ -1,0 +1,46 @@
+"""What an edit or a budget changes besides is named."""
+
+from decimal import Decimal
+
+from tests.support.days import DAY
+from tests.support.deals import SIZER, deal_of
+from wizard.documents.formatting import Formatter
+from wizard.documents.offer.part_words import part_words
+from wizard.flow.results.comparison import compare_options
+from wizard.flow.scenarios.topology_prices import price_topology
+from wizard.model.parts.topology import Topology
+from wizard.model.sales.priced_servers import describe_changed_price
+from wizard.model.values.text import ENGLISH
+
+
+def test_a_discount_offers_the_subscription_that_the_budget_took():
+    deal = deal_of(60)
+    deal.answer({"budget.net": deal.total - 1000})
+    assert deal.redesign() is None
+    deal.terms(discount_percent=Decimal(5))
+    assert "Proposed changes: Subscription: Standard instead of Basic" in str(deal.redesign().details)
+
+
+def test_the_comparison_has_the_design_before_the_edits_in_the_words_of_the_bill():
+    deal = deal_of(30)
+    unedited = deal.project
+    deal.answer({"preferences.subscription": "premium"})
+    comparison = compare_options(deal.project, SIZER.size, DAY, unedited=unedited)
+    cells = {row.key: [str(cell.value) for cell in row.cells] for row in comparison.rows}
+    assert str(comparison.columns[1].title) == "Before your edits"
+    assert cells["subscription"][:2] == ["Premium", "Basic"]
+    words = part_words(deal.line("nodes", "drives"), (), deal.hardware.parts(), Formatter(ENGLISH, "EUR"))
+    assert cells["drives"][0].split()[2:] == words.description.split()
+
+
+def test_a_typed_price_that_follows_the_parts_says_so():
+    deal = deal_of(30).type_server_price(20_000)
+    assert describe_changed_price(deal.project.offer, deal.design.bill) is None
+    deal.plus("memory_per_node")
+    assert deal.line("nodes", "chassis").unit_net == 23_000
+    assert "20,000 has become 23,000" in str(describe_changed_price(deal.project.offer, deal.design.bill))
+
+
+def test_a_storage_system_that_lost_to_the_standard_says_so():
+    shared = price_topology(Topology.CLUSTER_SHARED, SIZER, deal_of(60).pricer.completed())
+    assert "the standard does not use an entry-level storage system" in str(shared.details)
