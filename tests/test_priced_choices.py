@@ -87,8 +87,12 @@ def test_the_claims_beside_the_prices_are_true(action):
     deal = ACTIONS[action](deal_of(10))
     for row in topology_prices(deal.pricer.completed(), deal.sizer):
         assert row.design is not None
-        drawbacks = [str(missed.text) for missed in row.design.deviations]
-        assert row.details is None or str(row.details) in drawbacks or row.design.unbilled_needs
+        claims = str(row.details)
+        assert not any(word in claims.lower() for word in ("cost", "cheap", "save"))
+        assert ("of work is lost" in claims) == (row.design.recovery.rpo_minutes != 0)
+        assert ("depend on one storage system" in claims) == (row.design.storage_system is not None)
+        assert ("without recabling" in claims) == (row.design.topology == "hci-ceph")
+        assert not row.design.deviations or any(str(missed.text) in claims for missed in row.design.deviations)
     cards = price_failure_levels(deal.pricer).cards
     assert cards["basic"].total_net < cards["takeover"].total_net <= deal.total * Decimal("0.97")
     for level in ("basic", "takeover"):

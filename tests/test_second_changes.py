@@ -130,9 +130,10 @@ def test_plus_and_the_quantity_in_the_bill_buy_the_same_node(guests, answers):
 
 
 @slow
-def test_the_spare_node_as_an_extra_is_the_node_that_plus_buys():
-    by_extra = deal_of(8, preferences__topology="hci-ceph").include("healing")
-    assert by_extra.parts() == deal_of(8, preferences__topology="hci-ceph").plus("nodes_per_site").parts()
+def test_the_spare_node_for_fixed_servers_is_the_node_that_plus_buys():
+    by_extra = deal_of(8, preferences__topology="hci-ceph").plus("memory_per_node")
+    by_plus = deal_of(8, preferences__topology="hci-ceph").plus("memory_per_node")
+    assert by_extra.include("healing").parts() == by_plus.plus("nodes_per_site").parts()
 
 
 def price_of_extra(deal, key):

@@ -1,5 +1,6 @@
 """The search finds the same price as the HiGHS solver on the full bundled catalogue."""
 
+from dataclasses import replace
 from fractions import Fraction
 
 import pytest
@@ -40,7 +41,9 @@ def test_the_solver_finds_nothing_cheaper(name):
 def test_the_solver_finds_nothing_cheaper_within_a_standard(name, standard):
     """The solver gets every shape and applies the limits itself. Both agree for each node count, and on the winner."""
     context, shapes, fixed_cents = prepare_search(name, standard)
-    cache = SearchCache(context).with_limits(enforced_limits(context.answers, context.rules))
+    # Replication is allowed as if it had been chosen, since nothing would be left to compare otherwise.
+    limits = replace(enforced_limits(context.answers, context.rules), replication=True)
+    cache = SearchCache(context).with_limits(limits)
     context = cache.context
     planned = list(with_planned_networks(shapes, context))
     allowed = [shape for shape in planned if not any(missed_node_limits(shape, context.limits, context))]

@@ -52,8 +52,8 @@ def test_a_mirrored_san_is_kept():
 def test_rooms_must_be_within_the_corosync_latency(project, topology):
     assert size(project(rtt_ms=5)).recommended is topology
     assert "The sites are 5.1 ms apart" in reasons(size(project(rtt_ms=5.1)), topology)[0]
-    warnings = [str(finding.text) for finding in size(project(rtt_ms=None)).chosen.warnings]
-    assert any("round-trip time between North and South is unknown" in text for text in warnings)
+    findings = size(project(rtt_ms=None)).chosen.findings
+    assert any(finding.role == "prerequisite" and "round trip below 5 ms" in str(finding.text) for finding in findings)
 
 
 def test_two_rooms_without_a_third_place_have_no_automatic_failover():

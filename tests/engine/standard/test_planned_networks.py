@@ -23,12 +23,12 @@ def test_unknown_switches_are_a_prerequisite_and_no_topology_buys_some_for_the_v
     for design in designs(plain_project(40)):
         assert speeds(design)["production"] >= 10
         assert ("production",) not in switch_pairs(design)
-        prerequisites = [finding for finding in design.findings if str(finding.text).startswith("Prerequisite")]
+        prerequisites = [finding for finding in design.findings if finding.key == "network.production_gbps"]
         assert [finding.level for finding in prerequisites] == [Level.ADVICE] * (not has_vm_switches(design))
 
 
 def test_switches_for_unknown_ones_are_a_priced_option():
-    project = plain_project(30, topology="hci-ceph-mesh")
+    project = plain_project(20, topology="two-node-replicated")
     trials = find_remedies(project, project.preferences.topology, bundled_sizer().size, DAY)
     (trial,) = (trial for trial in trials if trial.remedy.key == "network")
     assert has_vm_switches(trial.after.sized)

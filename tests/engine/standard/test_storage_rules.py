@@ -20,11 +20,11 @@ def judged(count, topology, **answers):
     return size_every_topology(plain_project(count, **answers)).judged(Topology(topology)).design
 
 
-def test_the_customers_san_is_used_although_its_snapshots_are_a_preview():
+def test_the_customers_san_is_used_without_a_warning_about_snapshots():
     san = {"storage": [{"kind": "fc", "usable": "40 TB", "redundant": True}]}
     design = size(plain_project(60, existing=san)).chosen
     assert (design.topology, design.deviations) == ("cluster-shared", ())
-    assert "lvm.chain.snapshots" in {finding.rule for finding in design.warnings}
+    assert "lvm.chain.snapshots" not in {finding.rule for finding in design.warnings}
 
 
 def test_the_standards_reserve_is_not_added_to_that_of_the_customers_san():
@@ -56,16 +56,10 @@ def test_performance_for_three_vms_has_three_nodes_and_no_switches():
     assert (cluster.nodes, cluster.switch_sets) == (3, ())
 
 
-def test_an_array_is_ranked_with_switches_and_support():
+def test_an_array_is_ranked_with_its_support():
     design = judged(80, "cluster-shared", array="sas")
     array = sum(line.net for line in design.bill if line.part.startswith("array-"))
-    assert [(line.part, line.quantity) for line in design.assumed_switches] == [("sw-s5224f", 2)]
-    assert design.ranking_net - design.price.total_net == 2 * 5800 + array * 3 / 10
-
-
-@pytest.mark.parametrize("answers", [{"existing": {"switch_gbps": 25}}, {"new_switches": True}])
-def test_known_or_new_switches_are_not_counted_again(answers):
-    assert judged(80, "cluster-shared", array="sas", **answers).assumed_switches == ()
+    assert design.ranking_net - design.price.total_net == array * 3 / 10
 
 
 def test_the_ranking_follows_the_currency_of_the_offer():

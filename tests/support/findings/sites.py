@@ -38,8 +38,7 @@ SITE_FINDINGS = [
         deal("running"),
     ),
     (
-        "Each of the 2 rooms needs its own switches and power, and two separate cable routes to the others. Lines and "
-        "transceivers are not included; test a link failure before going live.",
+        "Test the failure of each link between the sites before going live.",
         two_rooms(),
         ONE_ROOM,
     ),
@@ -62,7 +61,7 @@ SITE_FINDINGS = [
         mirrored_san(mirrored=False),
     ),
     (
-        "With one node per room, a failed node’s replicas are not rebuilt until it is repaired.",
+        "With one node per site, Ceph does not rebuild a failed node’s copies until it is repaired.",
         three_rooms(),
         three_rooms(preferences={"nodes_per_site": 2}),
     ),

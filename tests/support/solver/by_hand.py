@@ -108,6 +108,8 @@ def keeps_drive_limits(shape, drive, drive_count, limits):
     needs_nvme = limits.nvme or (limits.ceph_nvme and shape.storage is StorageKind.CEPH)
     if (needs_nvme and drive.kind != "nvme") or (drive.dwpd is not None and drive.dwpd < limits.min_dwpd):
         return False
+    if drive.bytes < limits.mirror_only_below_bytes and drive_count > 2:
+        return False
     if drive.bytes < limits.large_drive_bytes and drive_count > limits.max_small_drives:
         return False
     return shape.storage is not StorageKind.CEPH or limits.min_osds <= drive_count <= (limits.max_osds or drive_count)
