@@ -100,6 +100,8 @@ class DesignTabs(QWidget):
                 width += _PRICE_WIDTH
             if tab.key != "current" and assessment.budget_net is not None:
                 width += _REMARK_WIDTH
+            # The offered design has no price to drop, so it must not shrink with the others.
+            button.setMinimumWidth(width - _PADDING // 2 if tab.key == "current" else 0)
             if not tab.is_option:
                 button.setMaximumWidth(width)
             self._rows[number // _MAX_TABS_PER_ROW].setStretchFactor(button, width)
