@@ -156,13 +156,13 @@ FINDING_PAIRS = [
     # --- hard disks: six of 20 TB in one group have the IOPS of a single disk, 35 % of 168 reads and 550 writes
     (
         ADVICE,
-        "40 TiB of VM data is on hard disks: each operation takes about 8 ms, and the VMs on them share about 74 "
-        "operations per second. This suits files, archives and video, but not databases or system disks.",
+        "40 TiB of VM data is on hard disks, which are slower than flash: about 8 ms for an operation, and 74 "
+        "operations per second in all. This suits files and archives, but not databases.",
         ("single-zfs", {**NO_HA, **with_groups(ARCHIVE)}),
         ("single-zfs", {**NO_HA, **with_groups({**ARCHIVE, "storage": "flash"})}),
     ),
     (
-        WARNING,
+        ADVICE,
         "Give each pool a CRUSH rule for its own device class; otherwise Ceph spreads every pool across flash and "
         "hard disks.",
         ("hci-ceph", with_groups(group(), ARCHIVE)),
@@ -240,13 +240,13 @@ FINDING_PAIRS = [
     ),
     # --- availability
     (
-        WARNING,
+        ADVICE,
         "There is only one node: if it fails, everything is down until it is repaired and the VMs are restored.",
         ("single-zfs", {**NO_HA, **WITH_BACKUP}),
         ("two-node-replicated", NO_HA),
     ),
     (
-        WARNING,
+        ADVICE,
         "There is only one node: if it fails, everything is down until it is repaired.",
         ("single-zfs", {**NO_HA, **NO_BACKUP}),
         ("single-zfs", {**NO_HA, **WITH_BACKUP}),
@@ -258,7 +258,7 @@ FINDING_PAIRS = [
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH_BACKUP}),
     ),
     (
-        WARNING,
+        ADVICE,
         "There is only one drive: if it fails, everything must be restored from backup.",
         ("single-disk", {"availability": {"ha": False, "disk_failures": 0}, **WITH_BACKUP}),
         ("single-zfs", {"availability": {"ha": False, "disk_failures": 0}}),
@@ -396,18 +396,6 @@ FINDING_PAIRS = [
     ),
     (
         WARNING,
-        "The round-trip time between Wien and Graz is unknown; it must be below 5 ms.",
-        ("stretch-ceph", stretch_project(rtt=None)),
-        ("stretch-ceph", stretch_project()),
-    ),
-    (
-        WARNING,
-        "The round-trip time between Graz and Linz is unknown; it must be below 5 ms.",
-        ("stretch-ceph", stretch_project(rtt_ms=None)),
-        ("stretch-ceph", stretch_project()),
-    ),
-    (
-        WARNING,
         "5.1 ms between Wien and Graz is outside the documented limit of 5 ms: measure and record latency and jitter "
         "over several days.",
         ("stretch-ceph", stretch_project(rtt=5.1)),
@@ -422,14 +410,14 @@ FINDING_PAIRS = [
         ("two-node-replicated", REPLICATED),
     ),
     (
-        WARNING,
-        "Replication is asynchronous: changes since the last run are lost on failover. Monitor the jobs.",
+        ADVICE,
+        "If a node fails, the changes since the last replication are lost.",
         ("two-node-replicated", REPLICATED),
         ("two-node-shared", with_storage()),
         ("single-zfs", NO_HA),
     ),
     (
-        WARNING,
+        ADVICE,
         "Each VM must be restricted to the nodes that hold its replica.",
         ("cluster-replicated", REPLICATED),
         ("two-node-replicated", REPLICATED),
@@ -451,7 +439,7 @@ FINDING_PAIRS = [
     ),
     # Two lost nodes may both have a monitor: 2 × 2 + 1
     (
-        WARNING,
+        ADVICE,
         "Set up 5 Ceph monitors, each on a separate node: with the usual 3, 2 failed nodes could break monitor quorum "
         "and stop all VMs.",
         ("hci-ceph", {"availability": {"node_failures": 2}}),
@@ -492,16 +480,10 @@ FINDING_PAIRS = [
         ("hci-ceph", with_node_count(4)),
     ),
     (
-        WARNING,
-        "Growth is planned, but a mesh is hard to extend: each new node needs a port on every other node.",
-        (
-            "hci-ceph-mesh",
-            with_groups(group(), growth_percent_per_year=1)
-            | {"workload": {"groups": [group()], "years": 1, "growth_percent_per_year": 1}},
-        ),
-        ("hci-ceph-mesh", with_groups(group(), growth_percent_per_year=1)),
-        ("hci-ceph-mesh", {"workload": {"groups": [group()], "years": 1, "growth_percent_per_year": 0}}),
-        ("hci-ceph", {"workload": {"groups": [group()], "years": 1, "growth_percent_per_year": 1}}),
+        ADVICE,
+        "The nodes are cabled directly: a further node needs switches, or a port on every other node.",
+        ("hci-ceph-mesh", {}),
+        ("hci-ceph", {}),
     ),
     # --- existing storage: 10 guests with 100 GiB each
     (
@@ -532,17 +514,16 @@ FINDING_PAIRS = [
     ),
     # --- existing storage: 10 guests with 120 IOPS each
     (
-        WARNING,
-        "It is not known whether the existing storage delivers 1,200 IOPS: measure it.",
+        ADVICE,
+        "The existing storage must deliver 1,200 IOPS; this has not been measured.",
         ("cluster-shared", {**with_storage(), **with_groups(group(iops=120))}),
         ("cluster-shared", with_storage()),
         ("hci-ceph", {**with_storage(), **with_groups(group(iops=120))}),
     ),
     *(
         (
-            WARNING,
-            "LVM on a shared LUN: snapshots are a technology preview, take up the full disk size and do not cover "
-            "containers; linked clones are not available.",
+            ADVICE,
+            "On this storage, each snapshot reserves the disk’s full size, and containers cannot have any.",
             ("cluster-shared", with_storage(kind)),
             ("cluster-shared", with_storage("nfs")),
             ("cluster-shared", with_storage("ceph")),
@@ -573,7 +554,7 @@ FINDING_PAIRS = [
         ("single-zfs", NO_HA),
     ),
     (
-        WARNING,
+        ADVICE,
         "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it or "
         "remove the key after setup (TCP port 5403).",
         ("two-node-replicated", {**REPLICATED, **WITH_BACKUP}),
@@ -593,11 +574,11 @@ FINDING_PAIRS = [
     *(
         (level, sentence, ("stretch-ceph", stretch_project()), ("hci-ceph", {}))
         for level, sentence in (
+            (ADVICE, "While a site is lost, no further node may fail: the VMs would stop until it is back."),
             (
-                WARNING,
-                "Once a site is lost, no further host failure is tolerated: I/O would stop, the cluster would lose "
-                "quorum, and nodes with HA VMs would reboot after 60 s. The sites must be equipped identically and "
-                "connected over separate, redundant paths; test link failures before going live.",
+                ADVICE,
+                "The sites need their own power and two separate cable routes between them, with at least * Gbit/s "
+                "and a round trip below 5 ms. The witness must be as close.",
             ),
             (
                 ADVICE,
@@ -612,7 +593,7 @@ FINDING_PAIRS = [
                 "affinity rule for the 4 nodes at the two sites.",
             ),
             (
-                WARNING,
+                ADVICE,
                 "Corosync needs two inter-site links that share no equipment: one dedicated, one over the VM network.",
             ),
             (
@@ -635,14 +616,15 @@ FINDING_PAIRS = [
         ("stretch-ceph", stretch_project(rtt_ms=5)),
     ),
     (
-        WARNING,
-        "With 2 nodes per site, a failed node’s replicas cannot be rebuilt within its site; that requires 3 nodes.",
+        ADVICE,
+        "With 2 nodes per site, Ceph does not rebuild a failed node’s copies until it is repaired. With 3 per "
+        "site, it would do so by itself.",
         ("stretch-ceph", stretch_project()),
         ("stretch-ceph", {**stretch_project(), **with_node_count(3, topology="stretch-ceph")}),
     ),
     # 2.2 × (3 + 29 × 0.125) = 14.575 s, and 2.2 × (3 + 29 × 0.65) = 48.07 s
     (
-        WARNING,
+        ADVICE,
         "31 nodes: check the Corosync token coefficient, or split into several clusters. After a node failure, the "
         "remaining nodes form the new membership in 14.58 s, or 48.07 s in clusters created before pve-cluster 9.1.0; "
         "the watchdog timeout is 60 s.",
@@ -651,14 +633,14 @@ FINDING_PAIRS = [
     ),
     # The tie-breaker is the 31st node
     (
-        WARNING,
+        ADVICE,
         "31 nodes: check the Corosync token coefficient, or split into several clusters. *",
         ("stretch-ceph", {**stretch_project(), **with_node_count(15, topology="stretch-ceph")}),
         ("stretch-ceph", {**stretch_project(), **with_node_count(14, topology="stretch-ceph")}),
     ),
     # --- guests
     (
-        WARNING,
+        ADVICE,
         "1,001 HA VMs at the end of the planning period: use the basic or dynamic scheduler, not the static one.",
         ("hci-ceph", with_groups(group(count=1001, **TINY_GUEST))),
         ("hci-ceph", with_groups(group(count=1000, **TINY_GUEST))),
@@ -789,12 +771,12 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "Prerequisite: two existing switches with these free ports: *6 × 10 Gbit/s*.",
+        "Two existing switches must have these ports free: *6 × 10 Gbit/s*.",
         ("hci-ceph-mesh", {**with_groups(group(count=16, memory="1 GiB")), "existing": {}}),
         ("hci-ceph-mesh", {**with_groups(group(count=16, memory="1 GiB")), "existing": {"switch_gbps": 10}}),
     ),
     (
-        WARNING,
+        ADVICE,
         "These ports must be free in the existing network: *. That network is assumed to run at 1 Gbit/s. RJ45 ports "
         "adapt to this speed; other types need a faster port or a matching transceiver there.",
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 1}}),
@@ -822,10 +804,15 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "Networks with all their ports on a single card in a node: VM network. If that card fails, the node loses "
-        "these networks. HA responds only if the node also loses quorum; otherwise, VMs cut off from users or disks "
-        "need manual intervention.",
+        "One network (VM network) depends on a single card in a node. If such a card fails, the node’s VMs may be"
+        " cut off until an administrator steps in.",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True}}),
+        ("single-zfs", NO_HA),
+    ),
+    (
+        ADVICE,
+        "Each of these networks depends on a single card in a node: VM network, Ceph. *",
+        ("hci-ceph-mesh", {}),
         ("single-zfs", NO_HA),
     ),
     # --- traffic: 30 guests of 100 GiB on 3 nodes are 1000 GiB each; 80 % of 100 Gbit/s carry that in 1.8 min
@@ -888,12 +875,6 @@ FINDING_PAIRS = [
         "The data is on shared storage: nothing has to be copied after a node failure.",
         ("two-node-shared", with_storage()),
         ("two-node-replicated", REPLICATED),
-    ),
-    (
-        WARNING,
-        "The inter-site bandwidth is unknown; 10 Gbit/s is required, over two paths.",
-        ("stretch-ceph", stretch_project(gbps=None)),
-        ("stretch-ceph", stretch_project(gbps=10)),
     ),
     (
         WARNING,

@@ -267,7 +267,9 @@ def test_infeasible_project_gets_a_relaxation(catalogue, rules):
 
 
 def test_sensitivities_are_sorted_and_right_in_sign(growing):
-    _, _, exploration = growing
+    _, assessment, exploration = growing
+    # A smaller workload may get fewer nodes at a higher price, since a further node must save 3 %.
+    node_saving = assessment.chosen.price.total_net * 3 / 100
     sizes = [max(abs(sensitivity.less_net), abs(sensitivity.more_net)) for sensitivity in exploration.sensitivities]
     assert sizes == sorted(sizes, reverse=True)
     assert exploration.share == Fraction(1, 10)
@@ -275,7 +277,7 @@ def test_sensitivities_are_sorted_and_right_in_sign(growing):
         if sensitivity.input == "workload.vcpus_per_core":
             assert sensitivity.more_net <= 0 <= sensitivity.less_net
         else:
-            assert sensitivity.less_net <= 0 <= sensitivity.more_net, sensitivity.input
+            assert sensitivity.less_net - node_saving <= 0 <= sensitivity.more_net, sensitivity.input
     assert {sensitivity.input for sensitivity in exploration.sensitivities} == {
         "workload.groups.memory",
         "workload.groups.disk",

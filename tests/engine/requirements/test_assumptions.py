@@ -108,7 +108,7 @@ CASES = [
     ),
     (
         "workload.size_by",
-        "Cores are sized for the CPU load (measurement period unknown) plus 30 % headroom, with at most 8 vCPUs each. "
+        "Cores are sized for the CPU load plus 30 %, with at most 8 vCPUs each. "
         "Every VM keeps its memory. What was not measured counts in full.",
         with_groups(MEASURED_GROUP, size_by="measured"),
         with_groups(MEASURED_GROUP),

@@ -110,6 +110,12 @@ def test_every_deviation_has_a_case():
     designs = [size(plain_project(count, **pins)).chosen for count, pins, *_ in PINNED]
     designs += [stored_economy_design(count, "standard") for count in (90, 150, 500)]
     designs.append(size(plain_project(5, topology="single-raid", parts={"availability": {"ha": False}})).chosen)
+    far_sites = {
+        "sites": [{"name": "East"}, {"name": "West"}],
+        "site_links": [{"between": ["East", "West"], "rtt_ms": 18, "gbps": 25}],
+        "availability": {"survive_site_loss": True},
+    }
+    designs.append(size(plain_project(60, waived=["restore"], parts=far_sites)).chosen)
     busy = plain_project(4, vm={"iops": 3000}, standard="performance", drive="ssd-nvme-ri-0.96tb")
     texts = [str(deviation.text) for design in (*designs, size(busy).chosen) for deviation in design.deviations]
     assert uncovered_templates((*sentence_templates(deviations), *sentence_templates(limits)), texts) == []

@@ -80,11 +80,10 @@ def test_branches_added_later_get_servers_and_the_main_cluster_stays():
 
 
 def test_a_cheaper_design_with_the_same_change_is_only_suggested():
-    project = own("data-centre")
+    project = own(pin="nodes_per_site")
     suggestion = prices_of(project).suggestion
     assert suggestion.difference_net == total(suggestion.project) - total(project) < 0
-    for pin in ("memory_per_node", "nodes_per_site"):
-        assert values_of(suggestion.project)[pin] == values_of(project)[pin]
+    assert values_of(suggestion.project)["nodes_per_site"] == values_of(project)["nodes_per_site"]
 
 
 @pytest.mark.parametrize(

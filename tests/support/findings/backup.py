@@ -114,8 +114,9 @@ BACKUP_PAIRS = [
     # --- the 3-2-1 rule: a copy over a link that is too slow falls further behind every day and does not count
     *(
         (
-            WARNING,
-            "Copies of the data: 2 of 3 (3-2-1 rule). A second server off site, tape or removable disks would add one.",
+            ADVICE,
+            "The data exists in 2 copies, and the 3-2-1 rule asks for 3. A second server off site, tape or removable "
+            "disks would add one.",
             trigger,
             TAPE,
             REMOVABLE,
@@ -127,8 +128,9 @@ BACKUP_PAIRS = [
     ),
     *(
         (
-            WARNING,
-            "Media types: 1 of 2 (3-2-1 rule). Tape, removable disks or an object store would add one.",
+            ADVICE,
+            "The backups are on 1 kind of medium, and the 3-2-1 rule asks for 2. Tape, removable disks or an object "
+            "store would add one.",
             trigger,
             TAPE,
             REMOVABLE,
@@ -137,9 +139,9 @@ BACKUP_PAIRS = [
         for trigger in (BASELINE, OFFSITE_PULL)
     ),
     (
-        WARNING,
-        "Off-site copies: 0 of 1 (3-2-1 rule). A fire at the backup location would destroy both the backups and the "
-        "data there.",
+        ADVICE,
+        "The 3-2-1 rule asks for 1 off-site copy. A fire at the backup location would destroy both the backups "
+        "and the data there.",
         BASELINE,
         TAPE,
         OFFSITE_PULL,
@@ -147,8 +149,8 @@ BACKUP_PAIRS = [
     ),
     *(
         (
-            WARNING,
-            "Off-site copies: 0 of 1 (3-2-1 rule). Take the ejected media off site, and decide who is responsible.",
+            ADVICE,
+            "Take the ejected media off site, and decide who is responsible for that.",
             trigger,
             BASELINE,
             ("hci-ceph", backup_project(tape=True, offsite="one-way")),
@@ -157,8 +159,8 @@ BACKUP_PAIRS = [
     ),
     *(
         (
-            WARNING,
-            "Copies out of an attacker’s reach: 0 of 1. Eject tapes, unmount disks, or have a server with separate "
+            ADVICE,
+            "Keep 1 copy out of an attacker’s reach: eject tapes, unmount disks, or have a server with separate "
             "credentials pull the copies.",
             trigger,
             TAPE,
@@ -168,13 +170,13 @@ BACKUP_PAIRS = [
         for trigger in (BASELINE, OFFSITE_PUSH, OBJECT_STORE)
     ),
     (
-        WARNING,
+        ADVICE,
         "The backup lacks an off-site copy, an offline copy and a second media type (3-2-1 rule).",
         BASELINE,
         TAPE,
         OFFSITE_PUSH,
     ),
-    (WARNING, "The backup lacks an offline copy and a second media type (3-2-1 rule).", OFFSITE_PUSH, OFFSITE_PULL),
+    (ADVICE, "The backup lacks an offline copy and a second media type (3-2-1 rule).", OFFSITE_PUSH, OFFSITE_PULL),
     # 31 daily backups have 30 days between the first and the last
     (
         WARNING,
@@ -218,9 +220,8 @@ BACKUP_PAIRS = [
     ),
     # --- off-site copy
     (
-        WARNING,
-        "The bandwidth of the off-site link is unknown. The copy needs 478 Mbit/s for 8 hours a day; the initial copy "
-        "is 10 TiB.",
+        ADVICE,
+        "The off-site copy needs a link of 478 Mbit/s for 8 hours a day. The first copy is 10 TiB.",
         OFFSITE_PULL,
         ("hci-ceph", backup_project(offsite="one-way", offsite_mbps=478)),
         BASELINE,
@@ -309,7 +310,7 @@ BACKUP_PAIRS = [
         OBJECT_STORE,
     ),
     (
-        WARNING,
+        ADVICE,
         "Push: the source’s account on the target, one per job, has only the DatastoreBackup role; the job’s user has "
         "RemoteDatastore.Backup there, and Datastore.Read and Datastore.Audit on the source. Prune on the target. A "
         "pull by a server that the source cannot log in to is safer.",
@@ -391,7 +392,7 @@ BACKUP_PAIRS = [
         BASELINE,
     ),
     (
-        WARNING,
+        ADVICE,
         "Object lock must stay off because garbage collection deletes data: the object store is not an immutable copy.",
         OBJECT_STORE,
         BASELINE,
@@ -413,14 +414,14 @@ BACKUP_PAIRS = [
     # --- keys: the disks are half used, 5 TiB; at 2 : 1 deduplication one datastore stores half of that, while four
     # keys store all of it
     (
-        WARNING,
+        ADVICE,
         "Keep the encryption key on paper and outside the systems being backed up: without it, nothing can be "
         "restored.",
         ("hci-ceph", backup_project(encrypted=True)),
         BASELINE,
     ),
     (
-        WARNING,
+        ADVICE,
         "The backup server cannot fully verify encrypted backups, so test restores regularly.",
         ("hci-ceph", backup_project(encrypted=True)),
         BASELINE,

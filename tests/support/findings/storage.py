@@ -51,8 +51,8 @@ PAIR = "two-node-replicated"
 NVME = {"drive": "ssd-nvme-ri-1.92tb"}
 MAX_TWO_NODES = {"max_nodes_per_site": 2}
 ARRAY = {"platform": None, "array": "iscsi"}
-FULL = growth_case(PAIR, 48, 600, **NVME)
-FULL_AT_NODE_LIMIT = growth_case(PAIR, 48, 600, **NVME, **MAX_TWO_NODES)
+FULL = growth_case(PAIR, 24, 600, memory_per_node="384 GiB", **NVME)
+FULL_AT_NODE_LIMIT = growth_case(PAIR, 24, 600, memory_per_node="384 GiB", **NVME, **MAX_TWO_NODES)
 ROOMY = growth_case(PAIR, 8, standard="economy", **NVME)
 
 STORAGE_PAIRS = [
@@ -137,14 +137,14 @@ STORAGE_PAIRS = [
         new_array_case("nfs"),
     ),
     (
-        WARNING,
+        ADVICE,
         "Mount 1 node in each of 3 racks with separate power feeds, and the two switches of a pair in different "
         "racks. A QDevice must not be in any of these racks. Check the cable lengths.",
         ("hci-ceph", RACKS),
         ("hci-ceph", {}),
     ),
     (
-        WARNING,
+        ADVICE,
         "Ceph needs a CRUSH rule with rack as the failure domain, and monitors spread evenly across the racks. While "
         "a rack is down, its replicas are not rebuilt.",
         ("hci-ceph", RACKS),
@@ -157,7 +157,7 @@ STORAGE_PAIRS = [
         existing_storage_case("ceph"),
     ),
     (
-        WARNING,
+        ADVICE,
         "The QDevice runs on the backup server (TCP port 5403). Setup gives the cluster root access to it: remove "
         "that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
         ("two-node-shared", QDEVICE_ON_BACKUP),
