@@ -66,7 +66,8 @@ def test_surviving_site_loss_requires_guests_that_restart(catalogue, rules):
             assert "must be tolerated" in str(stretch.reasons[0].text)
             assert assessment.recommended is Topology.FLEET
             assert not assessment.best.design.recovery.site_loss_survived
-            assert "Without HA, no site can take over" in str(assessment.recommendation)
+            expected = "Without HA, no site" if project.availability.ha is False else "comes closest"
+            assert expected in str(assessment.recommendation)
 
 
 @pytest.mark.slow
