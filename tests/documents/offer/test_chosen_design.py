@@ -125,7 +125,8 @@ def test_unequal_nodes_are_listed_separately():
 @pytest.mark.parametrize("case", [case for case in SOUND if case.startswith("fixed")])
 def test_fixed_hardware_is_not_presented_as_the_recommendation(case):
     assert str(SPECIFIED_NOTICE) in text_of(case)
-    assert "by price" not in text_of(case)
+    assert "Among the designs" not in text_of(case)
+    assert "chosen by price" not in text_of(case)
     assert not anchors_of(case) & {"topologies", "ways", "search"}
 
 
