@@ -10,9 +10,9 @@ from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of, own_price_sizer
 from tests.support.features import FEATURES, is_possible, project_data
 from tests.support.property_runs import example_count
-from wizard.flow.document_defaults import shows_expansion
+from wizard.flow.document_defaults import export_needs
 from wizard.flow.export.preparing import build_full_offer
-from wizard.flow.export_options import Order
+from wizard.flow.export_options import ExportNeeds, Order
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
@@ -81,10 +81,17 @@ def test_the_vms_that_a_short_budget_covers_are_counted_only_on_request():
 
 
 def test_only_some_documents_list_the_expansion():
-    assert not shows_expansion(Order(), "indication")
-    assert not shows_expansion(Order(kinds=("xlsx",), edition="complete"), "indication")
-    assert shows_expansion(Order(edition="annex"), "indication")
-    assert shows_expansion(Order(chapters=frozenset({"running"})), "indication")
+    def needs(**order):
+        return {
+            name
+            for name, is_needed in vars(export_needs(Order(**order), "indication", "customer")).items()
+            if is_needed
+        }
+
+    assert needs() == {"extras", "comparisons", "yearly_costs"}
+    assert needs(kinds=("pdf",)) == {"extras", "comparisons"}
+    assert needs(edition="annex") == needs(edition="bill") == needs(kinds=("csv", "json", "svg")) == set()
+    assert needs(edition="annex", chapters=frozenset({"running"})) >= {"expansion", "yearly_costs"}
 
 
 @pytest.mark.slow
@@ -93,7 +100,7 @@ def test_an_unlisted_expansion_is_priced_only_for_the_yearly_costs(cost_years, i
     answers = {"workload__growth_percent_per_year": 15, "workload__years": 3, "offer__costs__years": cost_years}
     deal = deal_of(30, **answers)
     listed = build_full_offer(deal.project, deal.assessment, SIZER.size, on=DAY)
-    unlisted = build_full_offer(deal.project, deal.assessment, SIZER.size, on=DAY, shows_expansion=False)
+    unlisted = build_full_offer(deal.project, deal.assessment, SIZER.size, on=DAY, needs=ExportNeeds(expansion=False))
     assert listed.expansion.parts
     assert bool(unlisted.expansion.parts) is is_priced
     assert unlisted.costs == listed.costs

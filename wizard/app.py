@@ -131,11 +131,12 @@ def _make_offer(
 
 
 def _complete_offer(sizer: Callable[[], Sizer], offer: Offer, record: Project, order: Order | None = None) -> Offer:
-    from wizard.flow.document_defaults import shows_expansion
+    from wizard.flow.document_defaults import export_needs
     from wizard.flow.export.preparing import complete_offer
 
-    is_shown = order is None or shows_expansion(order, offer.mode)
-    return complete_offer(offer, record, sizer().size, shows_expansion=is_shown)
+    if order is None:
+        return complete_offer(offer, record, sizer().size)
+    return complete_offer(offer, record, sizer().size, export_needs(order, offer.mode, offer.view))
 
 
 def _write_order(

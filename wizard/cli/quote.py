@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from wizard.cli.terminal import AddCommonArguments, CliCommand, print_warnings, report_kept_files, terminal_progress
+from wizard.flow.export_options import EVERYTHING
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
@@ -147,12 +148,13 @@ def _add_output_arguments(quote: argparse.ArgumentParser) -> None:
 
 def _run_quote(options: argparse.Namespace) -> int:
     from wizard.flow.configurator.keeping import fit_to_budget
-    from wizard.flow.document_defaults import shows_expansion
-    from wizard.flow.export.preparing import build_full_offer, with_additions_of
+    from wizard.flow.document_defaults import export_needs
+    from wizard.flow.export.preparing import complete_offer, with_additions_of
     from wizard.flow.export.sending import with_sent_files, write_sent_offer
     from wizard.flow.offer.missing_glyphs import check_glyphs
     from wizard.flow.offer.revision_labels import with_next_revision
     from wizard.flow.offer.validity import price_age_warnings
+    from wizard.flow.offers import make_offer
     from wizard.flow.quoting import brand_of, write_order
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
@@ -172,27 +174,27 @@ def _run_quote(options: argparse.Namespace) -> int:
     if brand is not None:
         sizer = sizer.with_usual_terms(brand.particulars)
     locale = language(options.language or project.customer.language)
+    needs = EVERYTHING if options.send else export_needs(order, project.offer.mode, options.view)
     with terminal_progress(Text("Sizing the sites …").render(locale)):
         if options.fit_budget:
             project = fit_to_budget(project, sizer, options.on)
-        assessment = sizer.size(project, options.on)
+        assessment = sizer.size(project, options.on, offered_only=not (needs.topologies or options.topology))
     if options.explore:
         with terminal_progress(Text("Trying other answers …").render(locale)):
             assessment = sizer.explore(project, assessment)
     build = partial(
-        build_full_offer,
+        make_offer,
         project,
         assessment,
-        sizer.size,
+        size=sizer.size,
         on=options.on,
         topology=options.topology,
-        defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(locale.code),
-        brand_texts=() if brand is None else brand.words(locale.code),
+        usual=EMPTY_PARTICULARS if brand is None else brand.particulars(locale.code),
+        words=() if brand is None else brand.words(locale.code),
         renew=options.send,
-        shows_expansion=options.send or shows_expansion(order, project.offer.mode),
     )
     with terminal_progress(Text("Pricing the optional extras …").render(locale)):
-        offer = build(view=options.view, bill_only=not options.send and order.needs_only_the_bill)
+        offer = complete_offer(build(view=options.view), project, sizer.size, needs)
     if order.edition == "self-assessment":
         from wizard.flow.self_assessment.result import with_self_assessment
 
@@ -201,7 +203,7 @@ def _run_quote(options: argparse.Namespace) -> int:
     if options.send:
         print_warnings(questions)
         _check_sending(project, offer, options)
-        internal = with_additions_of(build(view="internal", bill_only=True), offer)
+        internal = with_additions_of(build(view="internal"), offer)
         with terminal_progress(Text("Writing …").render(locale)):
             _, paths = write_sent_offer(
                 project, internal, options.project, options.out, locale, order, report_percent, expected_version=version

@@ -9,10 +9,14 @@ from wizard.documents.offer.editions import (
     Edition,
     current_chapters,
     default_chapters,
+    document_of,
     has_chapter_choice,
+    is_bill,
+    shows_amounts,
 )
-from wizard.flow.export_options import Order
+from wizard.flow.export_options import ExportNeeds, Order
 from wizard.model.inputs.offer_terms import OfferMode
+from wizard.model.sales.offer import OfferView
 from wizard.persistence.settings import Settings, read_settings, update_settings
 
 _SAVED_OFFER = "short"
@@ -38,12 +42,21 @@ def resolve_edition(order: Order, mode: OfferMode) -> tuple[Edition, frozenset[s
     return edition, _UNCHANGED_CHAPTERS.get(name, DEFAULT_CHAPTERS[edition])
 
 
-def shows_expansion(order: Order, mode: OfferMode) -> bool:
-    """Return whether one of the ordered files lists the parts of the next expansion."""
-    if {"pdf", "docx"}.isdisjoint(order.kinds):
-        return False
-    _, chapters = resolve_edition(order, mode)
-    return "running" in chapters
+def export_needs(order: Order, mode: OfferMode, view: OfferView) -> ExportNeeds:
+    """Return what the ordered files show, so that nothing else is computed."""
+    edition, chapters = resolve_edition(order, mode)
+    has_pages = "pdf" in order.kinds or "docx" in order.kinds
+    has_priced_workbook = "xlsx" in order.kinds and not is_bill(edition) and shows_amounts(edition, chapters)
+    has_decision_pages = has_pages and document_of(edition) in ("offer", "self-assessment")
+    lists_expansion = has_pages and "running" in chapters
+    lists_calculations = has_pages and "calculations" in chapters and shows_amounts(edition, chapters)
+    return ExportNeeds(
+        topologies=view == "internal" or order.explore or "topologies" in chapters,
+        extras=has_decision_pages,
+        comparisons=has_decision_pages or has_priced_workbook,
+        yearly_costs=has_priced_workbook or lists_expansion or lists_calculations,
+        expansion=lists_expansion,
+    )
 
 
 def resolve_column_layout(order: Order) -> str:

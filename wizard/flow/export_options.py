@@ -59,13 +59,25 @@ class Order:
         """Whether only the bill of materials is ordered."""
         return self.edition is not None and is_bill(self.edition)
 
-    @property
-    def needs_only_the_bill(self) -> bool:
-        """Whether no file shows extras, changes or the next expansion, which take further sizings."""
-        kinds = set(REQUEST_KINDS) if self.is_bill else {"csv"}
-        return self.template is None and kinds.issuperset(self.kinds)
+
+@dataclass(frozen=True)
+class ExportNeeds:
+    """What the files of an export show beyond the bill. Each of these takes further sizings."""
+
+    topologies: bool = True
+    """The topologies that lose."""
+    extras: bool = True
+    """The upgrades and the schedule."""
+    comparisons: bool = True
+    """The options, and the changes since the last revision."""
+    yearly_costs: bool = True
+    """These include the next expansion, if it falls within their period."""
+    expansion: bool = True
+    """The parts of the next expansion."""
 
 
+EVERYTHING = ExportNeeds()
+"""What a sent revision stores, so that any document can be written from it later."""
 DEFAULT_ORDER = Order()
 SELF_ASSESSMENT_ORDER = Order(kinds=("pdf",), edition="self-assessment", plain=True, columns="")
 """The report that customers create themselves. No partner has reviewed it, so it is unbranded."""

@@ -7,6 +7,7 @@ from datetime import date
 
 from wizard.flow.costs.yearly_costs import calculate_yearly_costs, runs_out_within
 from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export_options import EVERYTHING, ExportNeeds
 from wizard.flow.installation.schedule import estimate_schedule
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.offers import make_offer
@@ -34,14 +35,12 @@ def build_full_offer(
     defaults: Particulars = EMPTY_PARTICULARS,
     brand_texts: tuple[str, ...] = (),
     renew: bool = False,
-    bill_only: bool = False,
-    shows_expansion: bool = True,
+    needs: ExportNeeds = EVERYTHING,
 ) -> Offer:
     """Build an offer including its changes since the last revision and its next expansion.
 
     Runs several more assessments than a basic offer needs. ``on`` and ``renew`` are as for :func:`make_offer`.
-    With ``bill_only`` these are skipped, because files that hold only the bill do not show their results. Without
-    ``shows_expansion``, the expansion is priced only if the yearly costs include it.
+    ``needs`` skips those whose results no file shows.
 
     Raises
     ------
@@ -59,12 +58,10 @@ def build_full_offer(
         size=size,
         renew=renew,
     )
-    if bill_only or _is_stored(offer, project):
-        return offer
-    return _add_changes_and_expansion(offer, project, size, shows_expansion=shows_expansion)
+    return complete_offer(offer, project, size, needs)
 
 
-def complete_offer(offer: Offer, full_project: Project, size: SizeFunction, *, shows_expansion: bool = True) -> Offer:
+def complete_offer(offer: Offer, full_project: Project, size: SizeFunction, needs: ExportNeeds = EVERYTHING) -> Offer:
     """Add the changes, the next expansion and the options to an existing offer before it is exported.
 
     Parameters
@@ -76,30 +73,41 @@ def complete_offer(offer: Offer, full_project: Project, size: SizeFunction, *, s
         only text that the customer may read.
     size
         Assesses a project as of a date.
-    shows_expansion
-        Whether a file lists the next expansion. Otherwise it is priced only if the yearly costs include it.
+    needs
+        What the files show.
     """
     if _is_stored(offer, full_project):
         return offer
-    return _add_changes_and_expansion(offer, full_project, size, shows_expansion=shows_expansion)
+    if not offer.draft:
+        return _with_forecast_only(offer)
+    if needs.extras:
+        with progress_stage(0, 1, total=2):
+            remedied = with_remedies(offer, full_project, size)
+            offer = replace(remedied, schedule=estimate_schedule(offer, full_project))
+    with progress_stage(1, 2, total=2):
+        offer = _with_expansion_and_costs(offer, full_project, size, needs)
+    if not needs.comparisons:
+        return offer
+    if has_comparison(full_project) and offer.mode != "tender" and not offer.self_assessment:
+        comparison = compare_options(full_project, size, offer.date, offer)
+        offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)
+    return with_changes_since_revision(offer, full_project)
 
 
 def with_business_case(offer: Offer, project: Project, size: SizeFunction) -> Offer:
     """Return an offer with only what its costs need. An unconfirmed business case is added as ``costs.proposal``."""
-    if _is_stored(offer, project):
-        return offer
     if not offer.draft:
-        return _add_changes_and_expansion(offer, project, size)
-    return _with_expansion_and_costs(offer, project, size, with_proposal=True)
+        return complete_offer(offer, project, size)
+    return _with_expansion_and_costs(offer, project, size, ExportNeeds(expansion=False), with_proposal=True)
 
 
 def _with_expansion_and_costs(
-    offer: Offer, project: Project, size: SizeFunction, *, with_proposal: bool = False, shows_expansion: bool = True
+    offer: Offer, project: Project, size: SizeFunction, needs: ExportNeeds, *, with_proposal: bool = False
 ) -> Offer:
     # In a tender, pricing an unrequested item would count as a variant bid.
     if offer.sized.topology and not offer.sized.configuration.has_owned_nodes and offer.mode != "tender":
         offer = replace(offer, expansion=forecast_runway(offer))
-        if shows_expansion or _costs_include_expansion(offer, project):
+        if needs.expansion or (needs.yearly_costs and _costs_include_expansion(offer, project)):
             offer = replace(offer, expansion=plan_expansion(project, offer, size))
     if offer.costs is None:
         return offer
@@ -120,22 +128,6 @@ def with_additions_of(offer: Offer, completed: Offer) -> Offer:
     """Return an offer with the changes, next expansion, remedies and options of the same offer in another view."""
     names = ("changes", "changes_since", "changed_answers", "comparison", "costs", "expansion", "remedies", "schedule")
     return replace(offer, **{name: getattr(completed, name) for name in names})
-
-
-def _add_changes_and_expansion(
-    offer: Offer, project: Project, size: SizeFunction, *, shows_expansion: bool = True
-) -> Offer:
-    if not offer.draft:
-        return _with_forecast_only(offer)
-    with progress_stage(0, 1, total=2):
-        remedied = with_remedies(offer, project, size)
-        offer = replace(remedied, schedule=estimate_schedule(offer, project))
-    with progress_stage(1, 2, total=2):
-        offer = _with_expansion_and_costs(offer, project, size, shows_expansion=shows_expansion)
-    if has_comparison(project) and offer.mode != "tender" and not offer.self_assessment:
-        comparison = compare_options(project, size, offer.date, offer)
-        offer = replace(offer, comparison=comparison if len(comparison.columns) > 1 else None)
-    return with_changes_since_revision(offer, project)
 
 
 def _with_forecast_only(sent: Offer) -> Offer:

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.documents.files import offer_file_name, safe_file_stem
 from wizard.documents.offer.editions import DOCUMENTS, DocumentKind, document_of
+from wizard.flow.document_defaults import export_needs
 from wizard.flow.export_options import SELF_ASSESSMENT_ORDER, Order
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.results.outcome import offered_solution
@@ -353,14 +354,14 @@ class ExportController(QObject):
                 self.progress_changed.emit(percent)
 
         def build_and_write() -> tuple[str, T]:
-            assessment = services.size(project, today)
+            lists_topologies = renew or export_needs(order, project.offer.mode, view).topologies
+            assessment = services.size(project, today, offered_only=not lists_topologies)
             if not order.explore:
                 assessment = replace(assessment, exploration=None)
             elif assessment.exploration is None:
                 assessment = services.explore(project, assessment)
             offer = services.make_offer(project, assessment, on=today, view=view, renew=renew)
-            if renew or not order.needs_only_the_bill:
-                offer = services.complete_offer(offer, project, None if renew else order)
+            offer = services.complete_offer(offer, project, None if renew else order)
             if order.edition == "self-assessment":
                 offer = with_self_assessment(offer, project, assessment, services.size)
             return offer.number, write(offer, report_progress)
