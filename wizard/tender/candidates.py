@@ -117,7 +117,8 @@ def _processors(condition: RequirementCondition, situation: Situation) -> Iterat
     if condition.subject == "processors" and condition.amount is not None:
         yield {"preferences.sockets": _whole_amount(condition)}
         return
-    platforms = _platforms(situation)
+    # A pinned processor decides the server, and so limits the memory.
+    platforms = [platform for platform in _platforms(situation) if _takes_wanted_memory(platform, situation)]
     values = design_values(situation.design)
     conditions = situation.conditions(*_CPU_SUBJECTS)
     cpus = situation.sizer.catalogue.cpus
@@ -145,13 +146,24 @@ def _processors(condition: RequirementCondition, situation: Situation) -> Iterat
         yield from islice((pins for key, pins in cheapest.items() if key[1] == is_large), _MAX_CANDIDATES)
 
 
-def _memory_sizes(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+def _memory_per_node(condition: RequirementCondition, situation: Situation) -> Fraction:
+    """Return the least memory with which a node meets a condition [bytes]; 0 if it sets no minimum."""
     if condition.amount is None or condition.comparison in UPPER_LIMITS:
-        return
-    needed = Fraction(condition.amount.number)
-    shortfall = situation.shortfall(condition)
-    if condition.scope != "each":
-        needed = design_values(situation.design).get("memory_per_node", 0) * (shortfall or Fraction(0))
+        return Fraction(0)
+    if condition.scope == "each":
+        return Fraction(condition.amount.number)
+    installed: int = design_values(situation.design).get("memory_per_node", 0)
+    return installed * (situation.shortfall(condition) or Fraction(0))
+
+
+def _takes_wanted_memory(platform: Platform, situation: Situation) -> bool:
+    needed = max((_memory_per_node(wanted, situation) for wanted in situation.conditions("memory")), default=0)
+    sets = platform_memory_sets(platform, platform.sockets, situation.sizer.catalogue, situation.sizer.rulebook)
+    return any(memory.bytes >= needed for memory in sets)
+
+
+def _memory_sizes(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
+    needed = _memory_per_node(condition, situation)
     sizer = situation.sizer
     pinned = situation.project.preferences.sockets
     sizes = {
