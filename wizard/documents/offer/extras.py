@@ -124,7 +124,7 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
         # A line may break only between the two amounts.
         price = ", ".join(amount.replace(" ", NBSP) for amount in (choice.once, yearly) if amount) or UNKNOWN_MARK
         cells = (choice.title, choice.note, price, CHECKBOX if choice.orderable else "")
-        rows.append(Row(cells[: len(columns)]))
+        rows.append(Row(cells[: len(columns)], links=(None, None, "bill" if choice.orderable else "findings")))
     yield Table(tuple(columns), tuple(rows), heading_column=0, plain=True)
     omitted = len(choices) - MAX_CHOICES
     if omitted > 0:

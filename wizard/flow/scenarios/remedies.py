@@ -9,7 +9,6 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.engine.hardware_changes.additions import with_requested_backup
-from wizard.flow.configurator.part_summary import describe_hardware_changes
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
 from wizard.flow.offer.revision_labels import with_next_revision
@@ -43,6 +42,10 @@ def with_remedies(offer: Offer, full_project: Project, size: SizeFunction) -> Of
     """Add remedies to an offer in either view; ``full_project`` is the vendor's project. Bids get none."""
     if offer.mode == "tender":
         return offer
+    if offer.mode == "binding":  # It has no guessed price: only the optional items that the seller took.
+        taken = [rule for rule in REMEDY_RULES if remedy_option_lines(offer, rule.key)]
+        trials = find_remedies(full_project, offer.topology, size, offer.date, taken) if taken else ()
+        return replace(offer, remedies=tuple(trial.remedy for trial in trials if trial.remedy.positions))
     trials = find_remedies(full_project, offer.topology, size, offer.date)
     return replace(offer, remedies=tuple(trial.remedy for trial in trials if not _only_confirms_medium(trial)))
 
@@ -194,8 +197,6 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
         effect = join_texts((effect, smaller), " ")
     elif replaced:
         effect = join_texts((effect, *_describe_side_effects(before.sized, after.sized)), " ")
-    if replaced and key not in _UPGRADES_OF_NODES:
-        title = Text("{title} (alternative)", title=title)
     return Remedy(
         key=key,
         title=title,
@@ -212,12 +213,16 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
 
 
 def _describe_side_effects(before: Design, after: Design) -> Iterator[Text]:
-    """Yield everything else that an alternative changes: its hardware, and the risks that come with it."""
-    if changes := describe_hardware_changes(before, after):
-        yield Text("What changes: {changes}.", changes=join_texts(changes, "; "))
+    """Yield that an alternative replaces hardware, and the risks that come with it."""
+    servers_before = sum(nodes.count for nodes in before.active_nodes)
+    servers = sum(nodes.count for nodes in after.active_nodes)
+    if servers == servers_before:
+        yield Text("Other parts replace some of those offered.")
+    else:
+        yield Text("You get {n:node|nodes} instead of {before}, with other parts.", n=servers, before=servers_before)
     known = {cause.key for finding in before.findings for cause in finding.causes}
     for finding in after.findings:
-        is_risk = finding.level is Level.WARNING or finding.role == "limit"
+        is_risk = finding.level is Level.WARNING
         if is_risk and not finding.seller_only and known.isdisjoint(cause.key for cause in finding.causes):
             yield finding.text
 

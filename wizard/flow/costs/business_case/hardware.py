@@ -42,7 +42,7 @@ def hardware_line(inputs: CaseInputs) -> RowPlan:
     if early_net and early_months(inputs):
         note = Text(
             "We assume the same price if you stay, less {n}/{life} of the {amount:number} for {what}: moving buys "
-            "these {n:month|months} early, and they last {life}.",
+            "these {n:month|months} early, and they last {life:month|months}.",
             what=Text("servers, network and backup") if inputs.has_backup_cost else Text("servers and network"),
             n=early_months(inputs),
             life=MONTHS_PER_YEAR * inputs.whole("life"),
