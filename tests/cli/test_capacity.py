@@ -23,11 +23,11 @@ def test_the_steps_lead_from_raw_to_usable():
         "8.22 TiB usable of 41.91 TiB raw",
         "Storage, TiB",
         "Installed 12 × 3.84 TB 41.91",
-        "Ceph itself × 0.99 41.49",
-        "One drive of a node fails × 3/4 31.12",
-        "Drives fill unevenly × 0.88 27.38",
-        "Fill limit for a rebuild × 0.9 24.65",
-        "3 copies ÷ 3 8.22",
+        "3 copies ÷ 3 13.97",
+        "Ceph itself × 0.99 13.83",
+        "One drive of a node fails × 3/4 10.37",
+        "Drives fill unevenly × 0.88 9.13",
+        "Fill limit for a rebuild × 0.9 8.22",
         "Usable 8.22",
     ]
 

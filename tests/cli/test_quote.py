@@ -27,9 +27,9 @@ def run_quote(out: Path, *options: str) -> int:
 @pytest.mark.parametrize(
     ("document", "has", "has_not"),
     [
-        ("offer", "Bill of materials", "Every figure in this"),
-        ("annex", "Every figure in this", "Bill of materials"),
-        ("self-assessment", "Self-assessment, non-binding", "Bill of materials"),
+        ("offer", "Parts and services", "Every figure in this"),
+        ("annex", "Your requirements", "Parts and services"),
+        ("self-assessment", "Self-assessment, non-binding", "Parts and services"),
     ],
 )
 def test_document_option_writes_only_that_document(document: str, has: str, has_not: str, tmp_path: Path) -> None:
@@ -139,17 +139,17 @@ def test_default_chapters_are_saved_per_document_type(tmp_path: Path, monkeypatc
         (path,) = tmp_path.glob("*.pdf")
         text = pdf_text(path.read_bytes())
         path.unlink()
-        return [title in text for title in ("Your requirements", "Why Proxmox")]
+        return [title in text for title in ("Your requirements", "Network ports of each node")]
 
     assert chapters_present("--chapters", "request") == [True, True]
     assert chapters_present() == [False, True]
     assert (
-        chapters_present("--chapters", "request", "--no-chapters", "software", "--as-default")
+        chapters_present("--chapters", "request", "--no-chapters", "glance", "--as-default")
         == chapters_present()
         == [True, False]
     )
-    assert chapters_present("--document", "purchasing") == [False, False]
-    assert chapters_present("--document", "complete", "--no-chapters", "software") == [True, False]
+    assert chapters_present("--document", "purchasing") == [False, True]
+    assert chapters_present("--document", "complete", "--no-chapters", "request,software") == [False, True]
 
 
 def test_quote_writes_a_word_file_and_erp_columns(tmp_path: Path) -> None:

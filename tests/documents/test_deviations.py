@@ -29,7 +29,8 @@ def test_pdf_workbook_and_terminal_state_the_same_deviations(tmp_path, capsys, e
     assert main(["size", *arguments]) == 0
     lines = [line.strip() for line in capsys.readouterr().out.splitlines()]
     assert main(["quote", *arguments, "--out", str(tmp_path), "--document", edition]) == 0
-    rows = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx")))["Assumptions"].iter_rows(values_only=True)
+    assert main(["quote", *arguments, "--out", str(tmp_path), "--document", "annex", "--formats", "xlsx"]) == 0
+    rows = openpyxl.load_workbook(next(tmp_path.glob("*annex.xlsx")))["Assumptions"].iter_rows(values_only=True)
     pdf = without_spaces(pdf_text(next(tmp_path.glob("*.pdf")).read_bytes()))
 
     expected = [without_spaces(deviation.text) for deviation in deviations]

@@ -47,7 +47,8 @@ def stored_state(project):
     from wizard.tender.confirmation import design_digest
 
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="internal")
-    causes = [cause for finding in offer.sized.warnings for cause in finding.causes]
+    # A warning of an earlier release may be advice today.
+    causes = [cause for finding in offer.sized.findings for cause in finding.causes]
     rows = [Answer(Requirement(entry.row, "", entry.requirement, "exclusion"), None) for entry in project.tender]
     proofs = collect_proofs(offer)
     hardware = design_digest(offer.design)

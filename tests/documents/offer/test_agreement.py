@@ -38,7 +38,7 @@ def tables_with(offer, title):
 
 
 def workbook_of(offer):
-    return openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)), data_only=True)
+    return openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH, edition="complete")), data_only=True)
 
 
 def test_unnamed_vms_are_described_and_only_the_other_medium_is_an_extra():

@@ -87,7 +87,7 @@ def test_drawing_marks_existing_nodes_and_shows_the_storage_system():
 
 def test_second_page_of_an_extension_states_its_risks():
     assert "The storage fails completely" in second_page("array")
-    assert re.search(r"Up to about \d+ minutes of work is lost", second_page("replication"))
+    assert re.search(r"Up to \d+ minutes of work is lost", second_page("replication"))
 
 
 @pytest.mark.parametrize("case", ["server-check", "fixed-extension"])
@@ -152,7 +152,7 @@ def test_hardware_with_blockers_promises_nothing(case):
 
 
 def test_hardware_without_guests_states_its_failover_but_no_demand():
-    assert "Another server takes over" in second_page("no-guests")
+    assert "restart on another server" in second_page("no-guests")
     assert not re.search(r"\b0 (VMs|B|are)\b|which need 0", text_of("no-guests", "short"))
 
 

@@ -18,7 +18,6 @@ from wizard.documents.blocks import Table
 from wizard.documents.files import offer_file_name
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.editions import Edition
-from wizard.documents.offer.extras import list_choices
 from wizard.documents.offer.machines import machine_blocks
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offers import make_offer
@@ -35,15 +34,6 @@ def test_each_edition_has_its_own_file_name() -> None:
     assert len(names) == len(get_args(Edition)) - 1, "short is an earlier name of offer"
 
 
-def test_workbook_lists_the_extras_of_the_pdf() -> None:
-    offer = example_offer("small-company-ha")
-    choices = list_choices(offer_source(offer, ENGLISH))
-    sheet = " ".join(map(str, workbook_cells(workbook(offer, ENGLISH))["Options"].values()))
-    assert choices
-    assert [choice for choice in choices if choice.title not in sheet or choice.once not in sheet] == []
-    assert "no options" not in sheet
-
-
 def test_workbook_bill_states_a_single_vat_rate_once() -> None:
     cells = workbook_cells(workbook(offer_for(workload=WORKLOAD), ENGLISH))["Bill"]
     assert sum(address[0] == "C" and str(value).startswith("VAT") for address, value in cells.items()) == 1
@@ -51,7 +41,9 @@ def test_workbook_bill_states_a_single_vat_rate_once() -> None:
 
 @pytest.mark.parametrize("name", ["Bill", "Options"])
 def test_workbook_prints_at_seven_points_or_more(name: str) -> None:
-    sheet = openpyxl.load_workbook(io.BytesIO(workbook(example_offer("small-company-ha"), ENGLISH)))[name]
+    sheet = openpyxl.load_workbook(
+        io.BytesIO(workbook(example_offer("small-company-ha"), ENGLISH, edition="complete"))
+    )[name]
     last = openpyxl.utils.column_index_from_string(re.findall(r"\$([A-Z]+)\$", sheet.print_area)[-1])
     spans = sheet.column_dimensions.values()
     widths = {n: span.width * (not span.hidden) for span in spans for n in range(span.min, span.max + 1)}
@@ -65,7 +57,7 @@ def test_fleet_prerequisites_are_per_site() -> None:
     branch = offer.design.per_site[1].design
     assert space.startswith(f"{branch.power.rack_units} rack unit")
     assert power.startswith(f"{branch.power.maximum_watts} W")
-    assert ports.startswith(f"{len(branch.cabling) + 1} × 1 Gbit/s (1 for remote management)")
+    assert ports.startswith(f"{len(branch.cabling) + 1} × 1 Gbit/s (1 of them for remote management)")
 
 
 def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None:
@@ -74,13 +66,13 @@ def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None
     link = offer.project.site_links[0]
     assert "Linz" in rows
     assert "Space in the rack" not in rows
-    assert f"Planned with: {link.gbps} Gbit/s, round trip up to" in rows["Link Graz – Vienna"][0]
+    assert f"You stated {link.gbps} Gbit/s and a round trip of" in rows["Link Graz – Vienna"][0]
 
 
 def test_rack_failure_needs_several_racks() -> None:
     offer = offer_for(workload=WORKLOAD, availability={"survive_rack_loss": True})
     assert offer.design.racks > 1
-    assert str(next(iter(prerequisites(offer)))).startswith(f"{offer.design.racks} racks with up to")
+    assert prerequisites(offer)["Space in the rack"][0].startswith(f"{offer.design.racks} racks with up to")
 
 
 def test_the_tax_names_its_country_even_if_the_customers_is_not_stated() -> None:

@@ -66,8 +66,9 @@ def test_parties_and_terms_are_printed_in_full() -> None:
 def test_options_have_a_checkbox_and_the_discounted_price() -> None:
     second = page_texts(binding_offer())[1]
     assert second.count(CHECKBOX) == 2
-    assert "612.00 EUR –" in second
-    assert "– 810.00 EUR" in second
+    assert "+612.00 EUR" in second
+    assert "+810.00 EUR a year" in second
+    assert "about +" not in second, "a binding offer has no guessed price"
 
 
 @pytest.mark.parametrize("package", [False, True])
@@ -125,14 +126,15 @@ def test_failure_scenario_outcomes(name: str, event: str, outcome: Text | None) 
 
 @pytest.mark.slow
 def test_gap_shows_its_remedy_until_the_warning_is_dismissed() -> None:
-    offer = binding_offer()
+    offer = binding_offer(mode="indication")
     remedy = next(remedy for remedy in offer.remedies if remedy.key == "offsite")
     second = page_texts(offer)[1]
-    assert "backups are lost. See option A." in second
-    assert f"A {remedy.title.render(ENGLISH)}" in second
+    assert "backups are lost." in second
+    assert remedy.title.render(ENGLISH) in second
     dismissed = [{"warning": cause.key, "reason": "Copied by hand"} for cause in remedy.mends[0].causes]
-    _, second, *rest = page_texts(binding_offer(set_aside=dismissed))
-    assert "backups are lost. Ransomware" in second
+    _, second, *rest = page_texts(binding_offer(mode="indication", set_aside=dismissed))
+    assert "backups are lost." in second
+    assert remedy.title.render(ENGLISH) not in second
     assert "This is accepted: Copied by hand" in " ".join(rest)
 
 
@@ -143,12 +145,12 @@ def test_warnings_are_not_boxed_and_their_sources_are_in_the_annex() -> None:
     blocks = offer_document(offer, ENGLISH, edition="offer").blocks
     assert not any(isinstance(block, NoteBlock) for block in blocks)
     assert source not in repr(blocks)
-    assert source in repr(offer_document(offer, ENGLISH, edition="annex").blocks)
+    assert source in repr(offer_document(offer, ENGLISH, edition="annex", chapters=frozenset({"calculations"})).blocks)
 
 
 @pytest.mark.slow
-def test_branding_overrides_the_free_software_paragraph() -> None:
+def test_only_a_branding_says_why_proxmox() -> None:
     offer = example_offer("branch-shop")
     brand = Brand(texts={("en", "software"): BrandFile("own", b"No strings.")})
-    assert "Why Proxmox Proxmox is free" in " ".join(page_texts(offer))
+    assert "Why Proxmox" not in " ".join(page_texts(offer))
     assert "Why Proxmox No strings." in " ".join(page_texts(offer, brand=brand))

@@ -57,14 +57,14 @@ def test_table_lists_required_administrator_actions() -> None:
     assert (
         "Power off one site" in text[text.index("Needs an administrator") : text.index("Each row shows the worst case")]
     )
-    sheet = workbook_cells(workbook(offer, ENGLISH))["Failures"]
+    sheet = workbook_cells(workbook(offer, ENGLISH, edition="complete"))["Failures"]
     assert any(str(value).startswith("Power off one site") for value in sheet.values())
 
 
 @pytest.mark.slow
 def test_workbook_lists_failures_and_computes_downtime(tmp_path: Path) -> None:
     offer = drilled_offer("small-company-ha")
-    content = workbook(offer, ENGLISH)
+    content = workbook(offer, ENGLISH, edition="complete")
     sheets = workbook_cells(content, values=False)
     assert {str(failure.text) for failure in offer.design.failures} <= set(sheets["Failures"].values())
     assert str(sheets["Downtime per year"]["B4"]).startswith("='Calculations'!")

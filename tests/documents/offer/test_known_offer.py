@@ -182,9 +182,10 @@ def test_each_table_has_its_rows(anchor: str) -> None:
 def test_prerequisites_have_their_values() -> None:
     tables = [block for block in known_sections()["provided"] if isinstance(block, Table)]
     assert [tuple(map(with_plain_spaces, row.cells)) for table in tables for row in table.rows] == [
-        ("14 rack units", "3,400 W (7,170 BTU/h)"),
-        ("Link Vienna – Graz", "Planned with: 25 Gbit/s, round trip up to 1.2 ms"),
-        ("QDevice", "a machine outside the cluster for the third vote"),
+        ("Space in the rack", "14 rack units"),
+        ("Power and cooling", "Up to 3,400 W (7,170 BTU/h)"),
+        ("Link Vienna – Graz", "You stated 25 Gbit/s and a round trip of 1.2 ms."),
+        ("Witness", "A machine outside the cluster, which decides which server takes over"),
     ]
 
 

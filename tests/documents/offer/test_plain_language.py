@@ -23,7 +23,7 @@ def test_sample_design_consequences() -> None:
     assert consequence_texts() == [
         "Your applications run on 4 servers.",
         "If a server fails, work resumes after about 3 minutes.",
-        "Saved data is not lost.",
+        "No saved data is lost.",
         "A fire would also destroy the backups.",
         "There is room for 36 TB of data.",
         "In total, the equipment uses about 2,100 watts and takes up 14 rack units (4.45 cm each) in a server rack.",
@@ -35,7 +35,7 @@ def test_data_loss_sentence_depends_on_the_rpo() -> None:
     recovery = replace(DESIGN.recovery, rto_minutes=None, rpo_minutes=None)
     assert consequence_texts(recovery=recovery)[1] == "Anything entered since the last backup is then lost."
     assert consequence_texts(recovery=replace(recovery, rpo_minutes=Fraction(15)))[1] == (
-        "The most recent changes are lost: at most about 15 minutes of work."
+        "Up to 15 minutes of work is lost."
     )
 
 

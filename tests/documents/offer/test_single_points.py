@@ -14,7 +14,7 @@ def rows(offer):
 
 def test_a_lone_card_is_listed_and_two_cards_are_not():
     small = rows(offer_with_drill_results(deal_of(12).offer))
-    assert small["Failure: One network card"].startswith("4 VMs are down until an administrator steps in")
+    assert small["One network card fails"].startswith("4 VMs are down until an administrator steps in")
     assert not any("card" in event for event in rows(offer_with_drill_results(deal_of(35).offer)))
 
 
@@ -23,4 +23,4 @@ def test_a_cut_link_with_a_tie_breaker_node_promises_no_survivor():
     [cut] = [failure for failure in offer.sized.failures if failure.devices == ("site-link",)]
     assert "all nodes may reset" in str(cut.works.evidence)
     assert "VMs keep running" not in str(cut.works.evidence)
-    assert rows(offer)["Failure: Inter-site link"].startswith("All servers may restart")
+    assert rows(offer)["Inter-site link fails"].startswith("All servers may restart")

@@ -63,9 +63,9 @@ def is_fulfilled(name, text):
     ("name", "outcome", "phrases"),
     [
         ("two-rooms", WORK_CONTINUES, ["Another site takes over", "15 minutes of work"]),
-        ("three-rooms", WORK_CONTINUES, ["Saved data is not lost"]),
-        ("rbd", WORK_STOPS, ["Failover is manual", "about 2 hours", "30 minutes of work"]),
-        ("partial", WORK_STOPS, ["Failover is manual", "10 VMs are not covered"]),
+        ("three-rooms", WORK_CONTINUES, ["No saved data is lost"]),
+        ("rbd", WORK_STOPS, ["An administrator starts the VMs", "about 2 hours", "30 minutes of work"]),
+        ("partial", WORK_STOPS, ["An administrator starts the VMs", "10 VMs are not covered"]),
     ],
 )
 def test_first_page_states_the_loss_of_a_site(name, outcome, phrases):
@@ -137,7 +137,7 @@ def test_the_qdevice_is_cabled_at_the_third_site():
 def test_workbook_has_the_replication_figures():
     offer = offer_of("rbd")
     (link,) = offer.design.standby.links
-    cells = workbook_cells(workbook(offer, ENGLISH))["Replication"].values()
+    cells = workbook_cells(workbook(offer, ENGLISH, edition="complete"))["Replication"].values()
     assert all(figure in cells for figure in (link.mbps_needed, link.first_copy_hours, 30))
 
 

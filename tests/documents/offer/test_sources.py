@@ -42,5 +42,5 @@ def test_sources_are_hyperlinks_in_pdf_and_workbook():
         urls = {str(link.A.URI) for link in links if "/A" in link and "/URI" in link.A}
     assert urls
     assert all(url.startswith("https://") for url in urls)
-    sheet = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH)))["Rules"]
+    sheet = openpyxl.load_workbook(io.BytesIO(workbook(offer, ENGLISH, edition="complete")))["Rules"]
     assert {cell.hyperlink.target for row in sheet for cell in row if cell.hyperlink} == urls

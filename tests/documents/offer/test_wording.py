@@ -159,7 +159,7 @@ def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     lan = [run for run in design.cabling if "lan" in (run.start.device, run.end.device)]
     servers = sum(nodes.count for nodes in design.nodes if nodes.role != "qdevice")
     assert sum(int(number) for number in re.findall(r"(\d+)\s×", ports)) == len(lan) + servers
-    assert f"({servers} for remote management)" in ports
+    assert f"({servers} of them for remote management)" in ports
 
 
 @pytest.mark.slow

@@ -211,7 +211,9 @@ def test_every_formula_of_every_sheet_gives_the_stored_value(code: str, tmp_path
 @pytest.mark.slow
 def test_sheets_can_be_filtered_printed_and_not_overwritten() -> None:
     example = next(path for path in EXAMPLES if path.stem == "two-sites")
-    book = openpyxl.load_workbook(io.BytesIO(workbook(make_offer(*assess_example(example), on=DAY), ENGLISH)))
+    book = openpyxl.load_workbook(
+        io.BytesIO(workbook(make_offer(*assess_example(example), on=DAY), ENGLISH, edition="complete"))
+    )
     for sheet in book:
         assert sheet.page_setup.paperSize == 9
         assert sheet.sheet_properties.pageSetUpPr.fitToPage

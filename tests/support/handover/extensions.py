@@ -76,6 +76,8 @@ def _grown(name):
     data["existing"]["configuration"] = cached_plan(name).offer.design.configuration.model_dump(mode="json")
     if name == "zfs":  # more than its memory slots hold, so that the single server becomes a cluster
         data["workload"]["groups"][0]["count"] *= 4
+    if name == "far":  # its servers have room for half as many VMs again
+        data["workload"]["groups"][0]["count"] *= 2
     for group in data["workload"]["groups"]:
         group["count"] += group["count"] // 2 * (group["apart"] is None)
     return Project.model_validate(data)
