@@ -17,7 +17,7 @@ from wizard.importers.files.file_kind import file_kind
 from wizard.importers.files.json_text import extract_json
 from wizard.importers.files.record_text import parse_json_records
 from wizard.importers.files.tables import ANY_SHEET, ImportSource, RawTable
-from wizard.importers.formats import all_formats, describe_formats, detect_csv_sheet, detect_format, identify_sheets
+from wizard.importers.formats import all_formats, detect_csv_sheet, detect_format, identify_sheets
 from wizard.importers.inventory import merging, preview
 from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
 from wizard.importers.inventory.list_reading import require_answers
@@ -113,11 +113,11 @@ def require_format(source: ImportSource) -> InventoryFormat:
     Raises
     ------
     FileFault
-        If none does; the message names the cause if it is known, else the supported formats.
+        If none does; the message names the cause if it is known, else what a list needs.
     """
     source_format, _ = detect_format(source)
     if source_format is None:
-        raise FileFault(source.name, [explain_unknown_file(source, describe_formats())])
+        raise FileFault(source.name, [explain_unknown_file(source)])
     return source_format
 
 

@@ -19,7 +19,7 @@ from wizard.flow.export.preparing import build_full_offer, with_additions_of
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.export_options import FILE_KINDS, Order
 from wizard.flow.inventory import importing
-from wizard.flow.inventory.regrouping import with_own_rows
+from wizard.flow.inventory.regrouping import with_choices, with_own_rows
 from wizard.flow.offer.customer_view import customer_project
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents, project_attachment
@@ -125,7 +125,10 @@ def test_no_edition_or_format_has_a_name_after_a_sent_revision(project):
 @pytest.mark.slow
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_findings_and_failures_have_no_name(project, variant):
-    assert files_with(NAME, render(full_offer(with_answers(project, VARIANTS[variant])))) == set()
+    contents = render(full_offer(with_answers(project, VARIANTS[variant])))
+    assert files_with(NAME, contents) == set()
+    # Only the project inside the PDF has the aliases.
+    assert all(name.endswith(".pdf") for name in files_with("VM #", contents))
 
 
 @pytest.mark.slow
@@ -197,3 +200,10 @@ def test_without_an_inventory_only_the_names_in_obstacles_are_known_as_imported(
     workload = Workload(groups=groups, obstacles=(Obstacle(kind="snapshot", guests=("mail", "erp")),))
     project = Project(format="rackwright-project/1", workload=workload)
     assert vm_aliases(workload, imported_names(project)) == {"erp": "VM #2", "mail": "VM #3"}
+
+
+def test_a_typed_row_keeps_its_name(tmp_path):
+    text = "Name,Count,vCPU,RAM GB,Disk GB\napp,8,4,16,150\nweb,2,4,16,150\nerp,1,8,32,500\n"
+    project = with_choices(draft_project(read(tmp_path, {"rows.csv": text})), ENGLISH, powered_off="exclude")
+    groups = customer_project(project).workload.groups
+    assert [(group.name, group.count) for group in groups] == [("app", 8), ("web", 2), ("erp", 1)]

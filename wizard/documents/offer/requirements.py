@@ -45,7 +45,7 @@ from wizard.model.labels.names import (
 from wizard.model.labels.pin_table import PINS, describe_pin, describe_pinned_properties
 from wizard.model.parts.catalogue import Part
 from wizard.model.results.gpu import describe_gpu
-from wizard.model.values.text import Text
+from wizard.model.values.text import VM_ALIAS, Text
 
 MAX_GROUP_ROWS = 40
 _MAX_STORAGE_ROWS = 6
@@ -117,6 +117,8 @@ def _group_row(members: Sequence[GuestGroup], extra: _ExtraColumns, source: Docu
     vcpus = None if group.disks_only else group.vcpus
     memory = None if group.disks_only else group.memory
     name = truncate_line(group.name, _MAX_NAME_LENGTH) or "–"
+    if VM_ALIAS.fullmatch(name):
+        name = "–"
     cells: list[Cell] = [name, group.count, vcpus, memory, group.disk, group.iops]
     if extra.usage:
         cells.append(_format_measured_use(group, source))
@@ -344,9 +346,11 @@ def _availability_facts(source: DocumentSource) -> Iterable[Fact]:
     else:
         yield from _failure_target_facts(source, project.availability)
         yield from _time_target_facts(source, project.availability)
-    excluded = [truncate_line(group.name, _MAX_NAME_LENGTH) for group in project.workload.groups if not group.standby]
+    excluded = [group for group in project.workload.groups if not group.standby]
     if excluded:
-        yield Fact(render(Text("Not replicated to another site")), render(abbreviate_names(excluded)))
+        yield Fact(
+            render(Text("Not replicated to another site")), source.format_sentence(abbreviate_vm_groups(excluded))
+        )
     for store in project.existing.kept_storage[:_MAX_STORAGE_ROWS]:
         yield _field_fact(source, "existing.storage", describe_existing_storage(source, store))
     yield from _backup_facts(source)

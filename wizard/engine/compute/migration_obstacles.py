@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
 from wizard.engine.requirements.context import Context
 from wizard.model.inputs.workload import ObstacleKind
@@ -67,15 +67,7 @@ def check_migration_obstacles(context: Context) -> Iterator[Finding]:
     for obstacle in context.answers.obstacles:
         level, text = _OBSTACLE_MESSAGES[obstacle.kind]
         message = text.filled(
-            names=_format_guest_names(obstacle.guests, context), limit=context.rules("moving.large_disks")
+            names=VmNames(obstacle.guests, context.rules.whole("moving.named")),
+            limit=context.rules("moving.large_disks"),
         )
         yield context.finding(level, f"moving.{obstacle.kind.replace('-', '_')}", message)
-
-
-def _format_guest_names(names: Sequence[str], context: Context) -> Text:
-    """List the affected guests, truncated to the number that the rulebook allows."""
-    limit = context.rules.whole("moving.named")
-    shown = VmNames(tuple(names[:limit]))
-    if len(names) <= limit:
-        return Text("{names}", names=shown)
-    return Text("{names} and {n} more", names=shown, n=len(names) - limit)

@@ -23,11 +23,11 @@ _UNSETTLED_MEMBERSHIP = Text(
     "running, or all nodes may reset, and again when they return. Two independent routes between the sites prevent it."
 )
 _DOWN_TEXTS: dict[DownReason, Text] = {
-    "planned": Text("{n:VM without HA stays|VMs without HA stay} down: {names}."),
-    "gives-way": Text("To make room, {n:VM|VMs} without HA must be shut down manually: {names}."),
-    "no-room": Text("{n:VM gets|VMs get} no node with enough capacity: {names}."),
-    "no-replica": Text("No surviving node has a replica of {n:VM|VMs}: {names}."),
-    "stuck": Text("{n:VM is|VMs are} out of service: {names}."),
+    "planned": Text("{n:VM without HA stays|VMs without HA stay} down{names:appended}."),
+    "gives-way": Text("To make room, {n:VM|VMs} without HA must be shut down manually{names:appended}."),
+    "no-room": Text("{n:VM gets|VMs get} no node with enough capacity{names:appended}."),
+    "no-replica": Text("No surviving node has a replica of {n:VM|VMs}{names:appended}."),
+    "stuck": Text("{n:VM is|VMs are} out of service{names:appended}."),
 }
 _CRITICAL_KIND_TEXTS: dict[DeviceKind, Text] = {
     "node": Text("node"),

@@ -129,7 +129,7 @@ class StandbyFailover:
         details = [Text("{n:VM is|VMs are} started by hand at {site}.", n=started, site=site)]
         if down := failure.down_names:
             details.append(
-                Text("{n:VM is|VMs are} out of service: {names}.", n=len(down), names=abbreviate_vm_names(down))
+                Text("{n:VM is|VMs are} out of service{names:appended}.", n=len(down), names=abbreviate_vm_names(down))
             )
         loss = Text("A VM that starts from its replica loses the changes since the last replication.")
         if self.standby.method == "backup-sync":

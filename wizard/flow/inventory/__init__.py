@@ -6,7 +6,7 @@ choice changes, the differences between the current groups and the derived ones 
 carried over VM by VM.
 
 Revisions and customer files keep the notes, but not the VMs. Unless ``offer.attach_vm_list`` is set, customer files
-show an alias for each imported name (``model/inputs/vm_aliases.py``). The assessment keeps the real names: a text holds
-them as ``VmNames``, which ``DocumentSource`` renders as aliases. The fingerprint uses the aliases, so a reopened PDF
+hold an alias for each imported name (``model/inputs/vm_aliases.py``). The assessment keeps the real names: a text holds
+them as ``VmNames``, which ``DocumentSource`` renders as a count. The fingerprint uses the aliases, so a reopened PDF
 has the same one.
 """

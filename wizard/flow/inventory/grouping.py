@@ -44,6 +44,7 @@ class GroupProfile(NamedTuple):
     stopped: bool
     keeps_memory: bool
     ha: bool | None
+    row_name: str = ""
     edits: Edits = ()
     load_class: Hashable = None
     """Keeps VMs apart whose measurements must not be averaged."""
@@ -106,7 +107,10 @@ def group_vms(
     If VMs get less memory, ``shrink`` returns it for their allocated and used memory.
     """
     by_group: _VmsByGroup = {}
+    keeps_rows = len({vm.source.row_name for vm, _ in vms}) <= MAX_GUEST_GROUPS
     for vm, profile in vms:
+        if keeps_rows and vm.source.row_name:
+            profile = profile._replace(row_name=vm.source.row_name)
         if vm.source.measured is not None or vm.source.iops is not None:
             load_class = _load_class(vm.source, profile, shrink, is_exact=len(vms) <= MAX_GUEST_GROUPS)
             profile = GroupProfile._make((*profile[:-1], load_class))
@@ -145,7 +149,7 @@ def _build_group(profile: GroupProfile, disk: int, members: Sequence[SourceVm], 
         "measured": _average_usage(members),
         "members": tuple(vm.name for vm in members),
     }
-    del fields["load_class"]
+    del fields["load_class"], fields["row_name"]
     edits = dict(fields.pop("edits"))
     return GuestGroup.model_validate(fields | edits)
 
@@ -203,7 +207,7 @@ def _average_disks(by_group: _VmsByGroup) -> _VmsByGroup:
 
 
 class _GroupNamer:
-    """Names a group after its only VM, or by its size and by what tells it from similar groups."""
+    """Names a group after its typed row or its only VM, or by its size and by what tells it from similar groups."""
 
     def __init__(self, profiles: Sequence[GroupProfile], unique_vms: set[str], language: Language) -> None:
         self._language = language
@@ -212,6 +216,8 @@ class _GroupNamer:
         self._sizes = {profile.size for profile in profiles}
 
     def name(self, profile: GroupProfile, disk: int, members: Sequence[SourceVm]) -> str:
+        if profile.row_name:
+            return profile.row_name
         if len(members) == 1 and members[0].name in self._unique_vms:
             return members[0].name
         text = Text("{vcpus} vCPU, {memory:size}", vcpus=profile.vcpus, memory=profile.memory)

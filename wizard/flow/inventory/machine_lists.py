@@ -162,7 +162,17 @@ def _read_list(name: str, read: ListReader, answers: ColumnAnswers) -> MachineLi
         inventory = read(join_answers(answers.values()))
     except OpenQuestions as error:
         return MachineList(name, read, error.tables, None, answers)
-    return MachineList(name, read, inventory.tables, inventory, answers)
+    return MachineList(name, read, inventory.tables, _without_guess_notes(inventory), answers)
+
+
+def _without_guess_notes(inventory: Inventory) -> Inventory:
+    """The preview shows each guessed column, so none is left to check after it."""
+    from wizard.importers.inventory.list_reading import describe_guess  # slow to import
+
+    columns = [column for table in inventory.tables for column in table.columns]
+    guesses = [describe_guess(column) for column in columns if is_guessed_column(column)]
+    audit = tuple(entry for entry in inventory.audit if entry.message not in guesses)
+    return inventory.model_copy(update={"audit": audit})
 
 
 def _saved_answers(tables: Sequence[TableInterpretation]) -> ColumnAnswers:

@@ -243,7 +243,8 @@ def _find_changed_fields(
             changed = [column for column in _DEFAULTS if getattr(group, column) != expected[column]]
             if not is_same_disk:
                 changed.append("disk")
-            if not is_same_name:
+            is_row_name = bool(group.name) and group.name == vm.source.row_name
+            if not (is_same_name or is_row_name):
                 changed.append("name")
             if not is_same_iops:
                 changed.append("iops")

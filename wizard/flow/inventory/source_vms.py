@@ -50,6 +50,7 @@ def _as_source_vm(guest: Guest, name: str, memory_factor: int, observations: dic
     fields = {
         "name": name,
         "source_name": None if name == guest.name[:MAX_NAME_LENGTH] else guest.name[:MAX_NAME_LENGTH],
+        "row_name": guest.row_name[:MAX_NAME_LENGTH],
         "kind": guest.kind,
         "power": guest.power,
         "system": (guest.os or "")[:MAX_NAME_LENGTH],

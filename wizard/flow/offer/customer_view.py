@@ -21,7 +21,7 @@ from wizard.model.inputs.offer_terms import (
     SizedEdit,
 )
 from wizard.model.inputs.project import Project, Revision
-from wizard.model.inputs.vm_aliases import imported_names, vm_aliases, with_vm_aliases
+from wizard.model.inputs.vm_aliases import imported_names, row_names, vm_aliases, with_vm_aliases
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.bill import BillLine
 from wizard.model.results.design import Design
@@ -91,12 +91,13 @@ def _without_vendor_data(project: Project, lines: Sequence[PricedLine] = ()) -> 
     return project.model_copy(update={"offer": terms, "revisions": revisions, "handover": {}})
 
 
-def without_vm_list(project: Project, known_names: Iterable[str] = ()) -> Project:
+def without_vm_list(project: Project, known_names: Iterable[str] = (), known_rows: Iterable[str] = ()) -> Project:
     """Return the project and its revisions without the VMs of an import or their names; its assumptions stay.
 
-    ``known_names`` are further imported names: a revision does not keep the inventory.
+    ``known_names`` are further imported names, and ``known_rows`` typed ones: a revision does not keep the inventory.
     """
-    imported = imported_names(project).union(known_names)
+    typed = row_names(project).union(known_rows)
+    imported = imported_names(project).union(known_names) - typed
     workload = with_vm_aliases(project.workload, vm_aliases(project.workload, imported))
     changes: dict[str, object] = {}
     if workload is not project.workload:
@@ -111,7 +112,8 @@ def without_vm_list(project: Project, known_names: Iterable[str] = ()) -> Projec
         changes["workload"] = workload.model_copy(update={"groups": groups})
     if project.revisions:
         changes["revisions"] = tuple(
-            sent.model_copy(update={"asked": without_vm_list(sent.asked, imported)}) for sent in project.revisions
+            sent.model_copy(update={"asked": without_vm_list(sent.asked, imported, typed)})
+            for sent in project.revisions
         )
     return project.model_copy(update=changes) if changes else project
 

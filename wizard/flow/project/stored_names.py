@@ -96,6 +96,7 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
         names = {
             "name": rename("guest", vm.name),
             "source_name": vm.source_name and rename("guest", vm.source_name),
+            "row_name": vm.row_name and rename("guest", vm.row_name),
             "system": rename("system", vm.system),
             "host": rename("host", vm.host),
             "networks": tuple(rename("network", network) for network in vm.networks),

@@ -34,8 +34,7 @@ As in “ca. 100”, “100 GB SSD”, “100 (thin)” or “Disk 1: 100”, bu
 """
 _DRIVE_LETTER: Final = re.compile(r"\s*[A-Za-z]:\\?")
 """“C: 60 GB, D: 500 GB” are two disks of one machine."""
-_SLASH_PAIR: Final = re.compile(r"(\d{1,9})\s*/\s*(\d{1,9})\s*[a-zA-Z]*")
-"""Two numbers with an optional unit, such as “40/100 GB”."""
+_SLASHED: Final = re.compile(r"/\s*\d")
 _RANGE: Final = re.compile(r"(\d{1,6}) ?(?:[kmgt]i?b)? ?(?:[-–]|to|bis) ?((\d{1,6}) ?(?:[kmgt]i?b)?)", re.IGNORECASE)
 """Such as “4-8” or “4 GB to 8 GB”, as for dynamic memory."""
 _SCIENTIFIC: Final = re.compile(r"\dE\+\d")
@@ -59,10 +58,20 @@ def bytes_per_unit(unit: str) -> int | None:
 class SizeParser:
     """Parser for the sizes in one column; the decimal mark is detected from all of its cells.
 
-    With ``lists_disks``, “100,700” and “100 700” are two disks instead of one number.
+    With ``lists_disks``, “100,700” and “100 700” are two disks instead of one number. Figures between
+    slashes are added if there are at least ``slashed_disks``. Else the largest counts, as in “19.5 / 32 GB”.
     """
 
-    def __init__(self, cells: Iterable[Cell], unit: str, *, lists_disks: bool = False, decimal_mark: str = "") -> None:
+    def __init__(
+        self,
+        cells: Iterable[Cell],
+        unit: str,
+        *,
+        lists_disks: bool = False,
+        decimal_mark: str = "",
+        slashed_disks: int | None = None,
+    ) -> None:
+        self._slashed_disks = slashed_disks
         self.unit = unit
         self._lists_disks = lists_disks
         texts = (cell for cell in dict.fromkeys(cells) if isinstance(cell, str))
@@ -91,26 +100,30 @@ class SizeParser:
         if cell.isascii() and cell.isdigit() and len(cell) < _PLAIN_DIGITS:
             return self._parse_uncached(int(cell))
         cell = _ANNOTATION.sub("", cell).strip()
-        if (pair := _SLASH_PAIR.fullmatch(cell)) and int(pair[1]) > int(pair[2]):
-            return None  # two disks, or a size and its free space
         if (bounds := _RANGE.fullmatch(cell)) and int(bounds[1]) < int(bounds[3]):
             cell = bounds[2]
-        # “19.5 / 32 GB” gives the used space, then the size.
-        disks = (
-            _DRIVE_LETTER.sub("", term, count=1).rpartition("/")[2].strip()
-            for term in split_disks(cell, lists_disks=self._lists_disks)
-        )
-        terms = [_SIZE_TERM.fullmatch(disk) for disk in disks]
-        last = terms[-1]
+        disks = [_split_figures(disk) for disk in split_disks(cell, lists_disks=self._lists_disks)]
+        last = _SIZE_TERM.fullmatch(disks[-1][-1])
         if last is None:
             return None
         total = Fraction(0)
-        for term in terms:
-            size = term and self._parse_term(term, term[3] or last[3] or self.unit)
+        for figures in disks:
+            size = self._parse_figures(figures, last[3] or self.unit)
+            if size is None:
+                return None
+            total += size
+        return _size_if_plausible(_restore_rounded_gib(total) if _SCIENTIFIC.search(cell) else total)
+
+    def _parse_figures(self, figures: Sequence[str], unit: str) -> Fraction | None:
+        sizes = []
+        for term in map(_SIZE_TERM.fullmatch, figures):
+            size = term and self._parse_term(term, term[3] or unit)
             if term is None or size is None:
                 return None
-            total += size * int(term[1] or 1)
-        return _size_if_plausible(_restore_rounded_gib(total) if _SCIENTIFIC.search(cell) else total)
+            sizes.append(size * int(term[1] or 1))
+        if self._slashed_disks and len(sizes) >= self._slashed_disks:
+            return sum(sizes, Fraction(0))
+        return max(sizes)
 
     def _parse_term(self, term: re.Match[str], unit: str) -> Fraction | None:
         unit_bytes = bytes_per_unit(unit)
@@ -120,6 +133,12 @@ class SizeParser:
                 term[2], "," if "," in term[2] else "."
             )  # thousands of terabytes are implausible
         return None if number is None or unit_bytes is None else Fraction(number) * unit_bytes
+
+
+def _split_figures(text: str) -> list[str]:
+    """Return the known figures between slashes, without a drive letter."""
+    figures = [figure.strip() for figure in _DRIVE_LETTER.sub("", text, count=1).split("/")]
+    return [figure for figure in figures if not is_unknown(figure)] or figures
 
 
 def _restore_rounded_gib(amount: Fraction) -> Fraction:
@@ -134,14 +153,9 @@ def _size_if_plausible(amount: Number) -> Number | None:
     return amount.numerator if amount.denominator == 1 else amount
 
 
-def has_two_figures(cell: Cell) -> bool:
-    """Whether a cell is a range, or a used size with its total."""
-    if not isinstance(cell, str):
-        return False
-    if bounds := _RANGE.fullmatch(cell.strip()):
-        return int(bounds[1]) < int(bounds[3])
-    pair = _SLASH_PAIR.fullmatch(cell.strip())
-    return pair is not None and int(pair[1]) <= int(pair[2])
+def has_several_figures(cell: Cell) -> bool:
+    """Whether a cell is a range, or has figures between slashes."""
+    return isinstance(cell, str) and bool(_RANGE.fullmatch(cell.strip()) or _SLASHED.search(cell))
 
 
 def has_unit(cell: Cell) -> bool:

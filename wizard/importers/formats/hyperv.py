@@ -50,7 +50,7 @@ FORMAT = build_tool_format(
     ToolProfile(
         name="Hyper-V",
         hypervisor="hyper-v",
-        signature=("ProcessorCount", "MemoryStartup"),
+        signature=("MemoryStartup",),
         columns={
             "name": ("VMName", "Name"),
             "identity": ("VMId", "Id"),

@@ -339,6 +339,8 @@ def assign_units(columns: ColumnDetection) -> None:
             continue
         is_memory = meaning.field in ("memory", "most_memory", "assigned_memory")
         unit = infer_unit("memory" if is_memory else "disk", columns.sample_numbers(column))
+        if unit is None and meaning.field == "most_memory":  # “1024” has the unit of the startup memory
+            unit = next((columns.assignments[other].unit for other in columns.columns_for("memory")), None)
         if meaning.field in RECLAIMED_FIELDS:  # only compared with zero
             unit = "KB"
         if unit is not None:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from typing import Final, Literal
 
 from wizard.importers.inventory.hosts import ImportedHost, locate_hosts
+from wizard.importers.inventory.os_names import has_storage_controller, is_storage_controller
 from wizard.model.imported.inventory import Guest
 from wizard.model.inputs.stored_inventory import Location, SourceDatastore
 from wizard.model.parts.servers import ArrayAccess, Datastore
@@ -47,6 +48,7 @@ def locate_datastores(
     by_host.update(zip((host.lookup_name for host in hosts), locate_hosts(hosts, guests), strict=True))
     known = {Location(site, cluster) for _, site, cluster in places} or set(by_host.values())
     access = {host.lookup_name: host.array_access for host in hosts if host.array_access}
+    hyper_converged = _clusters_with_controllers(hosts, guests)
     located = []
     for datastore in datastores:
         votes = Counter(by_host[host] for host in sorted(datastore.hosts) if host in by_host)
@@ -56,8 +58,20 @@ def locate_datastores(
         others = sorted(other.cluster for other in votes if other != location and other.site == location.site)
         other_clusters = tuple(others) if datastore.kind == "shared" else ()
         access_path = datastore.access or block_access
-        located.append(replace(datastore, location=location, access=access_path, other_clusters=other_clusters))
+        may_be_own_drives = datastore.kind == "shared" and access_path in ("nfs", None)
+        if may_be_own_drives and location in hyper_converged:
+            located.append(replace(datastore, location=location, kind="hyper-converged", access=None))
+        else:
+            located.append(replace(datastore, location=location, access=access_path, other_clusters=other_clusters))
     return located
+
+
+def _clusters_with_controllers(hosts: Sequence[ImportedHost], guests: Sequence[Guest]) -> set[Location]:
+    """Return the clusters whose hosts serve their own drives to each other, which an export shows as a NAS."""
+    controllers = [guest for guest in guests if is_storage_controller(guest.name)]
+    appliances = [host for host in hosts if has_storage_controller(host.model)]
+    clusters = {Location(guest.site or "", guest.cluster or "") for guest in controllers}
+    return clusters.union(locate_hosts(appliances, guests))
 
 
 def _common_location(known: set[Location], stated: Location) -> Location:

@@ -20,7 +20,7 @@ from wizard.importers.columns.byte_sizes import (
     unitless_numbers,
 )
 from wizard.importers.columns.cells import normalise_heading, parse_bool
-from wizard.importers.columns.headings import CELL_KEYWORDS, POWER_STATES, split_unit
+from wizard.importers.columns.headings import CELL_KEYWORDS, HEADING_KEYWORDS, POWER_STATES, heading_words, split_unit
 from wizard.importers.columns.rows import is_total_row
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.model.imported.column_meanings import (
@@ -86,6 +86,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
 """Display labels of the fields that the user can map."""
 SIZING_FIELDS: Final = ("vcpus", "memory", "disk")
 """The resources that every machine has."""
+DISK_FIELDS: Final = ("disk", "provisioned", "used")
 SAMPLE_ROWS: Final = 200
 _PREVIEW_ROWS: Final = 5
 _LETTER: Final = re.compile(r"[^\W\d_]")
@@ -126,7 +127,11 @@ class ColumnDetection:
         lists_disks = column in self.disk_lists
         parts = list[Cell]()
         for cell in self.sample_cells(column):
-            parts += split_disks(cell.strip("{}"), lists_disks=lists_disks) if isinstance(cell, str) else [cell]
+            parts += (
+                split_disks(cell.strip("{}").replace("/", "+"), lists_disks=lists_disks)
+                if isinstance(cell, str)
+                else [cell]
+            )
         return unitless_numbers(parts)
 
     def sample_rows(self, *columns: int) -> list[tuple[Cell, ...]]:
@@ -144,16 +149,26 @@ class ColumnDetection:
             return cells
         return [str(cell) if type(cell) is bool else cell for cell in cells]
 
-    def size_parser(self, column: int) -> SizeParser:
-        """Return the parser for an assigned column of sizes."""
+    def size_parser(self, column: int, slashed_disks: int = 3) -> SizeParser:
+        """Return the parser for an assigned column of sizes. Two figures may be one disk's used space and size."""
         meaning = self.assignments[column]
         mark = ""
         if meaning.field == "memory" and bytes_per_unit(meaning.unit) == GIB:  # “4.000” is never 4,000 GB of memory
             marks = (match[1] for cell in self.sample_cells(column) if (match := _ZERO_DECIMALS.fullmatch(str(cell))))
             mark = next(marks, "")
         return SizeParser(
-            self.column_cells(column), meaning.unit, lists_disks=column in self.disk_lists, decimal_mark=mark
+            self.column_cells(column),
+            meaning.unit,
+            lists_disks=column in self.disk_lists,
+            decimal_mark=mark,
+            slashed_disks=slashed_disks if self.may_list_disks(column) else None,
         )
+
+    def may_list_disks(self, column: int) -> bool:
+        """Whether slashes in an assigned column may separate disks, unlike under “Disk (used/total)”."""
+        meaning = self.assignments[column]
+        names_figures = "/" in meaning.heading and bool(heading_words(meaning.heading) & HEADING_KEYWORDS["fill"])
+        return meaning.field in DISK_FIELDS and not names_figures
 
     def heading(self, column: int) -> str:
         """Return the heading of a column."""

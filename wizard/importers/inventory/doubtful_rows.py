@@ -10,10 +10,11 @@ from fractions import Fraction
 from functools import partial
 from typing import Final
 
+from wizard.importers.columns.byte_sizes import has_several_figures
 from wizard.importers.columns.cells import format_row_numbers
 from wizard.importers.columns.headings import HEADING_KEYWORDS, heading_words
 from wizard.importers.columns.numbers import Number
-from wizard.importers.inventory.detected_columns import SIZING_FIELDS, ColumnDetection
+from wizard.importers.inventory.detected_columns import DISK_FIELDS, SIZING_FIELDS, ColumnDetection
 from wizard.importers.inventory.guests import (
     MIN_PLAUSIBLE_MEMORY,
     MachineRow,
@@ -37,6 +38,8 @@ _STATED_COUNT: Final = re.compile(
 """“10x Web”, “Web (4 Stück)” or “db (x2)”, but not “Windows x64”."""
 _NAME_RANGE: Final = re.compile(r"(\D+?)\[?(\d{1,3}) ?(?:[-–…]|\.{2,3}|to|bis) ?(?:\1)?(\d{1,3})\]?", re.IGNORECASE)
 """A name for several VMs, such as “web01-04”, “web[1-4]” or “web1 to web4”."""
+_THREE_FIGURES: Final = re.compile(r"/ ?[\d.,]+ ?[a-zA-Z]{0,3} ?/")
+"""The middle of “120/500/250” or “1 TB / 2 TB / 1 TB”."""
 _UNIT_STEP: Final = KIB
 _RARE_MEMORY: Final = 4 * TIB
 _RARE_MEMORY_PER_VCPU: Final = 256 * GIB
@@ -68,7 +71,9 @@ def read_vm_rows(
     """Read a list of VMs with the user's answers about doubtful rows, and ask for the missing ones."""
     first_audit = ImportAudit(audit.file)
     written = read_machines(columns, first_audit, measurement)
-    doubts = [] if columns.tool_headings else _find_doubts(written)
+    doubts = [] if columns.has_fixed_layout else list(_doubt_slashes(columns))
+    if not columns.tool_headings:
+        doubts += _find_doubts(written)
     applied = [doubt for doubt in doubts if doubt.applies(answers)]
     if applied:
         sheet = read_machines(columns, audit, measurement, partial(_corrected, applied))
@@ -86,7 +91,7 @@ def read_vm_rows(
         columns.questions.append(Question(doubt.option, doubt.question, choices, is_blocking=False))
         # The other reading reverses this doubt and leaves the rest as they are.
         toggled = [candidate for candidate in doubts if (candidate in applied) != (candidate is doubt)]
-        other_machines = [_corrected(toggled, machine) for machine in written.machines]
+        other_machines = read_machines(columns, ImportAudit(""), measurement, partial(_corrected, toggled)).machines
         audit.add(
             "warning", sheet.name, describe_readings(doubt.question, chosen, sheet.machines, other, other_machines)
         )
@@ -109,6 +114,38 @@ def _corrected(doubts: Sequence[_Doubt], machine: MachineRow) -> MachineRow:
 def _in_rows(question: Text, rows: Mapping[int, Number]) -> Text:
     text = Text("row {rows}: {question}") if len(rows) == 1 else Text("rows {rows}: {question}")
     return text.filled(rows=format_row_numbers(rows), question=question)
+
+
+def _doubt_slashes(columns: ColumnDetection) -> Iterator[_Doubt]:
+    """Ask whether “100/500” is two disks. They are assumed if other cells list three or more."""
+    cells: list[str] = []
+    for column in filter(columns.may_list_disks, columns.assignments):
+        cells += map(str, filter(has_several_figures, dict.fromkeys(columns.column_cells(column))))
+    if not cells:
+        return
+    amounts = {field: _added_pairs(columns, field) for field in DISK_FIELDS}
+    rows = next(filter(None, amounts.values()), None)
+    if rows:
+        example = min((cell for cell in cells if "/" in cell), key=lambda cell: cell.count("/"))
+        question = Text("is {cell} two disks, or one with its used or free space?", cell=example[:60])
+        labels = (Text("Two disks"), Text("One disk of the larger size"))
+        is_likely = any(map(_THREE_FIGURES.search, cells))
+        yield _Doubt("slashes", amounts, _in_rows(question, rows), labels, is_likely)
+
+
+def _added_pairs(columns: ColumnDetection, field: str) -> dict[int, Number]:
+    """Return the size of each row that grows if the two figures around a slash are added."""
+    sizes: dict[int, Number] = {}
+    grown = set()
+    for column in columns.columns_for(field):
+        as_one = columns.size_parser(column)
+        as_two = columns.size_parser(column, slashed_disks=2)
+        for (row, _), cell in zip(columns.table.rows, columns.column_cells(column), strict=True):
+            size = as_two.parse_bytes(cell)
+            sizes[row] = sizes.get(row, 0) + (size or 0)
+            if size != as_one.parse_bytes(cell):
+                grown.add(row)
+    return {row: sizes[row] for row in grown}
 
 
 def _doubt_counts(sheet: MachineTable) -> Iterator[_Doubt]:

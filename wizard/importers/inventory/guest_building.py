@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final
@@ -25,10 +25,13 @@ from wizard.model.imported.inventory import Guest
 _CONTAINER_TYPES: Final = frozenset({"container", "lxc", "ct"})
 
 
-def expand_to_guests(machines: Iterable[MachineRow], digest: str) -> Iterator[ImportedGuest]:
+def expand_to_guests(machines: Sequence[MachineRow], digest: str) -> Iterator[ImportedGuest]:
     """Yield the machines as inventory guests, expanding a row with a count into separate guests."""
+    lists_groups = any(machine.count > 1 for machine in machines)
     for machine in machines:
-        guest = _build_guest(machine, digest)
+        # Without a count, a row is one VM under its host name, which is private.
+        is_group = lists_groups and machine.amounts.get("count") is not None
+        guest = _build_guest(machine, digest, machine.name if is_group else "")
         if machine.count == 1:
             yield guest
             continue
@@ -57,7 +60,7 @@ def _utilisation_fields(machine: MachineRow) -> dict[str, Any]:
     return fields
 
 
-def _build_guest(machine: MachineRow, digest: str) -> ImportedGuest:
+def _build_guest(machine: MachineRow, digest: str, row_name: str) -> ImportedGuest:
     exact = machine.amounts
     texts = machine.texts
     is_whole = Fraction not in map(type, exact.values())
@@ -71,6 +74,7 @@ def _build_guest(machine: MachineRow, digest: str) -> ImportedGuest:
     utilisation = {} if power in ("off", "suspended") else _utilisation_fields(machine)
     guest = Guest(
         name=machine.name,
+        row_name=row_name,
         key=f"{digest}/{machine.row}",
         power=power,
         vcpus=vcpus if vcpus and vcpus <= MAX_VCPUS else None,

@@ -19,6 +19,7 @@ from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.descriptions import read_descriptions
 from wizard.importers.inventory.detected_columns import (
     COUNT_FIELDS,
+    DISK_FIELDS,
     LOAD_FIELDS,
     SIZE_FIELDS,
     ColumnDetection,
@@ -48,6 +49,13 @@ _ADDRESS: Final = re.compile(
 """An IP or MAC address, such as “10.0.0.5/24”, “fe80::1” or “00-50-56-ab-cd-ef”."""
 _NETWORK_SEPARATOR: Final = re.compile(r"[,;|\n]")
 _MAX_NETWORKS: Final = 100
+DISK_LABEL: Final = re.compile(
+    r"\.(a?vhdx?|vmdk|qcow2|raw|img)$|^(hard ?disk|disk|festplatte|platte|scsi|sata|virtio|ide) ?\d"
+    r"|^[a-z]:\\?$|-disk-\d",
+    re.IGNORECASE,
+)
+"""A cell that names a disk, such as “web01.vmdk”, “Hard disk 2”, “D:” or “vm-100-disk-0”."""
+_DRIVE_FIELDS: Final = frozenset({*DISK_FIELDS, "iops"})
 T = TypeVar("T")
 PowerState = Literal["on", "off", "suspended"]
 _EXCLUSION_NOTES: Final[Mapping[ExclusionReason, Text]] = {
@@ -239,9 +247,9 @@ def read_machines(
             totals.compare_total_row(number, _total_row_values(cells, columns, parsers))
         elif repeats_header(cells, header):
             issues.headings.append(number)
-        elif result.machines and _is_extra_disk_row(machine, totals):
+        elif result.machines and _is_extra_disk_row(machine, cells, totals):
             above = result.machines[-1]
-            for name in machine.amounts.keys() & {"disk", "iops"}:
+            for name in machine.amounts.keys() & _DRIVE_FIELDS:
                 above.amounts[name] = _add_sizes(above.amounts[name], machine.amounts[name])
             totals.add_row(machine.amounts, above.count)
             issues.disks.append(number)
@@ -284,11 +292,16 @@ def _is_labelled_total(machine: MachineRow, totals: RunningTotals, above: Sequen
     return named and (totals.matches_totals(machine.amounts) or totals.rows[-1:] == [machine.row - 1])
 
 
-def _is_extra_disk_row(machine: MachineRow, totals: RunningTotals) -> bool:
-    """Whether a row has only a disk, as when its other cells are merged with the row above."""
-    if machine.name or [name for name, amount in machine.amounts.items() if amount and name != "iops"] != ["disk"]:
+def _is_extra_disk_row(machine: MachineRow, cells: Sequence[Cell], totals: RunningTotals) -> bool:
+    """Whether a row has only the figures of a disk, as when its other cells are merged with the row above."""
+    if machine.name:
         return False
-    return not totals.matches_totals(machine.amounts)
+    stated = {name for name, amount in machine.amounts.items() if amount}
+    if stated.isdisjoint(DISK_FIELDS) or not stated <= _DRIVE_FIELDS:
+        return False
+    # A second drive may be as large as all above it, like a total without a label.
+    has_label = any(DISK_LABEL.search(str(cell)) for cell in cells)
+    return has_label or not totals.matches_totals(machine.amounts)
 
 
 def _note_suspicious_rows(machine_table: MachineTable, audit: ImportAudit) -> None:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, replace
 from functools import partial
 
-from wizard.importers.columns.byte_sizes import has_two_figures
+from wizard.importers.columns.byte_sizes import has_several_figures
 from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
 from wizard.importers.columns.rows import split_host_rows, split_machine_lists
 from wizard.importers.files.tables import ImportSource, RawTable
@@ -215,14 +215,19 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
     note_excluded_rows(((machine.row, machine.excluded) for machine in sheet.machines), sheet.name, audit)
     for meaning in columns.assignments.values():
         if meaning.sure is ColumnCertainty.LIKELY:
-            audit.add("warning", sheet.name, _describe_guess(meaning))
+            audit.add("warning", sheet.name, describe_guess(meaning))
     for column in sorted(columns.disk_lists):
         text = Text("“{heading}”: several disks in one cell are added", heading=columns.heading(column))
         audit.add("info", sheet.name, text)
     for column in (*columns.columns_for("memory"), *columns.columns_for("disk")):
-        if example := next(filter(has_two_figures, columns.sample_cells(column)), None):
-            text = Text("“{heading}”: of two figures such as {cell}, the larger one is used")
-            audit.add("info", sheet.name, text.filled(heading=columns.heading(column), cell=example))
+        if example := next(filter(has_several_figures, columns.sample_cells(column)), None):
+            size = columns.size_parser(column).parse_bytes(example)
+            is_asked = columns.may_list_disks(column) and size != columns.size_parser(
+                column, slashed_disks=2
+            ).parse_bytes(example)
+            if size and not is_asked:
+                text = Text("“{heading}”: {cell} counts as {size:size}", cell=example, size=round(size))
+                audit.add("info", sheet.name, text.filled(heading=columns.heading(column)))
     for column in columns.columns_for("cores_per_vcpu" if columns.columns_for("vcpus") else "cores_per_socket"):
         audit.add("info", sheet.name, Text("the CPUs are multiplied by “{heading}”", heading=columns.heading(column)))
     known = [name for name in (*_FIGURE_FIELDS, "provisioned") if any(row.amounts.get(name) for row in sheet.machines)]
@@ -232,7 +237,7 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
         audit.add("warning", sheet.name, Text("VMs that the list marks as not needing HA are planned without it"), rows)
 
 
-def _describe_guess(column: ColumnMeaning) -> Text:
+def describe_guess(column: ColumnMeaning) -> Text:
     """Describe how an uncertain column was interpreted."""
     if column.field in FIELD_LABELS:
         text = Text("“{heading}” is read as the {what}: {reason}", what=FIELD_LABELS[column.field])

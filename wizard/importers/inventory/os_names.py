@@ -21,6 +21,7 @@ _GUEST_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
 }
 _APPLIANCE_NAME: Final = re.compile(
     f"(?<![a-z])(?:{_GUEST_PATTERNS['appliance_words'].pattern})(?![a-z])|{_GUEST_PATTERNS['appliance_names'].pattern}"
+    f"|{_GUEST_PATTERNS['storage_controllers'].pattern}"
 )
 """A lower-case VM name that suggests an appliance, such as “vcsa01” or “ntnx-a-cvm”."""
 _SQL_EDITION: Final = re.compile(
@@ -140,3 +141,13 @@ def likely_sql_edition(name: str, system: str, notes: str) -> Literal["standard"
     if editions:  # Express and Developer are free.
         return None
     return "unknown"
+
+
+def is_storage_controller(name: str) -> bool:
+    """Whether a VM serves the drives of its host as a datastore."""
+    return _GUEST_PATTERNS["storage_controllers"].match(name) is not None
+
+
+def has_storage_controller(model: str) -> bool:
+    """Whether a host model comes with such a VM, which an export may leave out."""
+    return _GUEST_PATTERNS["controller_hosts"].search(model) is not None

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations
@@ -12,8 +11,8 @@ from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import CELL_KEYWORDS, normalise_all
 from wizard.importers.inventory.column_detection import other_name_columns
 from wizard.importers.inventory.descriptions import join_descriptions
-from wizard.importers.inventory.detected_columns import RECLAIMED_FIELDS
-from wizard.importers.inventory.guests import MachineRow, MachineTable
+from wizard.importers.inventory.detected_columns import DISK_FIELDS, RECLAIMED_FIELDS
+from wizard.importers.inventory.guests import DISK_LABEL, MachineRow, MachineTable
 from wizard.importers.inventory.merging import ImportAudit, InventoryPart, join_first
 from wizard.importers.inventory.overrides import sheet_answer
 from wizard.model.imported.column_meanings import IGNORED_SHEET, VM_SHEET, Choice, Question, TableInterpretation
@@ -21,13 +20,6 @@ from wizard.model.values.text import Text
 
 _REPLICA_MODES: Final = frozenset({*normalise_all(CELL_KEYWORDS["replica"]), "2", "3", "4"})
 """The numbers are those that PowerShell writes to JSON."""
-_DISK_LABEL: Final = re.compile(
-    r"\.(a?vhdx?|vmdk|qcow2|raw|img)$|^(hard ?disk|disk|festplatte|platte|scsi|sata|virtio|ide) ?\d"
-    r"|^[a-z]:\\?$|-disk-\d",
-    re.IGNORECASE,
-)
-"""A cell that names a disk, such as “web01.vmdk”, “Hard disk 2”, “D:” or “vm-100-disk-0”."""
-_DISK_FIELDS: Final = ("disk", "provisioned", "used")
 _LOCATION_FIELDS: Final = ("site", "cluster")
 _Group = list[MachineRow]
 
@@ -97,7 +89,7 @@ def _has_one_size(group: _Group) -> bool:
 
 
 def _has_different_disks(group: _Group) -> bool:
-    name = next((name for name in _DISK_FIELDS if name in group[0].amounts), "disk")
+    name = next((name for name in DISK_FIELDS if name in group[0].amounts), "disk")
     return len({machine.amounts.get(name) for machine in group}) > 1
 
 
@@ -107,7 +99,7 @@ def _has_disk_labels(sheet: MachineTable, repeated: Sequence[_Group]) -> bool:
 
     def labels_disks(column: int, group: _Group) -> bool:
         cells = {str(cell) for machine in group for cell in rows[machine.row][column : column + 1]}
-        return len(cells) == len(group) and all(map(_DISK_LABEL.search, cells))
+        return len(cells) == len(group) and all(map(DISK_LABEL.search, cells))
 
     columns = range(len(sheet.columns.table.header))
     return any(all(labels_disks(column, group) for group in repeated) for column in columns)
@@ -121,7 +113,7 @@ def _merge_group(group: _Group, *, adds_disks: bool) -> None:
         is_total = name != "disk" and "disk" in first.amounts and len(set(values)) == 1
         if values:
             first.amounts[name] = (
-                sum(values) if adds_disks and name in (*_DISK_FIELDS, "iops") and not is_total else values[0]
+                sum(values) if adds_disks and name in (*DISK_FIELDS, "iops") and not is_total else values[0]
             )
     first.description = join_descriptions(machine.description for machine in group)
     if "networks" in first.texts:

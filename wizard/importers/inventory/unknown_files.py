@@ -36,15 +36,14 @@ _READABLE_COMMANDS: Final[Mapping[str, str]] = {
 """The command that gives a readable file, by the words that identify the printed output of a similar one."""
 
 
-def explain_unknown_file(source: ImportSource, formats: Text) -> Text:
-    """Return the reason why a source is not an inventory; ``formats`` lists those that can be read."""
+def explain_unknown_file(source: ImportSource) -> Text:
+    """Return the reason why a source is not an inventory."""
     if reason := suggest_command(source):
         return reason
     for table in source.tables.values():
         if reason := _explain_list(table, source.column_overrides):
             return reason
-    found = ", ".join(name[:40] for name in source.sheets[:12]) or "–"
-    return Text("has an unknown format: found {found}; expected {formats}", found=found, formats=formats)
+    return Text("has an unknown format: import or paste a table with name, vCPU, memory and disk")
 
 
 def suggest_command(source: ImportSource) -> Text | None:

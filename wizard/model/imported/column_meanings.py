@@ -35,6 +35,7 @@ ROW_OPTION_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "row_figures": ("together", "each"),
     "memory_sizes": ("corrected", "written"),
     "disk_sizes": ("corrected", "written"),
+    "slashes": ("disks", "larger"),
     "host_rows": ("hosts", "vms"),
 }
 """Options about single rows, which say nothing about the next list: names such as “10x Web”, odd sizes and hosts."""

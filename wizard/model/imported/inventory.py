@@ -79,6 +79,8 @@ class Guest(_FrozenModel):
     file_system_bytes: int | None = None
     """Capacity of the file systems that the guest reports."""
     file_system_used_bytes: int | None = None
+    row_name: SkipJsonSchema[str] = Field(default="", exclude=True)
+    """The name of its row, in a list whose rows stand for several VMs."""
 
     @property
     def has_outside_data(self) -> bool:

@@ -108,6 +108,8 @@ class SourceVm(_Located):
     """The user's exception to ``choices.sql_server`` for this VM."""
     ha: bool | None = None
     """False if the list says that the VM needs no HA. Default: ``availability.ha``."""
+    row_name: Name = Field(default="", exclude_if=not_)
+    """Name of its row in a list with a number of VMs. Its group has this name, also in customer files."""
 
     @property
     def is_stopped(self) -> bool:

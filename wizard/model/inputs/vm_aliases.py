@@ -1,23 +1,26 @@
-"""Neutral aliases for imported VM names, which a customer's file shows unless the VM list is attached."""
+"""Neutral aliases for imported VM names, which the project in a customer's file has unless the VM list is attached."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Mapping
 from itertools import count
-from typing import Final
 
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import Workload
-
-_ALIAS: Final = re.compile(r"VM #\d+")
+from wizard.model.values.text import VM_ALIAS
 
 
 def imported_names(project: Project) -> set[str]:
     """Return the VM names that came from an import; any other group name is the user's own text."""
     names = {vm.name for vm in project.inventory.vms} if project.inventory else set()
     names.update(*(group.members for group in project.workload.groups))
-    return names.union(*(obstacle.guests for obstacle in project.workload.obstacles))
+    names.update(*(obstacle.guests for obstacle in project.workload.obstacles))
+    return names - row_names(project)
+
+
+def row_names(project: Project) -> set[str]:
+    """Return the names that someone has typed for the rows of an imported list."""
+    return {vm.row_name for vm in project.inventory.vms} if project.inventory else set()
 
 
 def vm_aliases(workload: Workload, imported: Collection[str]) -> dict[str, str]:
@@ -30,7 +33,7 @@ def vm_aliases(workload: Workload, imported: Collection[str]) -> dict[str, str]:
     names = dict.fromkeys(group.name for group in workload.groups)
     names |= dict.fromkeys(name for obstacle in workload.obstacles for name in obstacle.guests)
     unused = (alias for number in count(1) if (alias := f"VM #{number}") not in names)
-    return {name: next(unused) for name in names if name and name in imported and not _ALIAS.fullmatch(name)}
+    return {name: next(unused) for name in names if name and name in imported and not VM_ALIAS.fullmatch(name)}
 
 
 def with_vm_aliases(workload: Workload, aliases: Mapping[str, str]) -> Workload:

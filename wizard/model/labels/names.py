@@ -258,30 +258,22 @@ _MAX_NAMES_SHOWN = 2
 
 def abbreviate_names(names: Sequence[str]) -> Text:
     """Return the first two names and the number of remaining ones."""
-    return _with_remainder(", ".join(name or "?" for name in names[:_MAX_NAMES_SHOWN]), len(names))
+    shown = ", ".join(name or "?" for name in names[:_MAX_NAMES_SHOWN])
+    if len(names) <= _MAX_NAMES_SHOWN:
+        return Text("{text}", text=shown)
+    return Text("{text} and {n} more", text=shown, n=len(names) - _MAX_NAMES_SHOWN)
 
 
-def abbreviate_vm_names(names: Sequence[str]) -> Text:
+def abbreviate_vm_names(names: Sequence[str | Text]) -> VmNames:
     """Return the first two names of VMs or their groups and the number of remaining ones."""
-    return _with_remainder(VmNames(tuple(names[:_MAX_NAMES_SHOWN])), len(names))
+    return VmNames(tuple(names), _MAX_NAMES_SHOWN)
 
 
 def abbreviate_vm_groups(groups: Iterable[GuestGroup]) -> Text:
     """Return the first two VM groups and the number of remaining ones. A group without a name is described."""
     distinct = list({group.name or number: group for number, group in enumerate(groups)}.values())
-    return _with_remainder(join_texts(map(_group_label, distinct[:_MAX_NAMES_SHOWN])), len(distinct))
-
-
-def _group_label(group: GuestGroup) -> Text:
-    if group.name:
-        return Text("{text}", text=VmNames((group.name,)))
-    return Text("{n:VM|VMs} of {size:size}", n=group.count, size=group.disk)
-
-
-def _with_remainder(shown: str | Text | VmNames, total: int) -> Text:
-    if total <= _MAX_NAMES_SHOWN:
-        return Text("{text}", text=shown)
-    return Text("{text} and {n} more", text=shown, n=total - _MAX_NAMES_SHOWN)
+    names = [group.name or Text("{n:VM|VMs} of {size:size}", n=group.count, size=group.disk) for group in distinct]
+    return Text("{text}", text=abbreviate_vm_names(names))
 
 
 def customer_backup_label(product: str) -> Text:

@@ -6,7 +6,7 @@ its value: ``{needed:size}``, ``{price:money}``, ``{share:percent}``, ``{ratio:n
 plural forms: ``{n:node|nodes}``, ``{n:guest is|guests are}``. ``{name:part}`` is the name of a catalogue part, which
 may have its own translation; ``{room:sold}`` is a size in the decimal units printed on drives, for non-technical
 readers; ``{asked:minutes}`` is a duration, such as 45 min or 24 h; ``{saving:estimate}`` is money without cents;
-``{tax:title}`` starts with a capital letter.
+``{tax:title}`` starts with a capital letter; ``{names:appended}`` is a colon and VM names, unless all are private.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from functools import lru_cache, partial
+from itertools import islice
 from string import Formatter
 from typing import TYPE_CHECKING, Any
 
@@ -50,7 +51,7 @@ class Language:
     region: str = ""
     usage: LocaleFormats = field(default_factory=LocaleFormats)
     vm_aliases: Mapping[str, str] = field(default_factory=dict)
-    """What to show instead of some :class:`VmNames`; set for a customer's documents."""
+    """The private :class:`VmNames` with their aliases; set for a customer's documents."""
     tax_name: Text | None = None
     """What :data:`TAX` stands for, if it is not VAT; set for an offer's documents."""
 
@@ -206,6 +207,8 @@ def _format_plain_value(value: Any, spec: str, language: Language) -> str:
     """Format a count with its noun, or a value by its type."""
     if "|" in spec:
         return language.counted(value, spec.removeprefix("+"), signed=spec.startswith("+"))
+    if spec == "appended":
+        return f": {value.render(language)}" if value.list_shown(language) else ""
     if isinstance(value, Text | Translations | VmNames | TaxName):
         return value.render(language)
     if isinstance(value, date):
@@ -226,27 +229,41 @@ class Translations:
 
 @dataclass(frozen=True, slots=True)
 class VmNames:
-    """Names of VMs or their groups as a value of a text, so that a customer's documents can replace them.
+    """Names of VMs or their groups as a value of a text, so that a customer's documents can count them instead.
 
     Examples
     --------
-    >>> VmNames(("erp", "erp 2", "web")).render(Language(vm_aliases={"erp": "VM #1"}))
-    'VM #1, VM #1 2, web'
+    >>> private = Language(vm_aliases={"erp": "VM #1"})
+    >>> VmNames(("erp", "erp 2", "web")).render(private), VmNames(("erp", "erp 2")).render(private)
+    ('web and 2 more', '2 VMs')
     """
 
-    names: tuple[str, ...]
+    names: tuple[str | Text, ...]
+    limit: int | None = None
+    """Further names are only counted."""
+
+    def list_shown(self, language: Language) -> list[str]:
+        """Return the first names that the reader may see."""
+        public = (name for name in self.names if isinstance(name, Text) or not _is_private(name, language))
+        return [_format_plain_value(name or Text("unnamed VMs"), "", language) for name in islice(public, self.limit)]
 
     def render(self, language: Language) -> str:
-        """Return the names, separated by commas."""
-        unnamed = Text("unnamed VMs").render(language)
-        return ", ".join(_with_alias(name, language.vm_aliases) or unnamed for name in self.names)
+        """Return the names, separated by commas, and the number of the others."""
+        shown = self.list_shown(language)
+        others = len(self.names) - len(shown)
+        if not others:
+            return ", ".join(shown)
+        if not shown:
+            return Text("{n:VM|VMs}", n=others).render(language)
+        return Text("{text} and {n} more", text=", ".join(shown), n=others).render(language)
 
 
-def _with_alias(name: str, aliases: Mapping[str, str]) -> str:
+def _is_private(name: str, language: Language) -> bool:
+    """Whether a name has an alias or is one, which would tell the reader nothing."""
     group, _, number = name.rpartition(" ")  # the VMs of a group are numbered after it
-    if name not in aliases and group in aliases and number.isdecimal():
-        return f"{aliases[group]} {number}"
-    return aliases.get(name, name)
+    if number.isdecimal() and group in language.vm_aliases:
+        return True
+    return name in language.vm_aliases or VM_ALIAS.match(name) is not None
 
 
 @dataclass(frozen=True, slots=True)
@@ -265,6 +282,7 @@ class TaxName:
 
 
 TAX = TaxName()
+VM_ALIAS = re.compile(r"VM #\d+")
 
 
 @dataclass(frozen=True, init=False)
