@@ -75,7 +75,7 @@ def test_import_against_the_baseline(export, baseline, tmp_path):
     assert len(list(tmp_path.glob("*[0-9].json"))) == 2 * ROUNDS
 
 
-def test_the_estate_appears_before_the_price_effects(qapp, export):
+def test_the_estate_appears_before_the_prices(qapp, export):
     project = draft_project(read_inventory([export]))
     window = MainWindow(app.build_services(), Theme(qapp, ThemeMode.LIGHT), fakes.Answers())
     window.show()
@@ -87,7 +87,7 @@ def test_the_estate_appears_before_the_price_effects(qapp, export):
     page = window.view.pages[StepId.EXISTING]
     shown = perf_counter() - started
     assert page.estate.isVisible()
-    assert not page.pricer.prices.effects
-    assert wait_while(lambda: len(page.pricer.prices.effects) < 2, 600_000)
-    print(f"\nEstate after {shown:.1f} s, all price effects after {perf_counter() - started:.1f} s")
+    assert not page.pricer.prices.bases
+    assert wait_while(lambda: len(page.pricer.prices.bases) < 2, 600_000)
+    print(f"\nEstate after {shown:.1f} s, all prices after {perf_counter() - started:.1f} s")
     dispose_window(window)

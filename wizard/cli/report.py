@@ -113,6 +113,7 @@ def _configured_lines(design: Design, assessment: Assessment, language: Language
 
 
 def _existing_server_lines(assessment: Assessment, existing: ExistingAssessment, language: Language) -> Iterator[str]:
+    yield Text("Are the existing servers sufficient as they are? {answer}.", answer=existing.answer).render(language)
     yield existing.because.render(language)
     if existing.lasting:
         yield f"{Text('Sufficient until').render(language)}:"

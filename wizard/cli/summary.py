@@ -17,6 +17,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import describe_misses, estimate_price, main_savings, offered_solution_name
 from wizard.flow.scenarios.main_findings import MAIN_WARNINGS, main_findings
+from wizard.flow.server_decision import describe_chosen_servers
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.standby import describe_bandwidth, describe_coverage, describe_replication
@@ -138,7 +139,9 @@ def _summary_rows(
     yield from ((Text("Way out:"), way) for way in choices.ways_out)
     if (relaxation := assessment.budget_relaxation) is not None and relaxation.changes_design:
         yield Text("Budget:"), relaxation.describe()
-    if existing is not None:
+    if decision := describe_chosen_servers(project, assessment):
+        yield Text("Verdict:"), decision
+    elif existing is not None:
         question = verdict.verdict_question(project)
         yield Text("Verdict:"), Text("{question} {answer}", question=question, answer=existing.answer)
     if design is None:

@@ -55,6 +55,7 @@ from wizard.flow.offer.totals import (
 from wizard.flow.offer.validity import OfferValidity, offer_validity
 from wizard.flow.offer.vat_rates import country_and_vat, offer_vat_rate
 from wizard.flow.project.stored_hardware import offered_hardware
+from wizard.flow.server_decision import describe_server_decision
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, OfferTerms, Particulars
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import is_unchanged_since_sent
@@ -326,6 +327,7 @@ def _offer_skeleton(project: Project, assessment: Assessment, topology: Topology
         self_assessment=terms.self_assessment,
         reverse_charge=terms.reverse_charge,
         accepted=accepted_warnings(terms, sized.findings),
+        server_decision=describe_server_decision(project, assessment.existing, sized, on),
     )
 
 

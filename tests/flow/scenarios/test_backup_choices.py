@@ -113,7 +113,7 @@ def test_kept_servers_get_a_backup_if_it_has_details_or_the_hosts_leave_another_
 def test_keeping_the_servers_has_one_price_and_keeps_the_requested_backup():
     deal = Deal(read_project(ROOT / "templates" / "examples" / "vmware-replacement.json"))
     (cluster,) = reusable_clusters(deal.project)
-    on_today = price_way(deal.project, cluster, "keep", SIZER.size, DAY, with_costs=False)
+    on_today = price_way(deal.project, cluster, "keep", SIZER.size, DAY)
     cheapest = min(change.total_net for option, change in price_upgrade_options(deal.pricer) if option.way)
     assert on_today.total_net == cheapest
     assert items_in(on_today.design.configuration.backup) == items_in(deal.hardware.backup) > {"backup"}

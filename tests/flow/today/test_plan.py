@@ -20,7 +20,6 @@ from wizard.flow.inventory.places import MAIN_PLACE, Place
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.hardware_ways import planned_clusters, with_way
-from wizard.flow.today.overview import describe_today_verdict
 from wizard.flow.today.plan import (
     current_targets,
     with_first_plan,
@@ -38,6 +37,7 @@ from wizard.model.imported.vm_proposals import describe_planned_vms
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import PROJECT_FORMAT, ExternalStorage, Project
 from wizard.model.inputs.stored_inventory import ClusterTarget, Location
+from wizard.model.parts.servers import ServerDrives
 from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
@@ -125,7 +125,7 @@ def test_every_vm_is_in_exactly_one_target_or_left_out(seed):
 
 @pytest.mark.parametrize(
     ("year", "count", "way"),
-    [(2022, 4, "keep"), (2021, 4, "new-servers"), (2019, 4, "new"), (None, 4, "new"), (2025, 3, "keep")],
+    [(2021, 4, "keep"), (2020, 4, "new"), (2019, 4, "new"), (None, 4, "new"), (2025, 3, "keep")],
 )
 def test_the_way_is_proposed_by_age_and_verdict(year, count, way):
     project = single(year, count)
@@ -173,7 +173,7 @@ def test_a_cluster_takes_its_way_to_a_new_target():
 def test_each_way_includes_backup_and_a_cheaper_one_is_named(offsite):
     project = with_answers(single(2024), {"backup.offsite": offsite})
     [cluster] = planned_clusters(project)
-    prices = [price_way(project, cluster, way, SIZER.size, DAY, with_costs=False) for way in cluster.ways]
+    prices = [price_way(project, cluster, way, SIZER.size, DAY) for way in cluster.ways]
     assert prices[0].total_net < prices[1].total_net < prices[2].total_net
     assert all(price.design.backup for price in prices)
     [hint] = describe_cheaper_ways(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
@@ -260,7 +260,7 @@ def test_the_chosen_way_of_each_cluster_has_the_price_of_the_offer(feature):
     project = project_with("vmware", feature) if feature != "vmware" else project_with(feature)
     deal = Deal(with_answers(project, {"existing.keep_nodes": None}))
     for cluster in planned_clusters(deal.project) if deal.design and not deal.design.blockers else ():
-        price = price_way(deal.project, cluster, cluster.way, SIZER.size, DAY, with_costs=False)
+        price = price_way(deal.project, cluster, cluster.way, SIZER.size, DAY)
         assert price.total_net == deal.total or (cluster.way == "new-servers" and price.obstacle)
 
 
@@ -300,13 +300,9 @@ def test_every_merged_cluster_is_named():
     assert changes(merged)[0] == "The clusters Prod, Test and DMZ become one."
 
 
-@pytest.mark.parametrize(
-    ("year", "count", "sentence"),
-    [
-        (2018, 4, "with today’s array, but the hardware is at least 7 years old.$"),
-        (2025, 2, "^Your 2 servers would need an extension: .* of memory would be missing.$"),
-    ],
-)
-def test_the_verdict_is_one_sentence(year, count, sentence):
-    project = single(year, count)
-    assert re.search(sentence, str(describe_today_verdict(project, SIZER.size(project, DAY, offered_only=True), DAY)))
+def test_entered_drives_stay_with_their_cluster_when_a_year_is_chosen():
+    project = with_answers(planned(), {"existing.servers.0.drives": (ServerDrives(count=4, size=TIB),)})
+    dated = with_purchase_year(project, DMZ, 2024, ENGLISH)
+    assert [server.drives for server in dated.existing.servers] == [
+        server.drives for server in project.existing.servers
+    ]

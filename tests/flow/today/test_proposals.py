@@ -15,7 +15,6 @@ from wizard.flow.inventory.roles import totals_by_role
 from wizard.flow.offers import make_offer
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.today.choices import owns_sql_licences, project_proposals, with_proposals_accepted, with_sql_answer
-from wizard.flow.today.prices import today_prices
 from wizard.model.imported.vm_proposals import describe_planned_vms
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import ENGLISH
@@ -80,17 +79,6 @@ def test_owned_sql_licences_follow_the_edition_and_a_typed_number_stays(project)
     assert not owns_sql_licences(with_sql_answer(owned, ENGLISH, "stated", is_owned=False))
     some = with_answer(project, "licences.owned.sql_enterprise", 16)
     assert with_sql_answer(some, ENGLISH, "stated", is_owned=False).licences.owned.sql_enterprise == 16
-
-
-@pytest.mark.slow
-def test_a_price_effect_is_what_the_answer_then_changes(project):
-    *_, prices = today_prices(project, SIZER.size, DAY, ENGLISH)
-    before, stopped, licensed = (
-        SIZER.size(with_choices(project, ENGLISH, **choice), DAY, offered_only=True).chosen
-        for choice in ({}, {"powered_off": "disks-only"}, {"sql_server": "stated"})
-    )
-    assert prices.effects["powered_off"] == stopped.price.total_net - before.price.total_net < 0
-    assert prices.effects["sql_server"] == licensed.comparison_net - before.comparison_net > 100_000
 
 
 @pytest.mark.slow

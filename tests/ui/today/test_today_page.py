@@ -1,5 +1,7 @@
 """The Today step, from an import and from typed hosts."""
 
+from itertools import combinations
+
 import pytest
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QPushButton
@@ -11,7 +13,7 @@ from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import StepId
 from wizard.flow.today.plan import with_first_plan
 from wizard.model.inputs.answers import with_answer
-from wizard.model.inputs.project import Project
+from wizard.model.inputs.project import ExternalStorage, Project
 from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GIB
@@ -49,7 +51,10 @@ def test_an_import_is_cleaned_up_and_sized_as_used(person):
 
 def test_a_typed_host_load_offers_sizing_as_used(person):
     person.go(StepId.EXISTING)
-    assert "The VMs are sized as allocated" in person.words()
+    page = person.window.view.stack.currentWidget()
+    assert (page.estate.isVisible(), page.servers.isVisible()) == (False, False)
+    click(person, "equipment-yes")
+    assert page.servers.isVisible()
     server = Server(count=1, cores=8, memory=64 * GIB)
     person.session.apply_change(with_answer(person.session.project, "existing.servers", (server,)), Text("Servers"))
     person.wait()
@@ -58,9 +63,15 @@ def test_a_typed_host_load_offers_sizing_as_used(person):
     person.wait()
     assert "10 % of 8 cores" in person.words().replace("\xa0", " ")
     assert person.session.assessment.demand.reserve_percent == 30
+    array = ExternalStorage(kind="nfs", usable=9000 * GIB)
+    person.session.apply_change(with_answer(person.session.project, "existing.storage", (array,)), Text("Storage"))
+    person.wait()
+    person.rest()
+    for first, second in combinations(page.ways.cards.values(), 2):
+        assert not first.geometry().intersects(second.geometry())
 
 
-def test_each_cluster_has_priced_ways_with_their_saving(person):
+def test_each_cluster_has_priced_ways(person):
     empty = Project(format="rackwright-project/1")
     person.session.open(
         with_first_plan(draft_project(estate_of_clusters()), empty, ENGLISH, person.session.services.size, DAY), None
@@ -68,7 +79,6 @@ def test_each_cluster_has_priced_ways_with_their_saving(person):
     person.go(StepId.EXISTING)
     page = person.window.view.stack.currentWidget()
     assert wait_while(lambda: len(page.pricer.prices.ways) < 3, 120_000)
-    assert page.ways.cards["new"].outcome.text().startswith("Against staying: ")
     assert page.ways.cards["new"].price.text().startswith(f"{person.session.offer_total():,.0f}")
     offered = page.ways.cards["new-servers"].price.text()
     click(person, "way-new-servers")

@@ -9,15 +9,13 @@ from fractions import Fraction
 from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.machines import MAX_DESIGN_ROWS
-from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.site_settings import branch_count
-from wizard.model.labels.names import POOL_LABELS, TOPOLOGY_LABELS, abbreviate_names, site_label
+from wizard.model.labels.names import POOL_LABELS, TOPOLOGY_LABELS, site_label
 from wizard.model.parts.servers import Server
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
-from wizard.model.results.design_names import cluster_label
-from wizard.model.results.existing import ExistingAssessment, has_ended
+from wizard.model.results.existing import has_ended
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.results.loads import growth_parameters
 from wizard.model.results.runway import CAPACITY_LABELS, RESOURCE_LABELS, ResourceRunway
@@ -34,61 +32,40 @@ RUNWAY_HEADINGS = (
 )
 
 
-def describe_existing_verdict(source: DocumentSource, *, brief: bool = False) -> Iterator[str]:
-    """Yield the verdict on the existing servers, if the project lists or keeps any; ``brief`` omits the reason."""
-    offer = source.offer
+def describe_existing_verdict(source: DocumentSource) -> Iterator[str]:
+    """Yield what becomes of the existing servers, if the project lists or keeps any."""
+    return map(source.format_sentence, _describe_decision(source.offer))
+
+
+def _describe_decision(offer: Offer) -> Iterator[Text]:
     verdict = offer.assessment.existing
     if offer.design.has_items_only:
         return
-    if not offer.design.has_nodes:
-        yield source.format_sentence(Text("The existing servers are retained. Their capacity has not been checked."))
-    elif verdict is not None and offer.project.existing.servers and not offer.design.retained_nodes:
-        yield " ".join(map(source.format_sentence, _describe_replacement(offer, verdict)))
-    elif verdict is not None and (offer.project.existing.servers or verdict.tried):
-        answer = source.format_sentence(verdict.answer).rstrip(".")
-        sentences = [Text("Are the existing servers sufficient as they are? {answer}.", answer=answer)]
-        if not brief:
-            sentences.append(verdict.because)
-        if not offer.design.retained_nodes:
-            sentences.append(Text("This design does not use them."))
-        yield " ".join(map(source.format_sentence, sentences))
-
-
-def _describe_replacement(offer: Offer, verdict: ExistingAssessment) -> Iterator[Text]:
-    """Yield why servers are replaced. That they would still suffice is a remark for the vendor."""
-    yield Text("This design replaces the existing servers.")
-    years = [server.year for server in offer.project.existing.servers if server.year]
-    if years:
-        yield Text("The oldest date from about {year}.", year=str(min(years)))
-    if verdict.verdict != "enough":
-        yield Text("If they were kept: {reason}", reason=verdict.because)
+    if offer.server_decision is not None:
+        yield offer.server_decision
+    elif not offer.design.has_nodes:
+        yield Text("The existing servers are retained. Their capacity has not been checked.")
+    elif verdict is not None and offer.design.retained_nodes:
+        # A revision that was sent without the decision keeps its verdict, and gets no due date afterwards.
+        yield Text("Are the existing servers sufficient as they are? {answer}.", answer=verdict.answer)
+        if offer.extension is not None and offer.extension.bill:
+            yield Text("Our recommendation: {what}.", what=offer.extension.title)
+    elif verdict is not None:
+        yield Text("This design replaces the existing servers.")
 
 
 def describe_work(source: DocumentSource) -> Iterator[str]:
-    """Yield the work that the extension of the existing servers requires."""
+    """Yield what the verdict on kept servers assumes, and the work that their extension requires."""
+    verdict = source.existing_verdict
+    if verdict is not None and verdict.conditions is not None and not source.offer.is_specified:
+        yield source.format_sentence(
+            Text("For your servers, we assume that {conditions}.", conditions=verdict.conditions)
+        )
     if source.offer.check_only:
         yield source.format_sentence(Text("Nothing needs to be ordered."))
     elif source.offer.extension is not None:
         work = source.format_sentence(source.offer.extension.work)
         yield work.rstrip(".") + "."
-
-
-def describe_reuse(source: DocumentSource) -> Iterator[str]:
-    """Yield in short what becomes of the existing servers, and what is added to them."""
-    design = source.offer.design
-    render = source.formatter.render
-    kept = [short_site_name(cluster_label(site)) for site in design.per_site if site.design.retained_nodes]
-    new = [short_site_name(cluster_label(site)) for site in design.per_site if not site.design.retained_nodes]
-    if kept and new:
-        # One verdict for all clusters would hide that some keep their servers and others do not.
-        text = Text("We plan new servers for {new}, and keep the existing ones for {kept}.")
-        yield render(text.filled(new=abbreviate_names(new), kept=abbreviate_names(kept)))
-        return
-    if design.keeps_servers:
-        yield from describe_existing_verdict(source, brief=True)
-    extension = source.offer.extension
-    if extension is not None and extension.bill:
-        yield render(Text("Our recommendation: {what}.", what=source.format_sentence(extension.title).rstrip(".")))
 
 
 def describe_service_life(source: DocumentSource) -> Iterator[Text]:
@@ -101,13 +78,18 @@ def describe_service_life(source: DocumentSource) -> Iterator[Text]:
         yield Text("How long this lasts depends on that storage: tell us which drives or which system you have.")
     elif until is not None:
         yield Text("This is sufficient until {day:month}.", day=until)
+    yield from describe_support_end(offer)
+
+
+def describe_support_end(offer: Offer) -> Iterator[Text]:
+    """Yield a warning if the support of kept servers ends before their capacity does."""
     end = _earliest_support_end(offer.design)
     start = offer.assessment.growth_start
     _, years = growth_parameters(offer.assessment)
     if has_ended(end, offer.date):
         yield Text("Support for existing servers ended in {day:month}; a renewal is not included.", day=end)
-    elif has_ended(end, until or date(start.year + years, start.month, 1)):
-        yield Text("Support for existing servers ends earlier, in {day:month}; a renewal is not included.", day=end)
+    elif has_ended(end, offer.lasts_until or date(start.year + years, start.month, 1)):
+        yield Text("Support for existing servers ends in {day:month}; a renewal is not included.", day=end)
 
 
 def _earliest_support_end(design: Design) -> date | None:
@@ -156,8 +138,9 @@ def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
             yield Paragraph(source.format_sentence(finding.text))
     if existing.retire:
         yield Paragraph(render(Text("{n:server is|servers are} retired, oldest first.", n=existing.retire)))
+    yield Heading(2, render(Text("Capacity outlook without changes")), "lasting")
+    yield Paragraph(source.format_sentence(assessment.because))
     if assessment.lasting:
-        yield Heading(2, render(Text("Capacity outlook without changes")), "lasting")
         yield from _topology_note(assessment.topology, source)
         yield capacity_outlook_table(assessment.lasting, source)
 

@@ -9,8 +9,8 @@ from math import ceil
 from wizard.documents.blocks import Block, Paragraph
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
 from wizard.documents.offer.existing_servers import (
-    describe_reuse,
-    describe_service_life,
+    describe_existing_verdict,
+    describe_support_end,
 )
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
@@ -20,7 +20,6 @@ from wizard.model.labels.names import HYPERVISOR_NAMES
 from wizard.model.results.capacity_summary import describe_first_limit
 from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.results.design import Design
-from wizard.model.results.estate import project_estate
 from wizard.model.results.existing import has_ended
 from wizard.model.results.findings import THIN_VOLUMES_KEY
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
@@ -40,7 +39,7 @@ def opening_blocks(source: DocumentSource) -> Iterator[Block]:
 def system_blocks(source: DocumentSource, situation: Sequence[Text] = ()) -> Iterator[Block]:
     """Yield what the system runs, how long it lasts, and what a failure loses."""
     render = source.formatter.render
-    sentences = (*map(render, situation), *describe_reuse(source), *map(render, _describe_design(source)))
+    sentences = (*describe_existing_verdict(source), *map(render, situation), *map(render, _describe_design(source)))
     if sentences:
         yield Paragraph(" ".join(sentences), "lead", render(_count_vms(source.offer)))
 
@@ -54,15 +53,7 @@ def _describe_situation(offer: Offer) -> Iterator[Text]:
     vms = offer.assessment.demand.guests
     hypervisor = "proxmox" if project.existing.runs_proxmox else project.existing.hypervisor
     platform = HYPERVISOR_NAMES.get(hypervisor or "")
-    if project.existing.servers:
-        estate = project_estate(project)
-        text = Text("Today you run {n:server|servers} with {cores:core|cores} and {memory:size} of memory.")
-        if platform:
-            text = Text(
-                "Today you run {platform} on {n:server|servers} with {cores:core|cores} and {memory:size} of memory."
-            )
-        yield text.filled(platform=platform, n=estate.hosts, cores=estate.cores, memory=estate.memory_bytes)
-    elif platform and vms:
+    if platform and vms and not project.existing.servers:
         yield Text("Today you run {platform}.", platform=platform)
     until = project.offer.costs.contract_until
     if until is not None and until >= offer.date:
@@ -88,8 +79,7 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
     yield from _describe_site_loss(design)
     if design.uses_owned_storage and _needs_thin_provisioning(design):
         yield Text("Your storage system holds the VMs only with thin provisioning.")
-    if design.retained_nodes:
-        yield from describe_service_life(source)
+    yield from describe_support_end(offer)
 
 
 def _needs_thin_provisioning(design: Design) -> bool:
@@ -133,11 +123,16 @@ def _describe_other_vms(project: Project) -> Iterator[Text]:
 
 
 def _describe_lifetime(offer: Offer) -> Iterator[Text]:
-    """Yield how long the capacity lasts. For servers that stay, that is part of their service life."""
+    """Yield how long the capacity lasts, or that this depends on storage that we do not know."""
     if not offer.design.storage.specified:
-        yield UNSPECIFIED_STORAGE_NOTICE
-    elif not offer.design.retained_nodes and not has_ended(offer.lasts_until, offer.date):
+        unknown = [cluster for cluster in offer.design.clusters if not cluster.design.storage.specified]
+        needed = sum(cluster.count * cluster.design.storage.needed_bytes for cluster in unknown)
+        text = Text("You provide the storage for {size:size} of VM disks; it is not in the price, and not checked.")
+        yield text.filled(size=needed) if needed else UNSPECIFIED_STORAGE_NOTICE
+    elif not has_ended(offer.lasts_until, offer.date):
         yield from describe_first_limit(offer.design)
+    elif offer.design.retained_nodes:
+        yield Text("At the planned growth, this was sufficient only until {day:month}.", day=offer.lasts_until)
 
 
 def _describe_node_failure(offer: Offer) -> Iterator[Text]:

@@ -9,7 +9,7 @@ from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph
 from wizard.documents.formatting import NBSP
 from wizard.documents.offer.capacity_summary import capacity_notes, capacity_table, labelled_note, usable_storage_blocks
 from wizard.documents.offer.crowding import Crowding
-from wizard.documents.offer.existing_servers import describe_existing_verdict, describe_work
+from wizard.documents.offer.existing_servers import describe_work
 from wizard.documents.offer.graphics_cards import gpu_section
 from wizard.documents.offer.network import MAX_SITE_TYPES
 from wizard.documents.offer.notices import before_order_section, blocker_notes, missed_requirement_notes
@@ -53,8 +53,6 @@ def sizing_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
     sentences = list(map(render, _describe_basis(source)))
     if not source.is_request:  # A reason may name the customer's sites and VMs.
         sentences += (*_explain_choice(source), *describe_work(source), *_import_notes(source))
-    if not has_first_page:
-        sentences += describe_existing_verdict(source)
     if sentences:
         yield Paragraph(" ".join(sentences), "lead")
     # The small picture of page 1 has only the first cluster.

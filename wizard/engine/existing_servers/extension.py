@@ -28,7 +28,7 @@ from wizard.model.inputs.project import Existing, ExtensionKind
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.catalogue import Part
 from wizard.model.parts.configuration import ClusterConfiguration
-from wizard.model.parts.node_group import Component
+from wizard.model.parts.node_group import Component, NodeGroup
 from wizard.model.parts.servers import Server
 from wizard.model.results.design import Design
 from wizard.model.results.existing import Extension
@@ -137,10 +137,11 @@ def _retires_servers(plans: Sequence[ExtensionPlan], existing: Existing) -> bool
     return bool(existing.retire) or any(plan.existing.retire for plan in plans)
 
 
+_MODULES = Text("{n:memory module|memory modules}")
 _ADDITION_LABELS = (
     Text("{n:server|servers}"),
     Text("{n:storage system|storage systems}"),
-    Text("{n:memory module|memory modules}"),
+    _MODULES,
     Text("{n:drive|drives}"),
     Text("{n:card|cards}"),
     Text("{n:switch|switches}"),
@@ -148,14 +149,38 @@ _ADDITION_LABELS = (
 )
 
 
-def _describe_additions(design: Design) -> Iterator[Text]:
+def describe_cluster_additions(design: Design) -> list[Text]:
+    """Return what is bought for the clusters. Memory is stated by its size if all kept servers gain the same."""
+    additions = _label_additions(design)
+    kept = [group for cluster in design.configuration.clusters for group in cluster.groups if group.owned]
+    gains = set(map(_added_memory, kept))
+    if _MODULES in additions and len(gains) == 1 and min(gains) > 0:
+        del additions[_MODULES]
+        memory = (
+            Text("{size:size} of memory per server") if design.retained_nodes > 1 else Text("{size:size} of memory")
+        )
+        return [memory.filled(size=min(gains)), *additions.values()]
+    return list(additions.values())
+
+
+def _added_memory(group: NodeGroup) -> int:
+    owned = tuple(modules for modules in group.memory if modules.owned)
+    return group.memory_bytes - group.changed(memory=owned).memory_bytes
+
+
+def _label_additions(design: Design) -> dict[Text, Text]:
+    """Return the labels of the bought parts, each also filled with their number."""
     configuration = design.configuration
-    backup = design.configuration.backup
     totals = Counter[Text]({_ADDITION_LABELS[-1]: _count_bought([configuration.quorum_host])})
     for hardware, cluster in zip(configuration.clusters, design.clusters, strict=True):
         for label, number in zip(_ADDITION_LABELS, _count_additions(hardware), strict=True):
             totals[label] += number * cluster.count
-    yield from (label.filled(n=totals[label]) for label in _ADDITION_LABELS if totals[label])
+    return {label: label.filled(n=totals[label]) for label in _ADDITION_LABELS if totals[label]}
+
+
+def _describe_additions(design: Design) -> Iterator[Text]:
+    yield from _label_additions(design).values()
+    backup = design.configuration.backup
     if backup is None:
         return
     servers = backup.added_servers

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
+from typing import Any
 
+from wizard.flow.offer.defaults import running_defaults
+from wizard.flow.project.planning_rules import project_rules
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.parts.node_group import existing_servers_of
@@ -44,3 +47,26 @@ def months_left(hosts: Sequence[Server], on: date, max_age: int, assumed_age: in
     if not hosts:
         return max(max_age - assumed_age, 0) * MONTHS_PER_YEAR
     return sum(host.count * months(host) for host in hosts) // sum(host.count for host in hosts)
+
+
+def months_until_due(servers: Sequence[Server], project: Project, on: date) -> int:
+    """Return the month in which servers are due, counting that of ``on`` as 1; 0 if they already are."""
+    costs = project.offer.costs
+    if costs.refresh_on is not None:
+        return months_between(on, costs.refresh_on) + 1 if costs.refresh_on > on else 0
+    if purchases := [item for item in costs.today if item.once_net > 0]:
+        largest = max(purchases, key=lambda item: item.once_net)
+        return (largest.in_year - 1) * MONTHS_PER_YEAR
+    defaults: Mapping[str, Any] = running_defaults()
+    life = costs.life_years or project_rules(project).whole("meeting.age_years")
+    hosts = [bundled_hardware().completed(server) for server in servers]
+    months = months_left(hosts, on, life, defaults["host_age_years"])
+    if servers and all(server.year for server in servers):
+        return months
+    return max(months, int(defaults["earliest_refresh_month"]))
+
+
+def is_due_soon(servers: Sequence[Server], project: Project, on: date) -> bool:
+    """Return whether servers are due too soon to be worth a reinstallation."""
+    defaults: Mapping[str, Any] = running_defaults()
+    return months_until_due(servers, project, on) <= int(defaults["replace_within_months"])

@@ -136,14 +136,16 @@ def replace_servers(servers: Sequence[Server], before: Sequence[Server], after: 
 
     def replaced(row: _Row, count: int) -> Server:
         template = templates[row.model]
-        is_reusable = by_place.get((row.model, row.place), template).reusable
+        earlier = by_place.get((row.model, row.place), template)
         host_loads = []
         for server in after:
             if server.load and _row_of(server) == row:
                 host_loads += [server.load] * server.count
         load = mean_load(host_loads)
         fields = {"count": count, "year": row.year or template.year, "load": load or template.load}
-        return template.model_copy(update=fields | row.place._asdict() | {"reusable": is_reusable})
+        return template.model_copy(
+            update=fields | row.place._asdict() | {"reusable": earlier.reusable, "drives": earlier.drives}
+        )
 
     rows = (replaced(row, count) for row, count in new.items() if row.model in templates)
     return (*(server for server in servers if server_model(server) not in imported), *rows)

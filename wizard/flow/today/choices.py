@@ -97,6 +97,15 @@ def has_measured_estate(project: Project) -> bool:
     return has_used_space and host_cpu_load(project.existing.servers) is not None
 
 
+def has_storage_choice(project: Project) -> bool:
+    """Return whether the VMs are sized as allocated, and the import has different figures for their storage."""
+    if project.inventory is None or project.workload.size_by == "measured":
+        return False
+    if project.inventory.vms and project.inventory.choices.storage != "disk":
+        return True
+    return any(len({vm.disk, vm.provisioned, vm.used} - {None}) > 1 for vm in project.inventory.vms)
+
+
 def with_stopped_vms_as_disks(project: Project, language: Language) -> Project:
     """Return the project in which powered-off VMs keep only their disks, unless the user has decided otherwise."""
     if project.inventory is None or not any(vm.is_stopped for vm in project.inventory.vms):

@@ -7,19 +7,16 @@ from datetime import date
 from fractions import Fraction
 from typing import NamedTuple
 
-from wizard.engine.violations.capacity import describe_shortfall
-from wizard.flow.today.way_proposals import describe_age_obstacle
+from wizard.flow.today.cluster_places import ClusterPlaces
+from wizard.flow.today.hardware_ways import planned_clusters
 from wizard.model.imported.source_clusters import is_recovery, propose_targets, vm_count
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import ClusterTarget, Location
-from wizard.model.labels.names import join_texts, join_with_and
+from wizard.model.labels.names import join_texts
 from wizard.model.parts.servers import Server
-from wizard.model.parts.topology import SHARED_FAMILY
-from wizard.model.results.assessment import Assessment
 from wizard.model.results.current_clusters import current_clusters
 from wizard.model.results.estate import Estate, project_estate, sum_estate
-from wizard.model.results.existing import has_ended
 from wizard.model.results.loads import used_share
 from wizard.model.values.text import Text
 from wizard.persistence.hardware import bundled_hardware
@@ -146,32 +143,17 @@ def _describe_hosts(estate: Estate, on: date) -> EstateFigure:
     return EstateFigure(Text("Hosts"), estate.models, age)
 
 
-def describe_today_verdict(project: Project, assessment: Assessment, on: date) -> Text | None:
-    """Return in one sentence how long the hosts would last, and why they are not kept if that is their age."""
-    existing = assessment.existing
-    if existing is None or not project.existing.servers:
-        return None
-    count = project_estate(project).hosts
-    servers = Text("Your server") if count == 1 else Text("Your {n:server|servers}", n=count)
-    until = existing.lasts_until
-    if existing.verdict != "enough" and (until is None or has_ended(until, on)):
-        missing = [amount for _, amount in describe_shortfall(existing.missing)]
-        verdict = Text("{servers} would need an extension", servers=servers)
-        if existing.verdict == "replace":
-            verdict = Text("{servers} would not suffice", servers=servers)
-        if missing:
-            text = Text("{verdict}: by the end of the planning period, {what} would be missing.")
-            return text.filled(verdict=verdict, what=join_with_and(missing))
-        return Text("{verdict}. {why}", verdict=verdict, why=existing.because)
-    verdict = Text("{servers} would suffice", servers=servers)
-    if until is not None:
-        verdict = Text("{servers} would last until {day:month}", servers=servers, day=until)
-    if existing.topology in SHARED_FAMILY and (project.existing.datastores or project.existing.storage):
-        verdict = Text("{verdict}, with today’s array", verdict=verdict)
-    obstacle = describe_age_obstacle(project.existing.servers, project, on)
-    if obstacle is None or project.existing.keep_nodes:
-        return Text("{verdict}.", verdict=verdict)
-    return Text("{verdict}, but {obstacle}.", verdict=verdict, obstacle=obstacle)
+def rows_needing_drives(project: Project) -> list[int]:
+    """Return the rows of the kept servers that hold the VMs on their own drives, which an export does not list."""
+    existing = project.existing
+    places = ClusterPlaces(project)
+    asked: list[Server] = []
+    for cluster in planned_clusters(project):
+        kinds = {datastore.kind for datastore in existing.datastores if places.of(datastore) == cluster.place}
+        uses_own_drives = "hyper-converged" in kinds or ("local" in kinds and not cluster.arrays)
+        if cluster.way == "keep" and uses_own_drives:
+            asked += cluster.servers
+    return [row for row, server in enumerate(existing.servers) if server in asked]
 
 
 def describe_export_time(project: Project) -> Text | None:

@@ -11,8 +11,6 @@ from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.labels.names import STORAGE_LABELS, TOPOLOGY_LABELS, abbreviate_names, join_texts
-from wizard.model.sales.running_costs import YearlyCosts
-from wizard.model.values.money import ZERO, round_to_thousands
 from wizard.model.values.text import Text
 
 
@@ -26,7 +24,9 @@ def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | No
     added = [Text("{n} new", n=nodes - owned)] if nodes > owned else []
     yield Text("Servers"), join_texts((*kept, *added)) if nodes else pending
     storage = pending
-    if design is not None and design.storage.existing and cluster.arrays:
+    if design is not None and not design.storage.specified:
+        storage = Text("Not in the price: your storage, not checked")
+    elif design is not None and design.storage.existing and cluster.arrays:
         array = max(cluster.arrays, key=lambda array: array.usable)
         storage = Text("{size:size} existing, {kind}", size=array.usable, kind=STORAGE_LABELS[array.kind])
         if array.system:
@@ -44,17 +44,6 @@ def way_title(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None)
     if way == "keep" and design is not None and not design.storage.existing:
         return Text("Keep servers")
     return cluster.title(way)
-
-
-def describe_saving(costs: YearlyCosts, currency: str) -> Text:
-    """Return the result of a way's business case."""
-    saving = round_to_thousands(costs.case.saving if costs.case else ZERO)
-    text = Text("Against staying: saves about {amount:estimate} {currency} in {years:year|years}")
-    if saving < 0:
-        text = Text("Against staying: costs about {amount:estimate} {currency} more in {years:year|years}")
-    elif not saving:
-        text = Text("Against staying: about the same in {years:year|years}")
-    return text.filled(amount=abs(saving), currency=currency, years=costs.years)
 
 
 def unlisted_datastores(project: Project) -> Iterator[tuple[Text, Place | None]]:

@@ -1,18 +1,14 @@
-"""The price of each way of reusing a cluster's hardware, and how it compares with staying."""
+"""The price of each way of reusing a cluster's hardware."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from functools import partial
 
 from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
-from wizard.flow.costs.yearly_costs import calculate_yearly_costs
-from wizard.flow.offer.defaults import running_defaults
-from wizard.flow.offers import make_offer
 from wizard.flow.today.hardware_ways import PlannedCluster, reusable_clusters, with_way
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
@@ -21,8 +17,6 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, SizeFunction, feasible_design, price_change
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import design_sizer
-from wizard.model.sales.running_costs import YearlyCosts
-from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 
@@ -34,14 +28,10 @@ class WayPrice:
     """None if the way has no design."""
     design: Design | None = None
     """That of the one cluster."""
-    costs: YearlyCosts | None = None
-    """The business case, confirmed or not."""
     obstacle: Text | None = None
 
 
-def price_way(
-    project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date, *, with_costs: bool
-) -> WayPrice:
+def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size: SizeFunction, on: date) -> WayPrice:
     """Return the price of a way. If the sizing falls back on new hardware, that is no price of this way."""
     priced = price_change(project, way_change(cluster, way), design_sizer(size, on))
     project = priced.project
@@ -55,8 +45,7 @@ def price_way(
     if way == "new-servers" and not own.storage.existing:
         reasons = (finding.text for finding in own.findings if finding.key == UNUSED_STORAGE_KEY)
         return WayPrice(obstacle=next(reasons, Text("No design can use the array.")))
-    costs = _business_case(project, assessment, size, on) if with_costs else None
-    return WayPrice(priced.total_net, own, costs)
+    return WayPrice(priced.total_net, own)
 
 
 def way_change(cluster: PlannedCluster, way: HardwareWay) -> Change:
@@ -82,16 +71,6 @@ def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
     return assessment.existing.because if way == "keep" and assessment.existing else assessment.recommendation
 
 
-def _business_case(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> YearlyCosts | None:
-    with suppress(InputFault):
-        offer = make_offer(project, assessment, on=on, view="internal", size=size)
-        costs = offer.costs
-        if costs is not None and costs.case is None and offer.draft:
-            return calculate_yearly_costs(offer, project.offer.costs, running_defaults(), with_proposal=True).proposal
-        return costs if costs is not None and costs.case is not None else None
-    return None
-
-
 def describe_cheaper_ways(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> Iterator[Text]:
     """Yield for each cluster the cheapest way that keeps more than the chosen one, if it lowers the price."""
     total = assessment.offer_total_net
@@ -100,12 +79,18 @@ def describe_cheaper_ways(project: Project, assessment: Assessment, size: SizeFu
     clusters = reusable_clusters(project)
     for cluster in clusters:
         others = cluster.ways[: cluster.ways.index(cluster.way)]
-        prices = ((price_way(project, cluster, way, size, on, with_costs=False).total_net, way) for way in others)
-        cheaper = [(price, way) for price, way in prices if price is not None and price < total]
+        prices = {way: price_way(project, cluster, way, size, on) for way in others}
+        totals = ((priced.total_net, way) for way, priced in prices.items())
+        cheaper = [(price, way) for price, way in totals if price is not None and price < total]
         if cheaper:
             price, way = min(cheaper)
             title = cluster.title(way)
             if len(clusters) > 1:
                 title = Text("{location}: {text}", location=cluster.label, text=title)
             text = Text("Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}.")
+            design = prices[way].design
+            if design is not None and not design.storage.specified:
+                text = Text(
+                    "Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}, without storage."
+                )
             yield text.filled(way=title, amount=price, currency=assessment.currency)

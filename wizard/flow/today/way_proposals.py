@@ -2,32 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
 from functools import partial
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from wizard.engine.requirements.cluster_requests import plan_clusters
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.shared_arrays import holds_data, planned_disk_bytes
-from wizard.flow.costs.current_hosts import months_left
+from wizard.flow.costs.current_hosts import is_due_soon
 from wizard.flow.inventory.places import Place
-from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.server_decision import describe_age
 from wizard.flow.today.cluster_places import ClusterPlaces
 from wizard.flow.today.hardware_ways import PlannedCluster, planned_clusters, with_ways
 from wizard.flow.today.way_prices import design_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.servers import Server
 from wizard.model.results.change_pricing import Change, SizeFunction, price_change
 from wizard.model.results.scenario import design_sizer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.model.values.units import MONTHS_PER_YEAR
-from wizard.persistence.hardware import bundled_hardware
 
 
 class WayProposal(NamedTuple):
@@ -37,40 +34,16 @@ class WayProposal(NamedTuple):
     reason: Text
 
 
-def describe_age_obstacle(servers: Sequence[Server], project: Project, on: date) -> Text | None:
-    """Return why hosts are not kept by default, as a clause; None if they are young enough."""
-    rules = project_rules(project)
-    life = rules.whole("meeting.age_years")
-    years = rules.whole("default.years") if project.workload.years is None else project.workload.years
-    left = _months_left(servers, project, on)
-    is_stated = bool(servers) and all(server.year for server in servers)
-    if not left and is_stated:
-        return Text("the hardware is at least {n:year|years} old", n=life)
-    if not left:
-        return Text("judging by their model, the hardware is at least {n:year|years} old", n=life)
-    if not servers or not all(bundled_hardware().completed(server).year for server in servers):
-        return Text("the age of the hardware is not known")
-    if left < years * MONTHS_PER_YEAR:
-        return Text("the hardware will be {life:year|years} old within {n:year|years}", life=life, n=years)
-    return None
-
-
-def _months_left(servers: Sequence[Server], project: Project, on: date) -> int:
-    hosts = [bundled_hardware().completed(server) for server in servers]
-    defaults: Mapping[str, Any] = running_defaults()
-    return months_left(hosts, on, project_rules(project).whole("meeting.age_years"), defaults["host_age_years"])
-
-
 def propose_ways(project: Project, size: SizeFunction, on: date) -> dict[Place, WayProposal]:
     """Keep the hosts that are young enough and not to be replaced, and else an array that holds the VMs.
 
     An array is taken to be as old as its hosts. Only young hosts need a sizing, one for all clusters.
     """
     clusters = planned_clusters(project)
-    obstacles = {cluster.place: describe_age_obstacle(cluster.servers, project, on) for cluster in clusters}
-    young = [cluster for cluster in clusters if obstacles[cluster.place] is None]
+    ages = {cluster.place: describe_age(cluster.servers, project, on) for cluster in clusters}
+    young = [cluster for cluster in clusters if ages[cluster.place] is None]
     kept = _kept_by_verdict(project, young, size, on)
-    usable = [cluster for cluster in clusters if cluster.arrays and _months_left(cluster.servers, project, on)]
+    usable = [cluster for cluster in clusters if cluster.arrays and not is_due_soon(cluster.servers, project, on)]
     on_arrays = _held_by_arrays(project, usable)
     proposals = {}
     for cluster in clusters:
@@ -78,7 +51,9 @@ def propose_ways(project: Project, size: SizeFunction, on: date) -> dict[Place, 
         if place in kept:
             proposals[place] = WayProposal("keep", Text("The hosts are young enough, and can run the VMs."))
             continue
-        why = obstacles[place] or Text("they cannot run the VMs for less than new ones cost")
+        why = Text("they cannot run the VMs for less than new ones cost")
+        if age := ages[place]:
+            why = Text("they are {age}", age=age)
         reasons = [Text("The hosts are not kept: {why}.", why=why)]
         if cluster in usable and place not in on_arrays:
             reasons.append(Text("The array is too small for the VMs."))

@@ -179,7 +179,7 @@ _EXISTING: Final = (
     FieldSpec(
         "existing.keep_nodes",
         Text("Keep the servers; buy only what is missing"),
-        Text("Ticked without any servers entered, this buys only the backup server."),
+        Text("If you list no servers, only the backup is offered."),
         short_label=Text("Existing servers kept"),
     ),
     FieldSpec(

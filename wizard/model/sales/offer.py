@@ -437,6 +437,8 @@ class Offer:
     """Whether the vendor has not yet said which tax applies to a customer abroad."""
     placement: Annotated[Failure | None, Field(exclude=True)] = None
     """Where the VMs run while nothing has failed, if that was calculated without the whole drill."""
+    server_decision: Text | None = None
+    """What becomes of today's servers and why, and when those that stay are due."""
 
     @property
     def revision_label(self) -> Text:

@@ -1,23 +1,20 @@
-"""The report of a project's import: how its VMs are counted, what is doubtful, and what was left out."""
+"""The report of a project's import: what is doubtful, and what was left out."""
 
 from __future__ import annotations
 
 from functools import partial
-from typing import Final, cast
+from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QStandardItemModel
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.inventory.migration_obstacles import migration_summary
-from wizard.flow.inventory.planned_vms import DISK_BASIS_LABELS
-from wizard.flow.inventory.regrouping import with_choices, without_note
+from wizard.flow.inventory.regrouping import without_note
 from wizard.model.inputs.stored_inventory import ImportNote, StoredInventory
 from wizard.model.values.text import Text
-from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import ComboBox, clear_layout, create_button, create_label
+from wizard.ui.widgets.base import clear_layout, create_button, create_label
 from wizard.ui.widgets.collapsible import CollapsibleSection
 
 _MAX_DOUBTS: Final = 3
@@ -47,44 +44,23 @@ class ImportReport(QWidget):
         header.addWidget(self._summary, 1)
         header.addWidget(self.columns_button)
         self.body.addLayout(header)
-        self.body.addLayout(self._build_choices())
         self._doubts = QVBoxLayout()
         self.body.addLayout(self._doubts)
         self.notes = CollapsibleSection("", name="more-remarks")
         self.notes.toggled.connect(self._show_notes)
         self.body.addWidget(self.notes)
 
-    def _build_choices(self) -> QHBoxLayout:
-        label = create_label(tr("Storage is based on"))
-        self.basis_combo = ComboBox()
-        self.basis_combo.setObjectName("import-storage")
-        self.basis_combo.setAccessibleName(label.text())
-        self.basis_combo.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
-        for value, text in DISK_BASIS_LABELS.items():
-            self.basis_combo.addItem(localise(text), value)
-        self.basis_combo.activated.connect(self._on_choice)
-        label.setBuddy(self.basis_combo)
-        row = QHBoxLayout()
-        row.addWidget(label)
-        row.addWidget(self.basis_combo)
-        row.addStretch(1)
-        return row
-
     def refresh(self) -> None:
         """Show the project's import, if it has one."""
         project = self._session.project
         inventory = project.inventory if project.inventory and project.inventory.files else None
         self.setVisible(inventory is not None)
-        # “As used” needs the full disks as the limit of its reserve.
-        used = cast("QStandardItemModel", self.basis_combo.model()).item(self.basis_combo.findData("used"))
-        used.setEnabled(project.workload.size_by != "measured")
         if inventory is None or inventory is self._shown:
             return
         self._shown, last = inventory, self._session.last_import()
         self.columns_button.setVisible(last is not None and any(table.columns for table in last.machines.tables))
         counts = tr("{n:VM|VMs} from {files}", n=len(inventory.vms), files=", ".join(inventory.files)[:200])
         self._summary.setText(" · ".join((counts, *map(localise, migration_summary(inventory.vms)))))
-        self.basis_combo.setCurrentIndex(self.basis_combo.findData(inventory.choices.storage))
         self._show_notes()
 
     def _show_notes(self) -> None:
@@ -120,9 +96,5 @@ class ImportReport(QWidget):
         return row
 
     def _on_settled(self, note: ImportNote) -> None:
-        self.basis_combo.setFocus(Qt.FocusReason.OtherFocusReason)  # the button disappears
+        self.notes.button.setFocus(Qt.FocusReason.OtherFocusReason)  # the button disappears
         self._session.apply_change(without_note(self._session.project, note), Text("Import note checked"))
-
-    def _on_choice(self) -> None:
-        change = partial(with_choices, storage=self.basis_combo.currentData())
-        apply_regrouping(self._session, change, Text("Storage is based on"))

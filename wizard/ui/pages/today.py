@@ -23,6 +23,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, tr
 from wizard.ui.today.bases import SizingBases
 from wizard.ui.today.cluster_switches import ClusterSwitches
+from wizard.ui.today.equipment import EquipmentQuestion
 from wizard.ui.today.estate import EstateCard
 from wizard.ui.today.moves import MovesCard
 from wizard.ui.today.storage import ImportedDatastores, create_storage_table
@@ -44,7 +45,7 @@ _NETWORK_PATHS: Final = (
 
 
 class TodayPage(Page):
-    """Shows the estate at once; the verdict and the price effects follow."""
+    """Shows the estate at once; the verdict and the prices follow."""
 
     import_requested = Signal()
 
@@ -78,16 +79,18 @@ class TodayPage(Page):
         self.servers = FoldedSection(tr("Existing servers"), "existing-servers", ExistingServersCard(session))
         self.servers.show_no_summary()  # The figures above say what the import has filled in.
         self.register_refreshable(self.servers)
-        yield self.servers
         self.table = create_storage_table(session)
         array = FoldedSection(tr("Buy a storage system"), "new-array", ProjectFields(session, "preferences.array"))
         storage = self.create_card("", ImportedDatastores(session), self.table, array)
         self.storage = FoldedSection(tr("Existing storage"), "existing-storage", storage)
-        yield self.storage
         fields = ProjectFields(session, *_NETWORK_PATHS)
         network = FoldedSection(tr("Switches and QDevice"), "network", fields, ClusterSwitches(session))
         self.register_refreshable(network)
-        yield network
+        self.equipment = EquipmentQuestion(session)
+        for section in (self.servers, self.storage, network):
+            self.equipment.body.addWidget(section)
+        self.register_refreshable(self.equipment)
+        yield self.equipment
 
     def refresh_in_steps(self) -> WorkSteps:
         """Show the project, and the results that are known for it."""
@@ -118,7 +121,6 @@ class TodayPage(Page):
     def _show_prices(self) -> None:
         prices = self.pricer.prices if self.pricer.is_current else TodayPrices()
         self.ways.show_prices(prices)
-        self.moves.show_prices(prices)
         self.bases.show_prices(prices)
 
     def _prices(self, pricer: ChangePricer) -> Iterator[TodayPrices]:

@@ -6,9 +6,18 @@ from functools import partial
 from typing import Final, get_args
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.today.choices import memory_saving, smaller_vms, unpriced_bases, with_basis, with_usage_answers
+from wizard.flow.inventory.planned_vms import DISK_BASIS_LABELS
+from wizard.flow.inventory.regrouping import with_choices
+from wizard.flow.today.choices import (
+    has_storage_choice,
+    memory_saving,
+    smaller_vms,
+    unpriced_bases,
+    with_basis,
+    with_usage_answers,
+)
 from wizard.flow.today.prices import TodayPrices
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
@@ -19,6 +28,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.widgets.base import (
     Card,
+    ComboBox,
     create_button,
     create_label,
     set_checked_silently,
@@ -112,6 +122,39 @@ class BasisCard(Card):
             apply_regrouping(self._session, partial(with_basis, basis=self._basis), BASIS_LABELS[self._basis])
 
 
+class StorageBasis(QWidget):
+    """Which of the imported disk figures counts as allocated."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        label = create_label(tr("Storage is based on"))
+        self.combo = ComboBox()
+        self.combo.setObjectName("import-storage")
+        self.combo.setAccessibleName(label.text())
+        self.combo.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
+        for value, text in DISK_BASIS_LABELS.items():
+            self.combo.addItem(localise(text), value)
+        self.combo.activated.connect(self._on_activated)
+        label.setBuddy(self.combo)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addWidget(label)
+        row.addWidget(self.combo)
+        row.addStretch(1)
+
+    def refresh(self) -> None:
+        """Show the choice where it makes a difference."""
+        project = self._session.project
+        self.setVisible(has_storage_choice(project))
+        if project.inventory is not None:
+            self.combo.setCurrentIndex(self.combo.findData(project.inventory.choices.storage))
+
+    def _on_activated(self) -> None:
+        change = partial(with_choices, storage=self.combo.currentData())
+        apply_regrouping(self._session, change, Text("Storage is based on"))
+
+
 class SizingBases(QWidget):
     """Both cards with the settings of “as used”; without a measurement, how to get one."""
 
@@ -134,9 +177,10 @@ class SizingBases(QWidget):
             tr("Calculation, smaller VMs and headroom"), "usage-settings", self.shrink, self._saving, self.vms, reserve
         )
         self.settings.toggled.connect(self._show_smaller_vms)
+        self.storage = StorageBasis(session)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
-        for widget in (self._columns, self._note, self.settings):
+        for widget in (self._columns, self._note, self.storage, self.settings):
             column.addWidget(widget)
 
     def refresh(self) -> None:
@@ -145,17 +189,18 @@ class SizingBases(QWidget):
         self.setVisible(bool(project.workload.groups))
         self._options = unpriced_bases(project, current_language())
         note = ""
-        if not self._options:
+        if not self._options and project.existing.servers:
             note = tr(
                 "The VMs are sized as allocated. To size them as used, import an export of RVTools, Live Optics or "
                 "Nutanix Collector, or enter the hosts and their CPU load below."
             )
-        elif project.has_fixed_servers:
+        elif self._options and project.has_fixed_servers:
             note = tr("The servers are fixed, so they stay as they are on either basis.")
         self._note.setText(note)
         self._note.setVisible(bool(note))
         for widget in (self._columns, self.settings):
             widget.setVisible(bool(self._options))
+        self.storage.refresh()
         self.settings.refresh()
         self._show_smaller_vms()
 

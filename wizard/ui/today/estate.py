@@ -8,15 +8,19 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.flow.results.verdict import describe_verdict
+from wizard.flow.server_decision import describe_chosen_servers
 from wizard.flow.today.overview import (
     EstateFigure,
     describe_export_time,
-    describe_today_verdict,
     estate_at,
     estate_figures,
     list_sites,
+    rows_needing_drives,
 )
+from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
+from wizard.ui.text.equipment import DrivesCodec
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.today.plan_table import PlanTable, PurchaseYear
 from wizard.ui.widgets.base import (
@@ -24,6 +28,7 @@ from wizard.ui.widgets.base import (
     ComboBox,
     create_label,
 )
+from wizard.ui.widgets.fields.form import LineField
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.results.load_bar import LoadBar
 
@@ -54,8 +59,46 @@ class _FigureView(QWidget):
         self._bar.update()
 
 
+class HostDrives(QWidget):
+    """Asks for the drives of kept hosts that have no array."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._names: dict[int, Text] = {}
+        self.fields: list[LineField] = []
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+
+    def refresh(self) -> None:
+        """Show a field for each row of such hosts."""
+        project = self._session.project
+        names = {}
+        for row in rows_needing_drives(project):
+            server = project.existing.servers[row]
+            hosts = ", ".join(filter(None, (server.name, server.site, server.cluster))) or Text("Server")
+            names[row] = Text("Data drives per host ({hosts})", hosts=hosts)
+        self.setVisible(bool(names))
+        if names != self._names:
+            self._names = names
+            for field in self.fields:
+                field.hide()
+                field.deleteLater()
+            self.fields = [self._add_field(row, name) for row, name in names.items()]
+        for field in self.fields:
+            field.refresh()
+
+    def _add_field(self, row: int, name: Text) -> LineField:
+        hint = Text("The VMs are on the hosts’ own drives. Until these are entered, the offer includes new storage.")
+        example = tr("For example: 8 × 3.84 TB SSD + 2 × 12 TB HDD")
+        path = f"existing.servers.{row}.drives"
+        field = LineField(self._session, path, name, DrivesCodec(), hint=hint, placeholder=example)
+        self._column.addWidget(field)
+        return field
+
+
 class EstateCard(Card):
-    """Shown once the project has VMs or servers."""
+    """Shown once the project has hosts, datastores or several source clusters."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -84,6 +127,8 @@ class EstateCard(Card):
         bought.addStretch(1)
         self._figures[0].column.insertWidget(2, self._bought)
         self.add(self._columns)
+        self.drives = HostDrives(session)
+        self.add(self.drives)
         self._moment = create_label("", "caption", wrap=True)
         self.add(self._moment)
         self.verdict = create_label("", "label", wrap=True)
@@ -92,9 +137,10 @@ class EstateCard(Card):
     def refresh(self) -> None:
         """Show the plan for several source clusters, or else the totals of the selected site."""
         project = self._session.project
-        self.setVisible(bool(project.workload.groups or project.existing.servers))
         self.verdict.setVisible(bool(project.workload.groups and project.existing.servers))
         self.plan.refresh()
+        self.drives.refresh()
+        self.setVisible(bool(self.plan.rows or project.existing.servers or project.existing.datastores))
         moment = describe_export_time(project)
         self._moment.setText(localise(moment))
         self._moment.setVisible(moment is not None)
@@ -113,10 +159,10 @@ class EstateCard(Card):
             view.show_figure(figure)
 
     def show_verdict(self) -> None:
-        """Show whether the hosts would suffice."""
+        """Show what becomes of the hosts, and why."""
         session = self._session
         verdict = None
         if session.assessment is not None:
             project = session.assessed_project or session.project
-            verdict = describe_today_verdict(project, session.assessment, session.services.today())
+            verdict = describe_chosen_servers(project, session.assessment) or describe_verdict(session.assessment)
         self.verdict.setText(localise(verdict) or "…")

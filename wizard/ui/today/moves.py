@@ -1,4 +1,4 @@
-"""The import's proposals, each with its reason, its answers and its effect on the price."""
+"""The import's proposals, each with its reason and its answers."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.today.choices import (
@@ -17,7 +17,6 @@ from wizard.flow.today.choices import (
     with_sql_edition,
 )
 from wizard.flow.today.plan import with_open_proposals_accepted
-from wizard.flow.today.prices import TodayPrices
 from wizard.model.imported.vm_proposals import (
     EDITION_NAMES,
     PLAN_LABELS,
@@ -43,11 +42,9 @@ from wizard.ui.widgets.base import (
     set_style_property,
 )
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
-from wizard.ui.widgets.results.figure_button import ElidedLabel
 
 _LICENCE_LABELS: Final = {"owned": Text("Licences owned"), "buy": Text("Buy licences"), "none": Text("None needed")}
 _MIN_HALF_WIDTH: Final = 440
-_EFFECT_WIDTH: Final = 110
 
 
 class ProposalRow(ResponsiveColumns):
@@ -61,14 +58,7 @@ class ProposalRow(ResponsiveColumns):
         self.count = create_button("", "link", name=f"vms-of-{subject}", hint=tr("Show these VMs, to make exceptions"))
         self.count.setCheckable(True)
         self._reason = create_label("", "caption", wrap=True)
-        self.effect = create_label("", "amount")
-        self.effect_of = create_label("", "caption", widget=ElidedLabel())
-        """Names the answer that the effect belongs to."""
-        self.effect_of.setFixedWidth(_EFFECT_WIDTH)
-        self.effect_of.setAlignment(Qt.AlignmentFlag.AlignRight)
         self._reason.setIndent(5)
-        self.effect.setFixedWidth(_EFFECT_WIDTH)
-        self.effect.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.buttons = {
             answer: create_button(localise(label), "choice", name=f"{subject}-{answer}")
             for answer, label in labels.items()
@@ -84,11 +74,6 @@ class ProposalRow(ResponsiveColumns):
             button.setCheckable(True)
             button.toggled.connect(self._on_toggled)
             answers.addWidget(button, 1)
-        priced = QVBoxLayout()
-        priced.setSpacing(0)
-        priced.addWidget(self.effect)
-        priced.addWidget(self.effect_of)
-        answers.addLayout(priced)
         for half, layout, gap in ((left, self.text_grid, 0), (right, answers, 4)):
             layout.setContentsMargins(0, 0, 0, 0)
             layout.setSpacing(gap)
@@ -103,8 +88,6 @@ class ProposalRow(ResponsiveColumns):
         self._reason.setText(localise(proposal.reason))
         set_style_property(self._reason, "level", "warning" if proposal.is_open else "")
         selected = self.selected_answer()
-        priced = self.buttons.get(selected or PROPOSED_ANSWERS[self.subject]) or self.buttons.get("buy")
-        self.effect_of.setText(priced.text() if priced else "")
         for answer, button in self.buttons.items():
             set_checked_silently(button, answer == selected)
             button.setAccessibleName(f"{title}: {button.text()}")
@@ -175,7 +158,6 @@ class MovesCard(Card):
         self.accept_button = create_button("", "link", name="accept-proposals")
         self.accept_button.clicked.connect(self._on_accept)
         self.header.addWidget(self.accept_button)
-        self.header.addWidget(create_label(tr("Price effect"), "caption"))
         plans = {str(plan): label for plan, label in PLAN_LABELS.items()}
         self.rows = {
             subject: SqlServerRow(session) if subject == "sql_server" else ProposalRow(session, subject, plans)
@@ -202,17 +184,6 @@ class MovesCard(Card):
             row.setVisible(subject in proposals)
             row.show_proposal(proposals.get(subject) or VmProposal(subject, (), None))
         self._show_vms()
-
-    def show_prices(self, prices: TodayPrices) -> None:
-        """Show the effects that are known."""
-        currency = self._session.assessment.currency if self._session.assessment else ""
-        for subject, row in self.rows.items():
-            text = "…" if subject not in prices.effects else "–"
-            if (amount := prices.effects.get(subject)) is not None:
-                text = (
-                    tr("{amount:+estimate} {currency}", amount=amount, currency=currency) if amount else tr("unchanged")
-                )
-            row.effect.setText(text)
 
     def _on_accept(self) -> None:
         self.focusNextChild()  # the button disappears

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Final
+from typing import Final, cast
 
-from PySide6.QtCore import QSize, Qt
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QStandardItemModel
+from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from wizard.flow.today.overview import SourceRow, source_rows
 from wizard.flow.today.plan import with_proposals_followed, with_purchase_year, with_targets
@@ -19,18 +19,15 @@ from wizard.model.parts.servers import Server
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping
-from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
-from wizard.ui.widgets.base import ComboBox, create_button, create_label, set_checked_silently
+from wizard.ui.widgets.base import ComboBox, create_button, create_label
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 
 _FIRST_ROWS: Final = 8
 _YEARS_BACK: Final = 20
 _YEAR_COLUMN: Final = 2
 _MIN_NAME_WIDTH: Final = 90
-_WIDE: Final = 1020
-"""From this width the targets fit beside the figures."""
 _HEADINGS: Final = (Text("Cluster"), Text("Hosts"), Text("Bought"), Text("VMs"), Text("CPU load"), Text("Memory load"))
 
 
@@ -83,23 +80,20 @@ class _ClusterRow:
         self.figures = [create_label("", "amount") for _ in range(4)]
         self.reason = create_label("", "caption", wrap=True)
         self.reason.setContentsMargins(0, 0, 0, 6)
-        self.targets = QWidget()
-        buttons = QHBoxLayout(self.targets)
-        buttons.setContentsMargins(0, 0, 0, 0)
-        buttons.setSpacing(2)
-        self.buttons = {}
+        self.targets = ComboBox()
+        self.targets.setObjectName("target")
+        self.targets.setAccessibleName(f"{name}: {tr('Target')}")
+        self.targets.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
+        self.targets.setPlaceholderText("?")
         for target, label in TARGET_LABELS.items():
-            button = self.buttons[target] = create_button(localise(label), "choice", name=f"target-{target}")
-            button.setAccessibleName(f"{name}: {button.text()}")
-            button.setCheckable(True)
-            button.toggled.connect(partial(self._on_toggled, target))
-            buttons.addWidget(button)
+            self.targets.addItem(localise(label), target)
+        self.targets.activated.connect(self._on_activated)
         self._target: ClusterTarget | None = None
 
     @property
     def cells(self) -> tuple[QWidget, ...]:
         """The widgets under the headings."""
-        return (self.name, self.figures[0], self.year, *self.figures[1:])
+        return (self.name, self.figures[0], self.year, *self.figures[1:], self.targets)
 
     def show_row(self, row: SourceRow, *, is_open: bool) -> None:
         language = current_language()
@@ -109,14 +103,15 @@ class _ClusterRow:
             label.setText(text)
         self.year.show_servers(row.servers)
         self._target = None if is_open else row.target
-        for target, button in self.buttons.items():
-            set_checked_silently(button, target == self._target)
-            button.setEnabled(target == "main" or not row.is_last_main)
+        self.targets.setCurrentIndex(self.targets.findData(self._target))
+        items = cast("QStandardItemModel", self.targets.model())
+        for index, target in enumerate(TARGET_LABELS):
+            items.item(index).setEnabled(target == "main" or not row.is_last_main)
         proposal = Text("Proposed: {target}. {reason}", target=TARGET_LABELS[row.proposed], reason=row.reason)
         self.reason.setText(localise(row.reason if row.proposed == self._target else proposal))
 
-    def _on_toggled(self, target: ClusterTarget, _checked: bool) -> None:
-        set_checked_silently(self.buttons[target], True)
+    def _on_activated(self) -> None:
+        target = self.targets.currentData()
         if target != self._target:
             apply_regrouping(self._session, partial(with_targets, changed={self._location: target}), Text("Target"))
 
@@ -142,8 +137,6 @@ class PlanTable(QWidget):
         self._grid.setHorizontalSpacing(12)
         self._grid.setVerticalSpacing(1)
         self._grid.setColumnStretch(0, 1)
-        self._grid.setSizeConstraint(QGridLayout.SizeConstraint.SetNoConstraint)
-        self._is_wide = False
 
     def refresh(self) -> None:
         """Show the project's source clusters, the largest first."""
@@ -154,7 +147,7 @@ class PlanTable(QWidget):
         self.setVisible(bool(shown))
         if list(shown) != list(self.rows):
             for old in self.rows.values():
-                for widget in (*old.cells, old.targets, old.reason):
+                for widget in (*old.cells, old.reason):
                     widget.hide()
                     widget.deleteLater()
             self.rows = {location: _ClusterRow(self._session, location) for location in shown}
@@ -178,24 +171,10 @@ class PlanTable(QWidget):
                 column,
                 right if 0 < column < last and column != _YEAR_COLUMN else Qt.AlignmentFlag.AlignLeft,
             )
-        self._headings[last].setVisible(self._is_wide)
         for number, row in enumerate(self.rows.values()):
-            top = 1 + 3 * number
+            top = 1 + 2 * number
             grid.addWidget(row.name, top, 0)
             for column, cell in enumerate(row.cells[1:], start=1):
                 grid.addWidget(cell, top, column, right)
-            grid.addWidget(row.targets, *((top, last, 1, 1) if self._is_wide else (top + 1, 0, 1, last)))
-            grid.addWidget(row.reason, top + 2, *((last, 1, 1) if self._is_wide else (0, 1, last)))
-        grid.addWidget(self._more, 1 + 3 * len(self.rows), 0, 1, last, Qt.AlignmentFlag.AlignLeft)
-
-    def minimumSizeHint(self) -> QSize:
-        """Allow the narrow arrangement while the wide one is shown."""
-        return QSize(0, super().minimumSizeHint().height())
-
-    @guard_exceptions
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Put the targets below the figures if they do not fit beside them."""
-        super().resizeEvent(event)
-        if self._is_wide != (self.width() >= _WIDE):
-            self._is_wide = not self._is_wide
-            self._arrange()
+            grid.addWidget(row.reason, top + 1, 0, 1, last + 1)
+        grid.addWidget(self._more, 1 + 2 * len(self.rows), 0, 1, last, Qt.AlignmentFlag.AlignLeft)

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.today.hardware_ways import PlannedCluster, reusable_clusters, with_way
 from wizard.flow.today.prices import TodayPrices
-from wizard.flow.today.way_facts import describe_saving, describe_way, way_title
+from wizard.flow.today.way_facts import describe_way, way_title
 from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.ui.state.session import Session
@@ -19,7 +19,6 @@ from wizard.ui.widgets.base import (
     ComboBox,
     create_button,
     create_label,
-    create_separator,
     set_checked_silently,
     set_style_property,
 )
@@ -30,7 +29,7 @@ _FACTS: Final = 2
 
 
 class WayCard(Card):
-    """One way: the price of the whole offer, the cluster's hardware, and the difference from staying."""
+    """One way: the price of the whole offer and the cluster's hardware, or why it has no design."""
 
     def __init__(self, session: Session, way: HardwareWay) -> None:
         super().__init__()
@@ -51,12 +50,11 @@ class WayCard(Card):
         for row, labels in enumerate(((self._price_label, self.price), *self._facts)):
             for column, label in enumerate(labels):
                 grid.addWidget(label, row, column)
-        self.outcome = create_label("", "", wrap=True)
+        self.obstacle = create_label("", "caption", wrap=True)
         self.add(self.button)
         self.body.addLayout(grid)
         self.body.addStretch(1)
-        self.add(create_separator())
-        self.add(self.outcome)
+        self.add(self.obstacle)
 
     def show_way(self, cluster: PlannedCluster, price: WayPrice | None, currency: str) -> None:
         """Show the way, with its price once that is known."""
@@ -69,7 +67,7 @@ class WayCard(Card):
             for label, text in zip(labels, texts, strict=True):
                 label.setText(localise(text))
         total = "…"
-        outcome = "…"
+        obstacle = ""
         if price is not None:
             known = price.total_net is not None
             total = (
@@ -77,14 +75,14 @@ class WayCard(Card):
                 if known
                 else tr("no design")
             )
-            outcome = localise(describe_saving(price.costs, currency) if price.costs else price.obstacle)
+            obstacle = localise(price.obstacle)
         assessment = self._session.assessment
         years = assessment.chosen.price.years if assessment and assessment.chosen else None
         self._price_label.setText(tr("Offer, {n:year|years}", n=years) if years else tr("Whole offer"))
         self.price.setText(total)
-        self.outcome.setText(outcome)
-        set_style_property(self.outcome, "role", "caption" if price and price.obstacle else "")
-        self.button.setAccessibleDescription(f"{total}, {outcome}")
+        self.obstacle.setText(obstacle)
+        self.obstacle.setVisible(bool(obstacle))
+        self.button.setAccessibleDescription(obstacle or total)
 
     def _on_toggled(self) -> None:
         set_checked_silently(self.button, True)
@@ -107,19 +105,18 @@ class HardwareWays(QWidget):
         self.selector.setAccessibleName(tr("Hardware for"))
         self.selector.setMinimumContentsLength(30)
         self.selector.activated.connect(self._on_selected)
-        self._assumption = create_label("", "caption", wrap=True)
         header = QHBoxLayout()
         header.addWidget(self._heading)
         header.addWidget(self.selector)
-        header.addWidget(self._assumption, 1)
+        header.addStretch(1)
         self.cards = {way: WayCard(session, way) for way in get_args(HardwareWay)}
-        columns = ResponsiveColumns(len(self.cards), _MIN_CARD_WIDTH, gaps=(10, 10), fill=True)
+        self._columns = ResponsiveColumns(len(self.cards), _MIN_CARD_WIDTH, gaps=(10, 10), fill=True)
         for card in self.cards.values():
-            columns.add(card)
+            self._columns.add(card)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.addLayout(header)
-        column.addWidget(columns)
+        column.addWidget(self._columns)
 
     @property
     def cluster(self) -> PlannedCluster | None:
@@ -142,6 +139,7 @@ class HardwareWays(QWidget):
         if (cluster := self.cluster) is not None:
             for way, card in self.cards.items():
                 card.setVisible(way in cluster.ways)
+            self._columns.arrange_widgets()
 
     def show_prices(self, prices: TodayPrices) -> None:
         """Show each way with its price, if that is known."""
@@ -149,9 +147,6 @@ class HardwareWays(QWidget):
         if (cluster := self.cluster) is not None:
             for way in cluster.ways:
                 self.cards[way].show_way(cluster, prices.ways.get(way), currency)
-            chosen = prices.ways.get(cluster.way)
-            case = chosen.costs.case if chosen and chosen.costs else None
-            self._assumption.setText(localise(case.assumed_purchase if case else None))
 
     def _on_selected(self) -> None:
         self.refresh()
