@@ -80,13 +80,13 @@ def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on
         reasons.append(Text("too small for the planned VMs") if is_small else Text("not sufficient without changes"))
     if capacity and reasons:
         one = Text("Your server has {capacity}, but is {why}, so we replace it.")
-        several = Text("Your {n} servers have {capacity}, but are {why}, so we replace them.")
+        several = Text("Your {n:server|servers} have {capacity}, but are {why}, so we replace them.")
     elif capacity:
         one = Text("Your server has {capacity}, but we plan with new hardware.")
-        several = Text("Your {n} servers have {capacity}, but we plan with new hardware.")
+        several = Text("Your {n:server|servers} have {capacity}, but we plan with new hardware.")
     elif reasons:
         one = Text("Your server is {why}, so we replace it.")
-        several = Text("Your {n} servers are {why}, so we replace them.")
+        several = Text("Your {n:server|servers} are {why}, so we replace them.")
     else:
         return Text("We replace {servers}.", servers=_name_servers(estate.hosts))
     text = one if estate.hosts == 1 else several
@@ -103,7 +103,7 @@ def _describe_capacity(verdict: ExistingAssessment | None) -> Text | None:
 
 
 def _name_servers(count: int) -> Text:
-    return Text("your server") if count == 1 else Text("your {n} servers", n=count)
+    return Text("your server") if count == 1 else Text("your {n:server|servers}", n=count)
 
 
 def _describe_keeping(project: Project, verdict: ExistingAssessment | None, design: Design) -> Text:
@@ -115,7 +115,9 @@ def _describe_keeping(project: Project, verdict: ExistingAssessment | None, desi
         return text.filled(new=abbreviate_names(new), kept=abbreviate_names(kept))
     count = sum(nodes.count for nodes in design.cluster_nodes if nodes.owned)
     total = project_estate(project).hosts
-    servers = Text("{n} of your {total} servers", n=count, total=total) if count < total else _name_servers(count)
+    servers = (
+        Text("{n} of your {total:server|servers}", n=count, total=total) if count < total else _name_servers(count)
+    )
     if additions := describe_cluster_additions(design):
         return Text("We keep {servers} and add {parts}.", servers=servers, parts=join_with_and(additions))
     if verdict is None or verdict.verdict != "enough" or design.blockers or count < total:
@@ -123,7 +125,7 @@ def _describe_keeping(project: Project, verdict: ExistingAssessment | None, desi
     capacity = Text("enough capacity") if design.storage.specified else Text("enough cores and memory")
     if count == 1:
         return Text("Your server has {capacity}, so we keep it.", capacity=capacity)
-    return Text("Your {n} servers have {capacity}, so we keep them.", n=count, capacity=capacity)
+    return Text("Your {n:server|servers} have {capacity}, so we keep them.", n=count, capacity=capacity)
 
 
 def _describe_due_date(project: Project, design: Design, on: date) -> Text | None:
@@ -139,7 +141,7 @@ def _describe_due_date(project: Project, design: Design, on: date) -> Text | Non
 
 def _stated_kept_servers(project: Project, design: Design) -> list[Server]:
     """Return the project's rows of the servers that stay. Those of the design do not tell whether a year is guessed."""
-    kept = set()
+    kept: set[tuple[str, int]] = set()
     for cluster in design.configuration.clusters:
         kept.update((server.name, server.cores) for server in existing_servers_of(cluster.groups))
     rows = project_estate(project).servers

@@ -87,7 +87,7 @@ def test_all_new_offer_includes_the_verdict_on_existing_servers():
     assessment = SIZER.size(extension_project(), DAY, offered_only=True)
     offer = make_offer(extension_project(), assessment, on=DAY, topology=assessment.recommended)
     assert offer.total_net == assessment.best.design.price.total_net
-    assert "This design replaces the existing servers." in str(offer_document(offer, ENGLISH, edition="annex").blocks)
+    assert "so we replace them." in str(offer_document(offer, ENGLISH, edition="annex").blocks)
 
 
 @pytest.mark.slow

@@ -106,7 +106,7 @@ def test_a_full_array_does_not_discard_young_hosts():
     price = price_way(project, cluster, "keep", SIZER.size, DAY)
     assert str(way_title(cluster, "keep", price)) == "Keep servers"
     assert "existing" not in str(dict(describe_way(cluster, "keep", price))[Text("Storage")])
-    assert propose_ways(project_on(datastore("san", 1, 70, PROD), year=2021), SIZER.size, DAY)[MAIN_PLACE].way == "new"
+    assert propose_ways(project_on(datastore("san", 1, 70, PROD), year=2020), SIZER.size, DAY)[MAIN_PLACE].way == "new"
 
 
 @pytest.mark.parametrize(("tib", "is_thin"), [(18, True), (40, False)])

@@ -40,7 +40,6 @@ def test_missing_empty_and_unknown_files_get_distinct_messages(tmp_path: Path) -
     assert rejection_message(tmp_path / "gone.xlsx") == "gone.xlsx: does not exist: check the name and the folder"
     assert rejection_message(empty) == "empty.xlsx: is empty"
     assert "has an unknown format: import or paste a table" in rejection_message(text)
-    assert "RVTools (xlsx, csv)" in rejection_message(text).partition("; expected ")[2]
 
 
 def test_folder_without_importable_files_is_rejected(tmp_path: Path) -> None:

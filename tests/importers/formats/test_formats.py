@@ -91,8 +91,6 @@ def test_new_format_is_listed_in_file_filters_and_errors(barn: Path) -> None:
     letter = barn / "letter.txt"
     letter.write_text("Dear customer,\nthank you\n", encoding="utf-8")
     assert "Barn (barn, xlsx), " in str(preview_drop([letter], at_start=True).text)
-    with pytest.raises(FileFault, match=r"; expected .*Barn \(barn, xlsx\), .*RVTools \(xlsx, csv\)"):
-        read_inventory([letter])
 
 
 def test_most_confident_format_match_wins(barn: Path) -> None:

@@ -106,7 +106,7 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
         drop_files(person, path)
     assert person.session.project.existing.version == "8.4.1"
     assert person.session.assessment.demand.guests == 16
-    assert re.search("servers would (last until|suffice)", person.words())
+    assert re.search("servers have enough .*, so we keep them", person.words())
     person.go(StepId.DESIGN)
     open_detail(person, "servers")
     assert "Are your 3 servers sufficient?\nYes" in person.words()
@@ -115,9 +115,5 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
 def test_the_cli_prints_the_verdict_first(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["size", str(EXAMPLE), "--language", "en"]) == 0
     output = capsys.readouterr().out
-    assert (
-        output.index("Are your 3 servers sufficient? ")
-        < output.index("Selected: ")
-        < output.index("Buy all new hardware")
-    )
+    assert output.index("We keep your 3 servers") < output.index("Selected: ") < output.index("Buy all new hardware")
     assert "Recommended:" not in output

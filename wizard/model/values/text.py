@@ -207,7 +207,7 @@ def _format_plain_value(value: Any, spec: str, language: Language) -> str:
     """Format a count with its noun, or a value by its type."""
     if "|" in spec:
         return language.counted(value, spec.removeprefix("+"), signed=spec.startswith("+"))
-    if spec == "appended":
+    if spec == "appended" and isinstance(value, VmNames):
         return f": {value.render(language)}" if value.list_shown(language) else ""
     if isinstance(value, Text | Translations | VmNames | TaxName):
         return value.render(language)
