@@ -32,6 +32,7 @@ from wizard.ui.widgets.base import (
     create_button,
 )
 from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields
+from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _GAP: Final = 10
 _NETWORK_PATHS: Final = (
@@ -100,6 +101,7 @@ class TodayPage(Page):
         self._doubts.setVisible(bool(doubts))
         yield from super().refresh_in_steps()
         self._fold_equipment()
+        set_visual_tab_order(self)
         self._show_prices()
         self._show_result()
 

@@ -10,6 +10,9 @@ from wizard.ui.widgets.base import create_button, create_label, set_checked_sile
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import FormField
 
+_SERVER_PATHS = ("existing.servers.", "existing.hypervisor")
+"""These fields are shown only with a server, though an import may know the platform without one."""
+
 
 class EquipmentQuestion(CollapsibleSection):
     """Asked only while nothing is entered, so that “No” never hides an answer."""
@@ -28,6 +31,7 @@ class EquipmentQuestion(CollapsibleSection):
             answer.setCheckable(True)
             answer.setAccessibleDescription(question)
             answer.toggled.connect(self._on_answered)
+        session.replaced.connect(self._on_replaced)
         self.toggled.connect(self._show_answer)
         self._show_answer()
 
@@ -35,13 +39,16 @@ class EquipmentQuestion(CollapsibleSection):
         """Show the editors in place of the question once they hold something."""
         existing = self._session.project.existing
         has_equipment = bool(existing.servers or existing.storage or existing.datastores or existing.configuration)
-        # The details of a server have no value without its row.
-        fields = (field for field in self.findChildren(FormField) if not field.path.startswith("existing.servers."))
+        fields = (field for field in self.findChildren(FormField) if not field.path.startswith(_SERVER_PATHS))
         is_answered = has_equipment or any(field.is_set() for field in fields)
         for widget in self._question:
             widget.setVisible(not is_answered)
         if is_answered:
             self.button.setChecked(True)
+
+    def _on_replaced(self) -> None:
+        self.button.setChecked(False)
+        self.refresh()
 
     def _on_answered(self) -> None:
         self.button.setChecked(self.sender() is self._yes)
