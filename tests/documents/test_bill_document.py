@@ -161,7 +161,7 @@ def test_the_prices_of_other_topologies_stay_internal_unless_included(edition):
 def test_an_offer_gives_one_account_of_the_servers_that_it_replaces():
     _, (content,) = files_of("vmware", "offer", "pdf")
     text = flat(content)
-    assert "This design replaces the existing servers. The oldest date from about 2020." in text
+    assert text.count("so we replace them.") == 1
     assert "sufficient" not in text
 
 

@@ -95,7 +95,7 @@ def test_price_of_all_new_comes_on_request_and_the_end_of_support_always(case):
     price = ENGLISH.money(offer_of(case).assessment.best.design.price.total_net)
     assert f"all-new hardware with subscriptions and backup costs {price} EUR" in text_of(case)
     assert "all-new hardware" not in text_of(case, "offer")
-    assert "Support for existing servers ends earlier, in March 2028" in first_page(case)
+    assert "Support for existing servers ends in March 2028" in first_page(case)
     assert "Support for existing servers" not in first_page("array")
 
 

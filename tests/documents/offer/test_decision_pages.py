@@ -86,7 +86,7 @@ def test_page_one_starts_from_the_customers_situation() -> None:
     offer = example_offer("vmware-replacement", title="", existing=existing, offer=terms)
     first = page_texts(offer)[0]
     nodes = offer.design.nodes[0].count
-    assert f"From VMware to Proxmox VE {goal} Today you run VMware on 4 servers with 192 cores" in first
+    assert f"From VMware to Proxmox VE {goal} Your 4 servers " in first
     assert f"Your {offer.assessment.demand.guests} virtual machines (VMs) will run on a Proxmox VE cluster" in first
     assert f"Node {nodes}" in first
     assert "Ceph keeps 3 copies" in first

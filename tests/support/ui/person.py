@@ -22,6 +22,7 @@ from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.today.bases import SizingBases
+from wizard.ui.today.equipment import EquipmentQuestion
 from wizard.ui.widgets.collapsible import closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection
@@ -207,6 +208,8 @@ class Person:
             for section in (section for widget in widgets for section in closed_sections_around(widget) or ()):
                 if isinstance(section, FoldedSection):
                     self.click(section.button)
+                elif isinstance(section, EquipmentQuestion):
+                    self.click(self.found(QAbstractButton, "equipment-yes"))
         visible = [widget for widget in widgets if widget.isVisible()]
         assert len(visible) == 1, (name, visible)
         return visible[0]

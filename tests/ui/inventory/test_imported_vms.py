@@ -21,6 +21,12 @@ def listed(page):
     return [row.vm.name for row in page.vm_list.table.records.all_records()]
 
 
+def choose_target(person, row, target):
+    row.targets.setCurrentIndex(row.targets.findData(target))
+    row.targets.activated.emit(row.targets.currentIndex())
+    person.rest()
+
+
 def click(person, name):
     person.click(person.found(QPushButton, name))
     person.wait()
@@ -60,13 +66,13 @@ def test_sites_and_doubts_are_open_until_answered(person, page):
     person.go(StepId.EXISTING)
     assert person.step(StepId.EXISTING).note == "2 open questions"
     rows = list(person.window.view.stack.currentWidget().estate.plan.rows.values())
-    assert not any(button.isChecked() for row in rows for button in row.buttons.values())
-    person.click(rows[1].buttons["branch"])
+    assert [row.targets.currentData() for row in rows] == [None, None]
+    choose_target(person, rows[1], "branch")
     assert person.step(StepId.WORKLOAD).note == "7 VMs"
     assert [site.name for site in person.session.project.sites] == ["Hamburg", "Lisbon"]
-    person.click(rows[1].buttons["exclude"])
+    choose_target(person, rows[1], "exclude")
     assert (person.step(StepId.WORKLOAD).note, person.session.project.sites) == ("5 VMs", ())
-    assert not rows[0].buttons["exclude"].isEnabled()
+    assert not rows[0].targets.model().item(rows[0].targets.findData("exclude")).isEnabled()
 
 
 @pytest.mark.slow

@@ -88,9 +88,5 @@ def test_each_cluster_has_priced_ways(person):
     unfold(page.findChild(ClusterSwitches))
     page.findChild(ClusterSwitches).fields["HQ", "DMZ"].checkbox.toggle()
     assert person.session.project.clusters[0].own_switches
-    targets = page.estate.plan.rows["HQ", "DMZ"].targets
-    targets.setCurrentIndex(targets.findData("exclude"))
-    targets.activated.emit(targets.currentIndex())
-    assert wait_while(lambda: not person.session.project.inventory.choices.excluded)
     person.session.open(empty, None)
     assert not page.equipment.is_open

@@ -166,10 +166,10 @@ def _read_list(name: str, read: ListReader, answers: ColumnAnswers) -> MachineLi
 
 
 def _without_guess_notes(inventory: Inventory) -> Inventory:
-    """The preview shows each guessed column, so none is left to check after it."""
+    """The preview shows each guessed column, so it is left to check only while a question is open."""
     from wizard.importers.inventory.list_reading import describe_guess  # slow to import
 
-    columns = [column for table in inventory.tables for column in table.columns]
+    columns = [column for table in inventory.tables if not table.questions for column in table.columns]
     guesses = [describe_guess(column) for column in columns if is_guessed_column(column)]
     audit = tuple(entry for entry in inventory.audit if entry.message not in guesses)
     return inventory.model_copy(update={"audit": audit})
