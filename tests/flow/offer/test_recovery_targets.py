@@ -127,7 +127,7 @@ def test_offer_and_handover_promise_no_automatic_restart():
     offer = offer_with_drill_results(offer_for(project))
     assert not any("automatic" in proof.kinds for proof in collect_proofs(offer))
     assert "restart automatically" not in str(offer_document(offer, ENGLISH).blocks)
-    assert "An administrator starts its applications" in str(offer_document(offer, ENGLISH).blocks)
+    assert "An administrator starts its VMs" in str(offer_document(offer, ENGLISH).blocks)
     plan = build_handover_plan(offer, project.handover, SIZER)
     assert {(guest.ha, len(guest.nodes)) for guest in plan.guests} == {(False, 2)}
     assert 'qm start "$ID"' in runbook_for(project)

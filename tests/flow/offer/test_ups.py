@@ -132,9 +132,9 @@ def test_the_extra_adds_only_the_ups(names):
     assert trial.remedy.once_net == trial.after.design.ups_net > 0
 
 
-def test_the_extra_is_beside_the_power_failure():
+def test_a_ups_is_offered_as_an_addition():
     project = project_with()
-    assert "until power is restored. See option" in words_of(with_remedies(offer_of(project), project, SIZER.size))
+    assert "UPS Bridges short power cuts" in words_of(with_remedies(offer_of(project), project, SIZER.size))
 
 
 @pytest.mark.parametrize("answers", [{"existing.ups": True}, {"survey": {"keep": "tape,ups"}}])

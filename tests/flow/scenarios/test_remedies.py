@@ -120,8 +120,8 @@ def test_no_offsite_remedy_if_the_connection_is_too_slow() -> None:
 
 
 @pytest.mark.slow
-def test_a_bid_lists_no_remedies() -> None:
-    for mode, has_remedies in (("binding", True), ("tender", False)):
+def test_only_a_budgetary_quote_lists_remedies_that_were_not_taken() -> None:
+    for mode, has_remedies in (("indication", True), ("binding", False), ("tender", False)):
         project = example_with_answers(answers={"offer.mode": mode})
         assert bool(with_remedies(size_and_build_offer(project), project, SIZER.size).remedies) is has_remedies
 

@@ -92,7 +92,7 @@ def test_the_choices_stay_the_same_whichever_is_selected() -> None:
         ("takeover", 2),
         ("lossless", 3),
     ]
-    assert "Up to about 15 minutes of work is lost" in str(first.result.choices[1].failures[0].consequence)
+    assert "Up to 15 minutes of work is lost" in str(first.result.choices[1].failures[0].consequence)
     for key in ("basic", "takeover"):
         after = choices_for(first.projects[key]).result
         assert (after.selected.key, after.choices) == (key, first.result.choices)
