@@ -86,7 +86,8 @@ def _datastores_that_stay(project: Project) -> Iterator[Datastore]:
     given_up = set(merged) - remaining - {""}
     left = Counter(source.datastore.capacity for source in inventory.datastores if source.location.site in given_up)
     for datastore in project.existing.datastores:
-        if left[datastore.capacity]:
+        # A further cluster may have a datastore of the same size, which stays.
+        if left[datastore.capacity] and not datastore.cluster:
             left[datastore.capacity] -= 1
         elif datastore.kind == "shared":
             yield datastore
