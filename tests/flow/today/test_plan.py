@@ -207,14 +207,14 @@ OFFER_CHANGES = [
 def test_the_contract_avoided_is_the_same_for_every_offer(seed):
     dice = random.Random(seed)
     deal = Deal(with_answers(planned(dice.choice([None, 2022, 2025])), CONFIRMED))
-    avoided = deal.offer.costs.today[0].amounts
+    avoided = deal.offer.costs.today[-1].amounts
     for change in dice.sample(OFFER_CHANGES, 3):
-        assert change(deal).offer.costs.today[0].amounts == avoided
+        assert change(deal).offer.costs.today[-1].amounts == avoided
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(example_count(4)))
-def test_a_dearer_offer_saves_less_and_a_further_backup_copy_changes_nothing(seed):
+def test_a_dearer_offer_saves_less_and_a_further_backup_copy_costs_only_its_work(seed):
     dice = random.Random(seed)
     deal = Deal(
         with_answers(single(dice.choice([None, 2019, 2022, 2025])), CONFIRMED | {"existing.hypervisor": "vmware"})
@@ -222,10 +222,14 @@ def test_a_dearer_offer_saves_less_and_a_further_backup_copy_changes_nothing(see
     deal.terms(discount_percent=dice.choice([0, 7]))
     if seed % 2:
         deal.propose_services()
-    saving = deal.offer.costs.case.saving
+
+    def saving_before_work(costs):
+        return costs.case.saving + sum(row.total for row in costs.rows if row.key in ("services", "migration"))
+
+    saving = saving_before_work(deal.offer.costs)
     copy = dice.choice([{"backup.offsite": "one-way"}, {"backup.tape": True}, {"backup.removable": True}])
     total = deal.total
-    assert deal.answer(copy).offer.costs.case.saving == pytest.approx(saving, abs=1)
+    assert saving_before_work(deal.answer(copy).offer.costs) == pytest.approx(saving, abs=1)
     assert deal.total > total
     cheap, dear = (
         deal.type_server_price(net).offer.costs.case.saving for net in (20_000, dice.randint(20_001, 90_000))
@@ -239,7 +243,7 @@ def test_what_stays_or_is_given_up_saves_nothing():
         return Deal(with_answers(with_targets(planned(), changed, ENGLISH), CONFIRMED)).offer.costs
 
     whole, left, given_up = costs({}), costs({DMZ: "exclude"}), costs({RECOVERY: "main"})
-    assert left.today[0].total < whole.today[0].total == given_up.today[0].total
+    assert left.today[-1].total < whole.today[-1].total == given_up.today[-2].total
     assert "DMZ" in str(left.case.exclusions[0])
     assert next(row.total for row in given_up.rows if row.key == "unreplaced") > 0
 

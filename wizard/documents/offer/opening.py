@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
-from math import ceil
 
 from wizard.documents.blocks import Block, Paragraph
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
@@ -12,6 +11,7 @@ from wizard.documents.offer.existing_servers import (
     describe_existing_verdict,
     describe_support_end,
 )
+from wizard.documents.offer.plain_language import lost_time
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.project import Project
@@ -26,7 +26,6 @@ from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
 from wizard.model.results.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
-from wizard.model.values.units import MINUTES_PER_HOUR
 
 
 def opening_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -183,7 +182,4 @@ def _describe_site_loss(design: Design) -> Iterator[Text]:
 def _describe_loss(minutes: Fraction | int) -> Text:
     if not minutes:
         return Text("no saved data is lost")
-    time = Text("{n:minute|minutes}", n=ceil(minutes))
-    if minutes > 2 * MINUTES_PER_HOUR:
-        time = Text("{n:hour|hours}", n=ceil(minutes / MINUTES_PER_HOUR))
-    return Text("up to {time} of work is lost", time=time)
+    return Text("up to {time} of work is lost", time=lost_time(minutes))

@@ -10,7 +10,8 @@ from math import ceil
 from typing import Any, Final
 
 from wizard.engine.evaluation.runway import runway_end_date
-from wizard.flow.costs.current_hosts import hosts_of, months_left
+from wizard.flow.costs.current_hosts import hosts_of, months_until_due
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.offer_terms import RunningCosts
 from wizard.model.inputs.project import Hypervisor, Project
 from wizard.model.results.current_clusters import current_clusters
@@ -132,19 +133,17 @@ class CaseInputs:
         return months_between(self.offer.date, day) + 1
 
     def _estimate_months_until_due(self) -> int:
-        if self.purchases:
-            largest = max(self.purchases, key=lambda item: item.once_net)
-            return (largest.in_year - 1) * MONTHS_PER_YEAR
-        months = months_left(self.hosts, self.offer.date, self.whole("life"), self.defaults["host_age_years"])
-        servers = [server for cluster in self.clusters for server in cluster.servers]
-        is_stated = bool(servers) and all(server.year for server in servers)
-        is_certainly_due = is_stated and not months
-        if self.costs.refresh_on is None and not is_certainly_due:
-            self.notes.append(self._describe_age(is_stated=is_stated))
-        if is_stated:
-            return months
-        earliest: int = self.defaults["earliest_refresh_month"]
-        return max(months, earliest)
+        servers = [
+            server.model_copy(update={"count": server.count * cluster.count})
+            for cluster in self.clusters
+            for server in cluster.servers
+        ]
+        # A customer's view of the project lacks costs that are not confirmed.
+        project = with_answer(self.offer.project, "offer.costs", self.costs)
+        months = months_until_due(servers, project, self.offer.date)
+        if months and self.costs.refresh_on is None and not self.purchases:
+            self.notes.append(self._describe_age(is_stated=all(server.year for server in servers)))
+        return months
 
     def _describe_age(self, *, is_stated: bool) -> Text:
         life = self.whole("life")
