@@ -207,9 +207,13 @@ OFFER_CHANGES = [
 def test_the_contract_avoided_is_the_same_for_every_offer(seed):
     dice = random.Random(seed)
     deal = Deal(with_answers(planned(dice.choice([None, 2022, 2025])), CONFIRMED))
-    avoided = deal.offer.costs.today[-1].amounts
+
+    def renewal(deal):
+        return next(row.amounts for row in deal.offer.costs.today if row.key == "renewal")
+
+    avoided = renewal(deal)
     for change in dice.sample(OFFER_CHANGES, 3):
-        assert change(deal).offer.costs.today[-1].amounts == avoided
+        assert renewal(change(deal)) == avoided
 
 
 @pytest.mark.slow
