@@ -20,7 +20,7 @@ SPACE_TITLE = Text("Space in the rack")
 POWER_TITLE = Text("Power and cooling, up to")
 LAN_PORTS_TITLE = Text("Free ports in the existing network")
 _LINK_PURPOSES = {
-    "cluster": Text("for the cluster, over two separate cable routes, with transceivers"),
+    "cluster": Text("for the cluster, over two independent cable routes, with transceivers"),
     "witness": Text("for the witness"),
     "replication": Text("for replication"),
     "backup": Text("for backups"),

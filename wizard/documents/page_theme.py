@@ -85,7 +85,7 @@ _STYLES: Mapping[str, _TextStyle] = {
     "small": _TextStyle(SMALL_SIZE, 11.5, role="quiet", space_after=5),
     "note": _TextStyle(SMALL_SIZE, 11.5, role="quiet", space_after=1),
     "h1": _TextStyle(FIGURE_SIZE, 18, "semibold", space_before=18, space_after=6),
-    "h2": _TextStyle(HEADING_SIZE, 16, "semibold", space_before=12, space_after=4),
+    "h2": _TextStyle(HEADING_SIZE, 16, "semibold", space_before=10, space_after=3),
     "cell": _TextStyle(BODY_SIZE, 12),
     "cell-quiet": _TextStyle(BODY_SIZE, 12, role="quiet"),
     "cell-strong": _TextStyle(BODY_SIZE, 12, "semibold"),

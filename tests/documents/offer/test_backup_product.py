@@ -7,7 +7,7 @@ import pytest
 from tests.support.documents.reading import pdf_text
 from tests.support.flow.services import MESH, days_for, offer_for, project_with
 from wizard.cli import main
-from wizard.documents.offer.failure_table import NOT_COVERED, failure_scenarios
+from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.persistence.projects import project_text
 
@@ -21,8 +21,8 @@ def test_no_backup_is_sold_or_missed_and_its_setup_is_a_service() -> None:
     assert not [line for line in offer.lines if line.group == "backup"]
     assert {finding.rule for finding in offer.findings if "backup" in finding.rule} == {"backup.product"}
     outcomes = {str(scenario.consequences[0]): str(scenario.outcome) for scenario in failure_scenarios(offer)}
-    assert outcomes["Recovery depends on your backup with Acme Safe, which we have not checked."] == "Your backup"
-    assert str(NOT_COVERED) not in outcomes.values()
+    assert outcomes["Recovery depends on your backup with Acme Safe, which we have not checked."] == "Not checked"
+    assert "Fire or theft" not in outcomes
     assert not [proof for proof in collect_proofs(offer) if proof.chapter == "backup"]
     without = project_with(10, preferences=MESH, backup={"wanted": False})
     assert days_for(project)["installation"] == days_for(without)["installation"] + 1

@@ -22,7 +22,7 @@ from tests.support.examples import EXAMPLES
 from tests.support.features import HOST
 from wizard.documents.blocks import CHECKBOX, NoteBlock, SignatureBlock
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.failure_table import NOT_COVERED, WORK_CONTINUES, WORK_STOPS, failure_scenarios
+from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.pdf.document import pdf
 from wizard.model.inputs.brand import Brand, BrandFile
 from wizard.model.sales.offer import Offer
@@ -68,7 +68,7 @@ def test_options_have_a_checkbox_and_the_discounted_price() -> None:
     assert second.count(CHECKBOX) == 2
     assert "+612.00 EUR" in second
     assert "+810.00 EUR a year" in second
-    assert "about +" not in second, "a binding offer has no guessed price"
+    assert "≈" not in second, "a binding offer has no guessed price"
 
 
 @pytest.mark.parametrize("package", [False, True])
@@ -110,7 +110,7 @@ def test_only_a_binding_customer_offer_has_a_signature_block() -> None:
     ("name", "event", "outcome"),
     [
         ("branch-shop", "A server fails", WORK_STOPS),
-        ("branch-shop", "Fire or theft", NOT_COVERED),
+        ("branch-shop", "Fire or theft", WORK_STOPS),
         ("branch-office", "A server fails", WORK_CONTINUES),
         ("branch-office", "Fire or theft", WORK_STOPS),
         ("two-sites", "A whole site fails", WORK_CONTINUES),

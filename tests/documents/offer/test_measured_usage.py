@@ -22,7 +22,9 @@ def usage_texts(edition: Edition, **answers: object) -> tuple[str, str]:
     project = Project.model_validate({"format": "rackwright-project/1", "workload": workload})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="customer")
     blocks = offer_document(offer, ENGLISH, edition=edition).blocks
-    sentences = [block.text for block in blocks if isinstance(block, NoteBlock | Paragraph) and "In use:" in block.text]
+    sentences = [
+        block.text for block in blocks if isinstance(block, NoteBlock | Paragraph) and "The VMs use" in block.text
+    ]
     cells = [str(cell) for block in blocks if isinstance(block, Table) for row in block.rows for cell in row.cells]
     return " ".join(sentences).replace("\xa0", " "), " ".join(cells).replace("\xa0", " ")
 
@@ -30,7 +32,7 @@ def usage_texts(edition: Edition, **answers: object) -> tuple[str, str]:
 @pytest.mark.parametrize("edition", ["offer", "annex", "complete"])
 def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
     text, cells = usage_texts(edition, size_by="measured", reserve_percent=40)
-    assert "20 % of 80 vCPUs, 120 GiB of 320 GiB memory; measured over 30 days" in text
+    assert "20 % of 80 vCPUs and 120 GiB of 320 GiB memory, measured over 30 days" in text
     assert "measured over 30 days. Cores are sized for the CPU load plus 40 %" in text
     assert ("20 %, 6 GiB" in cells) is (edition != "offer")
 

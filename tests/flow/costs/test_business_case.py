@@ -248,7 +248,7 @@ def test_a_package_price_keeps_the_totals_and_hides_the_headings():
     assert (costs.total, costs.today_total) == (offer.costs.total, offer.costs.today_total)
     assert [row.text for row in costs.rows] == [row.text for row in costs.today]
     assert not any(one.headings or one.is_sold for one in costs.inputs.values())
-    assert "for servers and network" not in printed(offer)
+    assert "we deduct" not in printed(offer)
 
 
 @pytest.mark.slow

@@ -420,22 +420,16 @@ def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = Fa
 
 
 def open_items_notice(source: DocumentSource) -> Iterator[str]:
-    """Yield what a budgetary quote leaves to the binding offer: estimated for its servers, or not priced at all."""
+    """Yield what a budgetary quote leaves to the binding offer: the accessories that no item estimates."""
     offer = source.offer
     render = source.formatter.render
     if offer.mode != "indication":
         return
     machines = [line for line in offer.lines if line.counted and line.article.machine]
     estimated = {(line.location, line.group, line.server) for line in offer.lines if line.counted and line.is_estimate}
-    if estimated:
-        yield render(Text("Accessories and warranty are estimated where an item says so."))
     others = [line for line in machines if (line.location, line.group, line.server) not in estimated]
-    if not any(line.article.lacks for line in others):
-        return
-    if estimated:
-        yield render(Text("Accessories of the other devices may cost extra."))
-    else:
-        yield render(Text("Accessories that no item names, such as power cords and rails, may cost extra."))
+    if any(line.article.lacks for line in others):
+        yield render(Text("Accessories that no item names, such as power cords, may cost extra."))
 
 
 def part_number_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:

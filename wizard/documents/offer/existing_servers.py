@@ -140,7 +140,8 @@ def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
         yield Paragraph(render(Text("{n:server is|servers are} retired, oldest first.", n=existing.retire)))
     yield Heading(2, render(Text("Capacity outlook without changes")), "lasting")
     yield Paragraph(source.format_sentence(assessment.because))
-    if assessment.lasting:
+    # Beside the sizing of a brief offer, the figures without its additions would only confuse.
+    if assessment.lasting and (source.offer.check_only or not source.is_brief):
         yield from _topology_note(assessment.topology, source)
         yield capacity_outlook_table(assessment.lasting, source)
 

@@ -56,7 +56,7 @@ def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
             rounded = formatter.with_currency(
                 formatter.render(Text("{amount:+number}", amount=round_to_two_digits(amount)))
             )
-            return formatter.render(Text("about {amount}", amount=rounded))
+            return f"≈{NBSP}{rounded}"
         return formatter.estimate(amount, signed=True)
 
     return OfferChoice(
@@ -109,12 +109,14 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
     if not choices:
         return
     render = source.formatter.render
-    yield Heading(2, render(Text("You can add")), CHOICES_ANCHOR, front_matter=True)
+    yield Heading(
+        2, render(Text("You can add")), CHOICES_ANCHOR, front_matter=True, aside=render(Text("Change in price, net"))
+    )
     has_tick_boxes = source.offer.mode == "binding" and not source.is_self_assessment
     columns = [
         Column("", weight=124, strong=True),
-        Column("", weight=245),
-        Column(render(Text("Surcharge, net")), "money", weight=130),
+        Column("", weight=260),
+        Column("", "money", weight=115),
     ]
     if has_tick_boxes:
         columns.append(Column("", weight=18))
@@ -125,7 +127,7 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
         price = ", ".join(amount.replace(" ", NBSP) for amount in (choice.once, yearly) if amount) or UNKNOWN_MARK
         cells = (choice.title, choice.note, price, CHECKBOX if choice.orderable else "")
         rows.append(Row(cells[: len(columns)], links=(None, None, "bill" if choice.orderable else "findings")))
-    yield Table(tuple(columns), tuple(rows), heading_column=0, plain=True)
+    yield Table(tuple(columns), tuple(rows), keep_together=True, heading_column=0, plain=True)
     omitted = len(choices) - MAX_CHOICES
     if omitted > 0:
         text = Text("The bill of materials has {n:more optional item|more optional items}.", n=omitted)

@@ -24,8 +24,7 @@ from wizard.model.values.text import Text
 
 WORK_CONTINUES = Text("Work goes on")
 WORK_STOPS = Text("Work stops")
-NOT_COVERED = Text("Not covered")
-_YOUR_BACKUP = Text("Your backup")
+_NOT_CHECKED = Text("Not checked")
 _SERVER_FAILS = Text("A server fails")
 _FIRE = Text("Fire or theft")
 _MAX_SITE_NAME_LENGTH = 30
@@ -54,7 +53,7 @@ def failure_table_blocks(source: DocumentSource) -> Iterator[Block]:
         yield Paragraph(render(NO_PROMISE_NOTICE))
         return
     scenarios = list(failure_scenarios(source.offer))
-    for outcome in (WORK_CONTINUES, WORK_STOPS, NOT_COVERED, _YOUR_BACKUP):
+    for outcome in (WORK_CONTINUES, WORK_STOPS, _NOT_CHECKED):
         matching = (scenario for scenario in scenarios if scenario.outcome == outcome)
         rows = [Row((render(scenario.event), " ".join(map(render, scenario.consequences)))) for scenario in matching]
         if rows:
@@ -72,7 +71,7 @@ def failure_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         event = Text("Deletion, fire, ransomware")
         if _has_failover_for_every_site(offer.design):
             event = Text("Deletion, ransomware")
-        yield FailureScenario(_YOUR_BACKUP, event, (unchecked_backup_notice(offer.design.backup_product),))
+        yield FailureScenario(_NOT_CHECKED, event, (unchecked_backup_notice(offer.design.backup_product),))
     else:
         yield from _data_loss_scenarios(offer)
 
@@ -91,7 +90,7 @@ def main_failure_outcomes(offer: Offer) -> tuple[FailureOutcome, ...]:
     sites = list(_site_failover_scenarios(design))
     if not _has_failover_for_every_site(design):
         if design.relies_on_existing_backup:
-            sites.append(FailureScenario(_YOUR_BACKUP, _FIRE, (unchecked_backup_notice(design.backup_product),)))
+            sites.append(FailureScenario(_NOT_CHECKED, _FIRE, (unchecked_backup_notice(design.backup_product),)))
         else:
             sites.append(_unprotected_site_scenario(offer))
     outcomes += (FailureOutcome("site", site.event, join_texts(site.consequences, " ")) for site in sites)
@@ -113,9 +112,12 @@ def _hardware_scenarios(offer: Offer) -> Iterator[FailureScenario]:
         event = Text("The storage fails in both rooms") if is_mirrored else Text("The storage fails completely")
         yield FailureScenario(WORK_STOPS, event, (consequence,))
     yield from _single_point_scenarios(offer.sized)
-    if not survives_loss_of_any_site(offer.design):
-        event = Text("The power fails at another site") if offer.design.failover_rooms else Text("The power fails")
-        yield _power_scenario(offer, event)
+    event = Text("The power fails")
+    if survives_loss_of_any_site(offer.design):
+        event = Text("The power fails at all sites")
+    elif offer.design.failover_rooms:
+        event = Text("The power fails at another site")
+    yield _power_scenario(offer, event)
 
 
 def _single_point_scenarios(design: Design) -> Iterator[FailureScenario]:
@@ -123,12 +125,14 @@ def _single_point_scenarios(design: Design) -> Iterator[FailureScenario]:
     for failure in design.failures:
         if failure.is_single_point:
             event = Text("{site} fails", site=failure.title)
+            if failure.what == "site-link":
+                event = Text("All routes between the sites are cut")
             yield FailureScenario(WORK_STOPS, event, (_describe_single_point(failure),))
 
 
 def _describe_single_point(failure: Failure) -> Text:
     if failure.may_reset_all:
-        return Text("All servers may restart, until one site is powered off. Two independent routes prevent this.")
+        return Text("All servers may keep restarting until you switch off one site.")
     if failure.state == "manual" and not failure.guests.down:
         return Text("All VMs may stop until an administrator powers off one site.")
     text = Text("{n:VM is|VMs are} down until an administrator steps in.")
@@ -149,13 +153,15 @@ def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failur
     availability = offer.project.availability
     wants_redundancy = availability is None or availability.disk_failures != 0
     if any(design.storage.is_single_drive for design in designs):
-        outcome = WORK_STOPS if offer.sized.includes_backup else NOT_COVERED
         yield FailureScenario(
-            outcome, event, (Text("Its data is lost unless it has been backed up."),), ("default.disk_failures",)
+            WORK_STOPS, event, (Text("Its data is lost unless it has been backed up."),), ("default.disk_failures",)
         )
     elif not all(design.storage.specified for design in designs):
-        yield FailureScenario(NOT_COVERED, event, (Text("We cannot tell, because we do not know your storage."),))
+        yield FailureScenario(_NOT_CHECKED, event, (Text("We cannot tell, because we do not know your storage."),))
     elif not any(design.storage.existing for design in designs) and wants_redundancy:
+        switch_states = {failure.state for failure in offer.sized.failures if failure.what == "switch"}
+        if switch_states == {"runs"}:
+            event = Text("A drive or a switch fails")
         yield FailureScenario(WORK_CONTINUES, event, (Text("Nothing stops, and nothing is lost."),))
 
 
@@ -179,7 +185,7 @@ def _server_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failu
             yield FailureScenario(WORK_STOPS, event, tuple(consequences))
             continue
         is_manual = any(design.recovery.manual_restart for design in matching)
-        waiting = 0 if is_manual else _count_vms_without_ha(offer, clusters)
+        waiting = 0 if is_manual else count_vms_without_ha(offer, clusters)
         if waiting:
             text = Text("{n:less critical VM|less critical VMs} may have to wait for the repair.", n=waiting)
             consequences.append(text)
@@ -195,7 +201,7 @@ def _cannot_rebuild(designs: Sequence[Design]) -> bool:
     return any(finding.rule in NO_REBUILD_RULES for finding in findings)
 
 
-def _count_vms_without_ha(offer: Offer, clusters: Sequence[SiteDesign]) -> int:
+def count_vms_without_ha(offer: Offer, clusters: Sequence[SiteDesign]) -> int:
     """Count the VMs without HA at the clusters' sites, or all of them if no cluster is given."""
     sites: list[str] = []
     for cluster in clusters:
@@ -234,11 +240,11 @@ def _data_loss_scenarios(offer: Offer) -> Iterator[FailureScenario]:
     if not _has_failover_for_every_site(offer.design):
         yield _unprotected_site_scenario(offer)
     if not offer.sized.includes_backup:
-        yield FailureScenario(NOT_COVERED, deleted, (Text("Backup is not included."),))
+        yield FailureScenario(WORK_STOPS, deleted, (Text("Backup is not included."),))
         return
     yield FailureScenario(WORK_CONTINUES, deleted, (Text("You restore them from the last backup."),))
     if copies is None or not copies.offline:
-        yield FailureScenario(NOT_COVERED, attack, (Text("An attacker could delete the backups too."),), _OFFLINE_RULES)
+        yield FailureScenario(WORK_STOPS, attack, (Text("An attacker could delete the backups too."),), _OFFLINE_RULES)
         return
     restore = Text("You restore from the off-site server. It fetches its copies, so the cluster cannot delete them.")
     if copies.has_portable_media:
@@ -287,7 +293,7 @@ def _branch_fire_scenario(offer: Offer) -> FailureScenario:
     """Return the loss of a site beside a cluster that spans rooms; the backup servers are in those rooms."""
     event = Text("Fire or theft at another site")
     if not offer.sized.includes_backup:
-        return FailureScenario(NOT_COVERED, event, (Text("The data is lost along with the servers."),))
+        return FailureScenario(WORK_STOPS, event, (Text("The data is lost along with the servers."),))
     return FailureScenario(WORK_STOPS, event, (Text("You restore the off-site copy to new servers."),))
 
 
@@ -295,7 +301,7 @@ def _fire_scenario(offer: Offer) -> FailureScenario:
     copies = offer.sized.copy_rule
     recovery = offer.design.recovery
     if not offer.sized.includes_backup:
-        return FailureScenario(NOT_COVERED, _FIRE, (Text("The data is lost along with the servers."),))
+        return FailureScenario(WORK_STOPS, _FIRE, (Text("The data is lost along with the servers."),))
     if copies is not None and copies.offsite:
         consequences = [Text("You restore the off-site copy to new servers.")]
         if recovery.site_rpo_minutes is not None:
@@ -307,4 +313,4 @@ def _fire_scenario(offer: Offer) -> FailureScenario:
     consequence = Text("Both data and backups are lost.")
     if offer.design.active_site_count > 1 or offer.design.standby_nodes:
         consequence = Text("At the backup server’s site, both data and backups are lost.")
-    return FailureScenario(NOT_COVERED, _FIRE, (consequence,), _OFFSITE_RULES)
+    return FailureScenario(WORK_STOPS, _FIRE, (consequence,), _OFFSITE_RULES)

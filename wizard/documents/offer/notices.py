@@ -79,7 +79,8 @@ def _findings_on_second_page(source: DocumentSource) -> list[Finding]:
     if not source.has_decision_pages:
         return []
     rules = {rule for scenario in failure_scenarios(offer) for rule in scenario.rules}
-    if any(failure.is_single_point and failure.what == "link" for failure in source.failures):
+    # The drill fails a card as all of its links.
+    if any(failure.is_single_point and failure.what.startswith("link") for failure in source.failures):
         rules.add("network.production_links")
     stated = [finding for finding in offer.findings if all(cause.rule in rules for cause in finding.causes)]
     stated += (finding for remedy in offer.remedies for finding in remedy.mends)

@@ -11,7 +11,8 @@ from wizard.documents.offer.existing_servers import (
     describe_existing_verdict,
     describe_support_end,
 )
-from wizard.documents.offer.plain_language import lost_time
+from wizard.documents.offer.failure_table import count_vms_without_ha
+from wizard.documents.offer.plain_language import describe_lost_work, lost_time
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.project import Project
@@ -116,7 +117,7 @@ def _describe_nodes(offer: Offer) -> Text:
 def _describe_other_vms(project: Project) -> Iterator[Text]:
     groups = with_site_settings_in_groups(project).workload.groups
     if stopped := sum(group.count for group in groups if group.disks_only):
-        yield Text("{n:more VM keeps only its disks|more VMs keep only their disks}.", n=stopped)
+        yield Text("{n:more VM is|more VMs are} only stored, and not run.", n=stopped)
     if left_out := project.inventory and project.inventory.count_left_out(project.workload.groups):
         yield Text("{n:VM is|VMs are} left out.", n=left_out)
 
@@ -144,17 +145,24 @@ def _describe_node_failure(offer: Offer) -> Iterator[Text]:
     protected = [cluster for cluster in active if cluster.compute.plans_failure]
     if not protected:
         yield Text("If a server fails, its VMs are down until it is repaired.")
+        yield from _describe_restore_loss(active)
         return
     lost = max(cluster.recovery.rpo_minutes or 0 for cluster in protected)
     restart = Text("its VMs restart")
     if any(cluster.recovery.manual_restart for cluster in protected):
         restart = Text("an administrator restarts its VMs")
-    elif any(group.ha is False for group in offer.project.workload.groups):
+    elif count_vms_without_ha(offer, [site for site in design.active_sites if site.design.compute.plans_failure]):
         restart = Text("its critical VMs restart")
     event = Text("If a node or a whole site fails") if survives_loss_of_any_site(design) else Text("If a node fails")
     yield Text("{event}, {restart}, and {loss}.", event=event, restart=restart, loss=_describe_loss(lost))
     if len(protected) < len(active):
         yield Text("Where a server stands alone, its VMs wait for the repair.")
+        yield from _describe_restore_loss([cluster for cluster in active if not cluster.compute.plans_failure])
+
+
+def _describe_restore_loss(clusters: Sequence[Design]) -> Iterator[Text]:
+    if minutes := max(cluster.recovery.rpo_minutes or 0 for cluster in clusters):
+        yield describe_lost_work(minutes)
 
 
 def _describe_site_loss(design: Design) -> Iterator[Text]:
@@ -172,11 +180,14 @@ def _describe_site_loss(design: Design) -> Iterator[Text]:
         return
     copies = design.copy_rule
     if design.recovery.site_rpo_minutes is not None:
-        yield Text("If a site is lost, {loss}.", loss=_describe_loss(design.recovery.site_rpo_minutes))
+        yield Text("After a fire or theft, {loss}.", loss=_describe_loss(design.recovery.site_rpo_minutes))
     elif not design.includes_backup:
         yield Text("There is no backup, so lost data cannot be restored.")
     elif copies is not None and not (copies.offsite or copies.has_portable_media):
-        yield Text("If the backup server’s site is lost, its data and all backups are lost.")
+        if design.has_several_locations:
+            yield Text("If the backup server’s site is lost, its data and all backups are lost.")
+        else:
+            yield Text("A fire or theft would destroy your data and all backups.")
 
 
 def _describe_loss(minutes: Fraction | int) -> Text:

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Final, NamedTuple
 
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, Formatter, truncate_line
+from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.part_kinds import describe_part_kind
 from wizard.model.parts.catalogue import (
     Adapter,
@@ -65,7 +66,7 @@ def part_words(
 def _purpose_matters(line: OfferLine, part: Part | None, neighbours: Sequence[Part | None]) -> bool:
     if line.is_upgrade or line.is_spare or isinstance(part, ArrayDrive):
         return True
-    if line.own or line.completes_server:
+    if line.own or line.completes_server or line.group == KEPT_HEADING:
         return False
     is_cleaning_cartridge = isinstance(part, TapeMedia) and part.use == "cleaning"
     if is_cleaning_cartridge:

@@ -49,7 +49,6 @@ _UNNAMED_LOCATION_NEEDS = {
     OFF_SITE: (Text("Off-site backup"), Text("A room in another building")),
     THIRD_SITE: (Text("Witness"), Text("A room apart from the others")),
 }
-_INDEPENDENT_ROUTES = Text("The two routes must be independent: if both are cut, all servers may restart")
 _PLANNED_WITH = Text("You stated {figures}")
 LINK_RULES = (SITE_LINKS_RULE, "replication.link_share", "offsite.link_share")
 _RULES_OF_ROWS = (*LINK_RULES, "network.production_gbps")
@@ -231,7 +230,6 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
     """Yield what the design asks of each link."""
     backup = source.offer.project.backup
     offsite_mbps = None if backup is None else backup.offsite_mbps
-    may_reset_all = any(failure.may_reset_all for failure in source.offer.sized.failures)
     for location in source.offer.design.locations:
         for link in location.links:
             for end in link.to or (None,):
@@ -244,8 +242,6 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
                     yield _LinkStatement(
                         location.name, end, Text("The round trip must stay below {ms} ms", ms=link.round_trip_ms)
                     )
-                if link.purpose == "cluster" and may_reset_all:
-                    yield _LinkStatement(location.name, end, _INDEPENDENT_ROUTES)
 
 
 def _stated_links(source: DocumentSource) -> Iterator[_LinkStatement]:

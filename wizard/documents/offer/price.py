@@ -153,7 +153,7 @@ def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iter
     if source.offer.packaged:
         yield source.formatter.render(Text("The items are sold together at a package price."))
     if any(line.priced and not line.counted for line in source.offer.lines):
-        yield source.formatter.render(Text("The totals exclude options, alternatives and on-demand items."))
+        yield source.formatter.render(Text("The total leaves out the items that you can add."))
     default_rate = source.default_vat_rate
     if source.has_mixed_vat_rates and default_rate is not None and not columns:
         yield source.formatter.render(

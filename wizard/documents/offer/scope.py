@@ -15,6 +15,7 @@ from wizard.model.labels.names import customer_backup_label, join_with_and
 from wizard.model.parts.catalogue import Cable, Part, Switch, TapeDrive, Ups
 from wizard.model.parts.ups import UPS_HEADING
 from wizard.model.results.bill import SERVER_COUNTS, ServerRole
+from wizard.model.results.design import Design
 from wizard.model.results.gpu import is_gpu_licence
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
@@ -59,11 +60,15 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
     if any(line.per == "once" and line.group not in _SERVICE_GROUPS for line in counted):
         yield render(_describe_hardware(source))
     yield from _shared_service_level(source, [line for line in counted if line.article.machine])
+    yield from map(render, _describe_backup(source.offer.design))
     subscriptions = [line for line in counted if line.group == "subscriptions" and not is_gpu_licence(line.part)]
     if subscriptions:
         yield render(Text("Proxmox subscriptions with tested updates"))
         if not _has_forum_support_only(source):
-            yield from _shared_service_level(source, subscriptions)
+            # A backup server may have a lower level than the nodes.
+            for_nodes = [line for line in subscriptions if "pve" in line.part]
+            levels = list(_shared_service_level(source, subscriptions))
+            yield from levels or (f"Proxmox VE: {level}" for level in _shared_service_level(source, for_nodes))
     if any(is_gpu_licence(line.part) for line in counted):
         yield render(Text("NVIDIA licences for the VMs with a GPU share"))
     if any(line.group == LICENCE_HEADING for line in counted):
@@ -76,12 +81,28 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
             yield f"{source.group_title(key)} · {support}"
 
 
+def _describe_backup(design: Design) -> Iterator[Text]:
+    """Yield the copies of the backups, which the list of machines does not show."""
+    copies = design.copy_rule
+    if copies is None or not design.includes_backup:
+        return
+    places = [Text("off site")] if copies.offsite else []
+    if "tape" in copies.media:
+        places.append(Text("on tape"))
+    if "removable" in copies.media:
+        places.append(Text("on removable disks"))
+    if places:
+        yield Text("Backups, with a copy {places}", places=join_with_and(places))
+
+
 def _name_services(source: DocumentSource, services: list[OfferLine]) -> str:
-    names = [truncate_line(source.format_sentence(line.text), MAX_NAME_LENGTH) for line in services[:_MAX_SERVICES]]
+    # What follows a colon is detail, which the items have.
+    titles = (source.format_sentence(line.text).partition(": ")[0] for line in services[:_MAX_SERVICES])
+    names = [truncate_line(title, MAX_NAME_LENGTH) for title in titles]
     omitted = len(services) - _MAX_SERVICES
     if omitted > 0:
         names.append(source.formatter.render(Text("and {n:more|more}", n=omitted)))
-    return "; ".join(names)
+    return ", ".join(names)
 
 
 def _describe_hardware(source: DocumentSource) -> Text:

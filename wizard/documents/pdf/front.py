@@ -28,6 +28,7 @@ LOGO_SIZE = (150.0, 32.0)
 _BOX_PADDING = 12.0
 _PART_WIDTH = 120.0
 _ITEM_PADDING = 4.0
+_TAX_WIDTH = 100.0
 
 
 @dataclass(frozen=True)
@@ -112,8 +113,8 @@ class FrontPageLayout:
         cells.append(self._text_cell(TEXT_WIDTH / 2, width / 2, self.parent, *total))
         bottom = cells[-1].height() + 2
         for fact in block.taxes:
-            label = self._text_cell(_BOX_PADDING, width * 0.7, self.parent, (fact.label, "cell"))
-            value = self._text_cell(TEXT_WIDTH / 2, width / 2, self.parent, (fact.value, "value-right"))
+            label = self._text_cell(_BOX_PADDING, width - _TAX_WIDTH, self.parent, (fact.label, "value-right"))
+            value = self._text_cell(label.x + label.width, _TAX_WIDTH, self.parent, (fact.value, "value-right"))
             label.y_offset = value.y_offset = bottom
             cells += (label, value)
             bottom = max(label.height(), value.height())

@@ -40,7 +40,7 @@ def _requirement_for(design: Design, answers: Answers, rules: Rulebook) -> tuple
             return None
         return "requirement", Text("The VMs may wait for a repair, so one server is enough.")
     if design.storage.is_ceph and not enforced_limits(answers, rules).replication:
-        return "standard", Text("Ceph is our standard at this size. No data is lost if a node fails.")
+        return "standard", Text("Ceph is our standard at this size.")
     if answers.rpo_minutes != 0 or design.topology in REPLICATED_TOPOLOGIES or answers.relaxed.allows_data_loss:
         return None
     if answers.assumes_no_data_loss:

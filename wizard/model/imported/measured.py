@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import TYPE_CHECKING, Final, NamedTuple
 
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.parts.servers import HostLoad, Statistic
 from wizard.model.values.text import Text
 from wizard.model.values.units import Exact, ceil_div, percent_to_share
@@ -52,7 +52,7 @@ class MeasuredUse:
             used = self.memory_used_bytes
             allocated = self.memory_bytes
             parts.append(Text("{used:size} of {given:size} memory", used=used, given=allocated))
-        return Text("In use: {what}; {period}", what=join_texts(parts), period=self.period)
+        return Text("The VMs use {what}, {period}", what=join_with_and(parts), period=self.period)
 
     @property
     def period(self) -> Text:

@@ -82,7 +82,7 @@ def describe_deductions(column: SizingColumn, language: Language) -> Iterator[Te
 
     installed = column.format_value(steps["installed"], language)
     software = amount("host", "storage software")
-    if "core weight" in steps:
+    if "core weight" in steps and steps["core weight"].value != steps["installed"].value:
         weighted = column.format_value(steps["core weight"], language)
         yield Text("The {installed} installed cores count as {n} by their throughput.", installed=installed, n=weighted)
         yield Text("Proxmox VE and its storage take {n} of them.", n=software)
@@ -95,7 +95,9 @@ def describe_deductions(column: SizingColumn, language: Language) -> Iterator[Te
     if "overhead" in steps:
         yield Text("The VMs’ overhead adds {n} to what they need.", n=amount("overhead"))
     if "without HA" in steps:
-        yield Text("VMs without HA stay off after the failure, which frees {n}.", n=amount("without HA"))
+        yield Text(
+            "The {n} of the less critical VMs are not counted, because these need not restart.", n=amount("without HA")
+        )
 
 
 def backup_row(design: Design) -> CapacityRow | None:

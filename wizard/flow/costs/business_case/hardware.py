@@ -41,9 +41,9 @@ def hardware_line(inputs: CaseInputs) -> RowPlan:
     note = Text("We assume the same price if you stay.")
     if early_net and early_months(inputs):
         note = Text(
-            "We assume the same price if you stay, less {n}/{life} of the {amount:number} for {what}: moving buys "
-            "these {n:month|months} early, and they last {life:month|months}.",
-            what=Text("servers, network and backup") if inputs.has_backup_cost else Text("servers and network"),
+            "If you stay, we assume that you buy the same {n:month|months} later. Hardware lasts {life:month|months}, "
+            "so we deduct {n}/{life} of {amount:number}, {what}.",
+            what=Text("its price without a UPS") if inputs.has_backup_cost else Text("its price without backup or UPS"),
             n=early_months(inputs),
             life=MONTHS_PER_YEAR * inputs.whole("life"),
             amount=early_net,
@@ -98,7 +98,7 @@ def describe_assumed_purchase(inputs: CaseInputs) -> Text | None:
     if not inputs.value("hardware_once"):
         return None
     if inputs.offer.design.keeps_servers:
-        return Text("We assume that you would buy this hardware sooner or later anyway.")
+        return Text("We assume that you would buy the offered hardware sooner or later anyway.")
     if not months:
         return Text("New hardware is due anyway.")
     return Text("We assume that new hardware is due in {day:month} anyway.", day=inputs.date_of(months))

@@ -153,7 +153,7 @@ class CaseInputs:
             return text.filled(n=life, age=self.defaults["host_age_years"])
         text = Text("Hosts are replaced after {n:year|years}; the oldest are from {year}.")
         if not is_stated:
-            text = Text("Hosts are replaced after {n:year|years}; judging by their model, the oldest are from {year}.")
+            text = Text("The age of today’s servers is estimated from their model.")
         return text.filled(n=life, year=str(min(years)))
 
     def _set_parallel_months(self) -> None:
