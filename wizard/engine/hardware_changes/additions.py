@@ -159,6 +159,17 @@ def with_second_cards(hardware: Configuration, context: Context) -> Iterator[Con
     return _in_each_cluster(hardware, context, change)
 
 
+def with_slots_for_second_cards(hardware: Configuration, context: Context) -> Iterator[Configuration]:
+    """Yield the hardware with the cards that the answers ask for, in a server model that has the slots."""
+
+    def change(edit: ClusterEdit) -> ClusterEdit:
+        if not has_new_network(edit.cluster):
+            return edit
+        return fit_nodes(next(rewired(edit, {}, Text(""), keeps_slots=False), edit), edit, "cards")
+
+    return _in_each_cluster(hardware, context, change)
+
+
 def _with_separate_networks(edit: ClusterEdit) -> ClusterEdit:
     shape = edit.resolved.shape
     missing = [

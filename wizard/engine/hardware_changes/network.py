@@ -55,20 +55,23 @@ def set_network(edit: ClusterEdit, pin: str, value: object) -> ClusterEdit:
     raise InputFault(Text("No network with {asked} can be built for this design.", asked=asked))
 
 
-def rewired(edit: ClusterEdit, pins: Mapping[str, object], reason: Text) -> Iterator[ClusterEdit]:
+def rewired(
+    edit: ClusterEdit, pins: Mapping[str, object], reason: Text, *, keeps_slots: bool = True
+) -> Iterator[ClusterEdit]:
     """Yield the cluster with new networks that work and meet these pins; each next one keeps less of the old ones."""
     others = [name for name in PORT_PINS if name not in pins and name in edit.values]
     others = [name for name in others if name != "switch" or edit.values[name] in edit.context.catalogue.parts]
     for size in range(len(others), -1, -1):
         for kept in combinations(others, size):
-            if (cabling := _cheapest_cabling(edit, {name: edit.values[name] for name in kept} | dict(pins))) is None:
+            values = {name: edit.values[name] for name in kept} | dict(pins)
+            if (cabling := _cheapest_cabling(edit, values, keeps_slots=keeps_slots)) is None:
                 continue
             changed = _with_cabling(edit, cabling)
             if not any(network_violations(changed.resolved, changed.context)):
                 yield replace(changed, required={**edit.required, **dict.fromkeys(PORT_PINS, reason)})
 
 
-def _cheapest_cabling(edit: ClusterEdit, pins: Mapping[str, object]) -> Cabling | None:
+def _cheapest_cabling(edit: ClusterEdit, pins: Mapping[str, object], *, keeps_slots: bool) -> Cabling | None:
     """Return the cabling that fits the nodes' slots within the standard; else without the standard, or the slots."""
     nodes = edit.nodes
     assert nodes.chassis is not None
@@ -76,7 +79,10 @@ def _cheapest_cabling(edit: ClusterEdit, pins: Mapping[str, object]) -> Cabling 
     slots = chassis_limits(nodes.chassis.part, nodes.sockets or 1)
     shape = edit.resolved.shape
     unlimited = sum(need.links for need in shape.networks)
-    for pcie, ocp in ((slots.pcie_slots - (nodes.controller is not None), slots.ocp_slots), (unlimited, 0)):
+    slot_counts = [(unlimited, 0)]
+    if keeps_slots:
+        slot_counts.insert(0, (slots.pcie_slots - (nodes.controller is not None), slots.ocp_slots))
+    for pcie, ocp in slot_counts:
         for limits in (edit.limits, edit.limits.with_rule("cards", NO_LIMITS), NO_LIMITS):
             context = replace(cache.context, limits=limits)
             planned = with_planned_networks([shape], context, local_server_count(edit.backup))

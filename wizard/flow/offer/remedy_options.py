@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
@@ -13,6 +13,7 @@ from wizard.flow.offer.position_edits import group_terms
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.offer_terms import OwnPosition, RemedyPriceBasis
 from wizard.model.inputs.project import Project
+from wizard.model.parts.configuration import components_of
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.line_keys import base_key
 from wizard.model.sales.offer import Offer, OfferLine, Remark
@@ -75,17 +76,29 @@ def without_remedy_option(project: Project, key: RemedyKey) -> Project:
 
 
 def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
-    """Return the project with a remedy as an option at today's price; an earlier option keeps its text."""
+    """Return the project with a remedy as an option at today's price; an edited text stays."""
     project = trial.before.project
     key = trial.remedy.key
     earlier = {position.id: position for position in project.offer.positions}
     positions = list(without_remedy_option(project, key).offer.positions)
     for position in _option_positions(trial, language):
         if position.id in earlier:
-            new_fields = {name: getattr(position, name) for name in position.model_fields_set - {"text"}}
-            position = earlier[position.id].model_copy(update=new_fields)
+            position = _repriced(earlier[position.id], position)
         positions.append(position)
     return with_answer(project, "offer.positions", tuple(positions))
+
+
+def _repriced(old: OwnPosition, new: OwnPosition) -> OwnPosition:
+    fields = {name: getattr(new, name) for name in new.model_fields_set}
+    if old.priced_for is None or old.text != old.priced_for.proposed_text:
+        del fields["text"]
+    return old.model_copy(update={**fields, "price_date": None})
+
+
+def option_basis(project: Project, key: RemedyKey) -> RemedyPriceBasis | None:
+    """Return what the option of a remedy was priced for, if it has one."""
+    ids = _position_ids(key)
+    return next((position.priced_for for position in project.offer.positions if position.id in ids), None)
 
 
 def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPosition]:
@@ -96,7 +109,13 @@ def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPos
         line for line in added_lines(before, after) if not (after.has_example_price(line) or line.price_end_assumed)
     ]
     valid_until = min((line.price_valid_until for line in lines if line.price_valid_until), default=None)
-    basis = RemedyPriceBasis(bill=_bill_digest(before), firm=trial.is_firm)
+    basis = RemedyPriceBasis(
+        bill=_bill_digest(before),
+        firm=trial.is_firm,
+        parts=_parts_digest(before),
+        purchase=trial.change.key,
+        proposed_text=remedy.title.render(language),
+    )
     # The parts are already discounted under their own headings, so offset this heading's discount.
     remaining_percent = 100 - (group_terms(before.project, _OPTION_HEADING).discount_percent or 0)
     note = f"{remedy.effect.render(language)} {remedy.parts.render(language)}"[:_MAX_NOTE_LENGTH]
@@ -108,7 +127,7 @@ def _option_positions(trial: RemedyTrial, language: Language) -> Iterator[OwnPos
         cost_after, unknown_after = _purchase_cost(after, per)
         yield OwnPosition(
             id=position_id,
-            text=remedy.title.render(language),
+            text=basis.proposed_text,
             note=note,
             kind="optional",
             group=_OPTION_HEADING,
@@ -148,10 +167,22 @@ def _bill_digest(offer: Offer) -> str:
     discounts = [
         f"{group.group} {group.discount_percent:.2f}" for group in project.offer.groups if group.discount_percent
     ]
+    return _digest(offer, sorted(lines), sorted(discounts), offer.currency)
+
+
+def _parts_digest(offer: Offer) -> str:
+    """Return a hash of the sized hardware, whatever its prices."""
+    counts = Counter[str]()
+    for component in components_of(offer.sized.configuration):
+        counts[component.part.id] += component.count
+    return _digest(offer, sorted(counts.items()), offer.sized.node_count)
+
+
+def _digest(offer: Offer, *values: object) -> str:
     # More data may fit on the same servers but still cost more at a hosting provider.
     backup = offer.sized.backup or offer.sized.outside_backup
     stored = 0 if backup is None else int(backup.stored.typical_bytes)
-    content = repr((sorted(lines), sorted(discounts), offer.currency, stored))
+    content = repr((*values, stored))
     return hashlib.sha256(content.encode()).hexdigest()[:16]
 
 
@@ -167,15 +198,19 @@ def check_remedy_options(offer: Offer) -> Iterator[Remark]:
     for line in offer.lines:
         if line.key not in bases or not line.priced:
             continue
-        if bases[line.key].bill != _bill_digest(offer):
+        basis = bases[line.key]
+        is_typed = line.price_date is not None
+        if is_typed and basis.parts == _parts_digest(offer):
+            continue
+        if basis.bill != _bill_digest(offer):
             text = Text(
                 "{position}: the design or prices have changed since this option was priced. Reprice it under "
                 "“Warnings”, or remove it from the bill of materials."
             )
-        elif offer.mode != "indication" and not bases[line.key].firm:
+        elif offer.mode != "indication" and not (basis.firm or is_typed):
             text = Text(
-                "{position}: a part in this option has no firm price or no part number. Complete the catalogue and "
-                "reprice it under “Warnings”, or remove it from the bill of materials."
+                "{position}: a part in this option has no firm price or no part number. Type the option’s price in "
+                "the bill of materials, or remove it there."
             )
         else:
             continue

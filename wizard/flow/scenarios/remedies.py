@@ -10,7 +10,13 @@ from decimal import Decimal
 
 from wizard.engine.hardware_changes.additions import with_requested_backup
 from wizard.flow.offer.position_edits import change_terms
-from wizard.flow.offer.remedy_options import RemedyTrial, added_lines, remedy_option_lines, without_remedy_option
+from wizard.flow.offer.remedy_options import (
+    RemedyTrial,
+    added_lines,
+    option_basis,
+    remedy_option_lines,
+    without_remedy_option,
+)
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, achieved_failure_level
@@ -98,9 +104,12 @@ def _repeats_further_node(trial: RemedyTrial, earlier: Iterable[RemedyTrial]) ->
     return trial.remedy.key == "switches" and trial.after.sized.bill in with_node
 
 
-def _trial_sort_key(trial: RemedyTrial) -> tuple[bool, Decimal]:
-    """Sort by price; for a binding offer, remedies with firm prices come first."""
-    return trial.remedy.estimated and trial.before.mode != "indication", trial.after.total_net
+def _trial_sort_key(trial: RemedyTrial) -> tuple[bool, bool, Decimal]:
+    """Sort by price. The kind that was taken as an option comes first; then, if binding, those with firm prices."""
+    taken = option_basis(trial.before.project, trial.remedy.key)
+    is_other_kind = taken is not None and taken.purchase != trial.change.key
+    prefers_firm = trial.before.mode != "indication" and (taken is None or taken.firm)
+    return is_other_kind, prefers_firm and trial.remedy.estimated, trial.after.total_net
 
 
 def _try_remedy(remedy_rule: RemedyRule, offer: Offer, pricer: ChangePricer) -> Iterator[RemedyTrial]:
@@ -189,6 +198,8 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
     title = purchase.title
     if purchase.key == "takeover":
         title = LEVEL_TITLES[achieved_failure_level(after.sized)]
+        if (before.sized.node_count, after.sized.node_count) == (1, 2):
+            title = Text("A second server")
     effect = _describe_effect(key, purchase.effect, after)
     if key == "healing":
         title = further_node_title(before.sized, after.sized)
@@ -251,15 +262,23 @@ def _describe_effect(key: RemedyKey, effect: Text, after: Offer) -> Text:
 
 def _describe_part_changes(before: Offer, after: Offer) -> Text:
     change: defaultdict[Text, Decimal] = defaultdict(Decimal)
+    in_days = set()
     for sign, offer in ((1, after), (-1, before)):
         for line in offer.lines:
             if line.counted and line.quoted:
                 number = line.article.number
                 name = Text("{text} ({number})", text=line.text, number=number) if number else line.text
                 change[name] += sign * line.quantity
+                if line.unit == "day":
+                    in_days.add(name)
+
+    def describe(part: Text) -> Text:
+        text = Text("{part}, {n:day|days}") if part in in_days else Text("{n:number} × {part}")
+        return text.filled(n=abs(change[part]), part=part)
+
     sentences = []
     for sign, text in ((1, Text("Added: {parts}.")), (-1, Text("No longer needed: {parts}."))):
-        if parts := [Text("{n:number} × {part}", n=abs(n), part=part) for part, n in change.items() if sign * n > 0]:
+        if parts := [describe(part) for part, n in change.items() if sign * n > 0]:
             sentences.append(text.filled(parts=join_texts(parts, "; ")))
     return join_texts(sentences, " ") if sentences else Text("No additional parts are required.")
 

@@ -9,6 +9,7 @@ from wizard.engine.hardware_changes.additions import (
     with_one_more_node,
     with_requested_networks,
     with_second_cards,
+    with_slots_for_second_cards,
     with_topology,
 )
 from wizard.flow.project.stored_hardware import relaxed_rules
@@ -132,6 +133,13 @@ SECOND_CARD = Purchase(
     lambda _project, design: None if design.keeps_servers else {"preferences.two_cards": True},
     with_second_cards,
     _only_adds,
+)
+SECOND_CARD_IN_LARGER_SERVER = Purchase(
+    "cards-server",
+    Text("Servers with a second network card"),
+    SECOND_CARD.effect,
+    lambda project, design: None if _servers_stay(project, design) else SECOND_CARD.answers(project, design),
+    with_slots_for_second_cards,
 )
 VM_SWITCHES = Purchase(
     "network",

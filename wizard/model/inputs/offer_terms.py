@@ -242,6 +242,12 @@ class RemedyPriceBasis(_FrozenModel):
     """Digest of the sized items at the time of the calculation."""
     firm: bool
     """Whether all parts of the fix were eligible for a binding offer."""
+    parts: str = Field(default="", max_length=100, exclude_if=not_)
+    """Digest of the sized items without their prices. A typed price holds while this is unchanged."""
+    purchase: str = Field(default="", max_length=100, exclude_if=not_)
+    """Which kind of the fix was priced, such as ``offsite-hosted``."""
+    proposed_text: str = Field(default="", max_length=1000, exclude_if=not_)
+    """The item's text as proposed. Unless it was edited, it follows the next calculation."""
 
 
 class ServiceProposal(_FrozenModel):
