@@ -16,10 +16,20 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.estate import project_estate
-from wizard.model.results.existing import ExistingAssessment
+from wizard.model.results.existing import ExistingAssessment, has_ended
+from wizard.model.results.findings import assumes_no_drives
+from wizard.model.results.runway import Resource, first_limit
 from wizard.model.stored.sent_result import stored_offer
 from wizard.model.values.text import Text
 from wizard.persistence.hardware import bundled_hardware
+
+_UNKNOWN_DRIVES = Text("We do not know which drives you have, so the price includes new storage.")
+_RESOURCES: dict[Resource, Text] = {
+    "cores": Text("Your processing power"),
+    "memory": Text("Your memory"),
+    "gpu": Text("Your GPU memory"),
+    "storage": Text("Your storage"),
+}
 
 
 def describe_chosen_servers(project: Project, assessment: Assessment) -> Text | None:
@@ -39,7 +49,11 @@ def describe_server_decision(
     if not design.has_nodes:
         return None
     if design.retained_nodes:
-        sentences = (_describe_keeping(project, verdict, design), _describe_due_date(project, design, on))
+        sentences = (
+            _describe_keeping(project, verdict, design, on),
+            _UNKNOWN_DRIVES if assumes_no_drives(design.findings) else None,
+            _describe_due_date(project, design, on),
+        )
         return join_texts(filter(None, sentences), " ")
     return _describe_replacing(project, verdict, on) if project.existing.servers else None
 
@@ -106,7 +120,7 @@ def _name_servers(count: int) -> Text:
     return Text("your server") if count == 1 else Text("your {n:server|servers}", n=count)
 
 
-def _describe_keeping(project: Project, verdict: ExistingAssessment | None, design: Design) -> Text:
+def _describe_keeping(project: Project, verdict: ExistingAssessment | None, design: Design, on: date) -> Text:
     new = [cluster_label(site) for site in design.per_site if not site.design.retained_nodes]
     if new:
         # One verdict for all clusters would hide that some keep their servers and others do not.
@@ -119,13 +133,32 @@ def _describe_keeping(project: Project, verdict: ExistingAssessment | None, desi
         Text("{n} of your {total:server|servers}", n=count, total=total) if count < total else _name_servers(count)
     )
     if additions := describe_cluster_additions(design):
-        return Text("We keep {servers} and add {parts}.", servers=servers, parts=join_with_and(additions))
+        text = Text("We keep {servers} and add {parts}.")
+        if shortage := _describe_shortage(verdict, design, on):
+            text = Text("{shortage}, so we keep {servers} and add {parts}.", shortage=shortage)
+        return text.filled(servers=servers, parts=join_with_and(additions))
     if verdict is None or verdict.verdict != "enough" or design.blockers or count < total:
         return Text("We keep {servers}.", servers=servers)
     capacity = Text("enough capacity") if design.storage.specified else Text("enough cores and memory")
     if count == 1:
         return Text("Your server has {capacity}, so we keep it.", capacity=capacity)
     return Text("Your {n:server|servers} have {capacity}, so we keep them.", n=count, capacity=capacity)
+
+
+def _describe_shortage(verdict: ExistingAssessment | None, design: Design, on: date) -> Text | None:
+    """Return what the unchanged servers run out of first within the planning period, if the design resolves that."""
+    if verdict is None or design.blockers:
+        return None
+    short = [runway for runway in verdict.lasting if runway.resource in _RESOURCES and runway.needed > runway.available]
+    if assumes_no_drives(design.findings):  # Unknown storage is not known to be short.
+        short = [runway for runway in short if runway.resource != "storage"]
+    first = first_limit(short)
+    if first is None:
+        return None
+    resource = _RESOURCES[first.resource]
+    if first.until is None or has_ended(first.until, on):
+        return Text("{resource} is not sufficient for the planned VMs", resource=resource)
+    return Text("{resource} runs out in {day:month}", resource=resource, day=first.until)
 
 
 def _describe_due_date(project: Project, design: Design, on: date) -> Text | None:

@@ -25,7 +25,7 @@ def kept_hosts(datastores, *features, count=4, **host):
 
 
 def offer_of(project):
-    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY)
+    return make_offer(project, SIZER.size(project, DAY, offered_only=True), on=DAY, view="internal")
 
 
 @pytest.mark.parametrize("features", [(), ("branch",), ("standby",), ("budget",), ("topology pin",)])
@@ -36,13 +36,13 @@ def test_storage_is_priced_for_hosts_without_a_storage_system(datastores, featur
     assert (offer.design.retained_nodes, storage.specified, storage.existing) == (4, True, False)
     assert storage.usable_bytes >= storage.needed_bytes
     assert offer.assessment.existing.verdict == "extend"
-    assert "existing.storage/local-datastores" in {finding.key for finding in offer.findings}
+    assert "existing.storage/local-datastores" in {finding.key for finding in offer.sized.findings}
 
 
 def test_entered_drives_are_used():
     offer = offer_of(kept_hosts(VSAN, drives=[{"count": 4, "size": "3.84 TB", "kind": "flash"}]))
     assert (offer.design.storage.is_ceph, offer.once_net) == (True, 0)
-    assert "existing.storage/local-datastores" not in {finding.key for finding in offer.findings}
+    assert "existing.storage/local-datastores" not in {finding.key for finding in offer.sized.findings}
 
 
 def test_a_single_host_keeps_its_volumes_if_they_are_large_enough():

@@ -43,4 +43,4 @@ def test_a_typed_price_that_follows_the_parts_says_so():
 
 def test_a_storage_system_that_lost_to_the_standard_says_so():
     shared = price_topology(Topology.CLUSTER_SHARED, SIZER, deal_of(60).pricer.completed())
-    assert "the standard does not use an entry-level storage system" in str(shared.details)
+    assert "is an entry-level model" in str(shared.details)

@@ -16,6 +16,7 @@ from wizard.documents.formatting import Formatter
 from wizard.documents.offer.opening import system_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.flow.costs.business_case.inputs import month_date
+from wizard.flow.guided.steps import StepId, shown_step
 from wizard.flow.inventory.places import MAIN_PLACE
 from wizard.flow.offers import make_offer
 from wizard.flow.server_decision import describe_chosen_servers
@@ -26,7 +27,8 @@ from wizard.flow.today.way_prices import price_way
 from wizard.importers.inventory.datastores import ImportedDatastore, locate_datastores, sum_datastores
 from wizard.importers.inventory.hosts import ImportedHost
 from wizard.model.inputs.answers import with_answers
-from wizard.model.parts.servers import ServerDrives
+from wizard.model.parts.servers import ServerDrives, ServerPorts
+from wizard.model.results.ports import node_ports
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB, TIB
 
@@ -64,7 +66,11 @@ def page_one(offer):
         ({"year": 2019}, "new", "Your 3 servers have enough capacity, but are 7 years old, so we replace them."),
         ({"year": 2024}, "new", "Your 3 servers have enough capacity, but we plan with new hardware."),
         ({"year": 2024, "cores": 2}, "new", "Your 3 servers are too small for the planned VMs, so we replace them."),
-        ({"year": 2022, "memory": 96 * GIB}, "keep", "We keep your 3 servers and add 32 GiB of memory per server"),
+        (
+            {"year": 2022, "memory": 96 * GIB},
+            "keep",
+            "Your memory is not sufficient for the planned VMs, so we keep your 3 servers and add 32 GiB of memory",
+        ),
     ],
 )
 def test_window_terminal_and_page_one_share_the_sentence(server, way, sentence):
@@ -130,3 +136,29 @@ def test_every_cluster_has_storage_or_the_customer_is_told_to_provide_it(seed):
                 assert "You provide the storage" in page_one(offer)
                 facts = describe_way(planned, way, price_way(project, planned, way, SIZER.size, DAY))
                 assert any("Not in the price" in str(value) for _, value in facts)
+
+
+def test_an_extension_begins_with_what_runs_out():
+    project = with_way(estate(year=2022, memory=128 * GIB), MAIN_PLACE, "keep")
+    deal = Deal(with_answers(project, {"workload.growth_percent_per_year": 20}))
+    until = deal.assessment.existing.lasts_until
+    assert page_one(deal.offer).startswith(f"Your memory runs out in {until:%B %Y}, so we keep your 3 servers and add")
+
+
+@pytest.mark.parametrize("drives", [(), (ServerDrives(count=4, size=4 * TB),)])
+def test_unknown_drives_are_named_on_page_one_under_today_and_in_the_review(drives):
+    deal = Deal(with_way(estate("vsan", drives=drives), MAIN_PLACE, "keep"))
+    offer = make_offer(deal.project, deal.assessment, on=DAY)
+    problems = shown_step(StepId.EXISTING, plain=False).problems(deal.project, deal.assessment)
+    assert ("so the price includes new storage" in page_one(offer)) == (not drives)
+    assert any(problem.field == "existing.servers" for problem in problems) == (not drives)
+    assert any("which drives" in str(remark.text) for remark in deal.offer.remarks) == (not drives)
+    assert "Your storage" not in page_one(offer)
+
+
+@pytest.mark.parametrize(("count", "corosync"), [(4, 0), (6, 1)])
+def test_no_more_existing_ports_are_listed_than_a_server_has(count, corosync):
+    project = estate(ports=(ServerPorts(count=count, gbps=10),))
+    [kind] = node_ports(Deal(with_way(project, MAIN_PLACE, "keep")).design)
+    counts = {ports.network: ports.count for ports in kind.networks}
+    assert counts == {"production": 2, "storage": 2, "corosync": corosync, "bmc": None}

@@ -219,9 +219,9 @@ def _describe_work(plans: Sequence[ExtensionPlan], existing: Existing) -> Text:
         or _count_bought(plan.hardware.dedicated_gpus)
     ]
     if any(not plan.cluster.shape.failures for plan in opened):
-        return Text("Each server is shut down once, along with its VMs")
+        return Text("To fit the new parts, each server is shut down once, along with its VMs")
     if opened:
-        return Text("Servers are shut down one at a time")
+        return Text("To fit the new parts, servers are shut down one at a time")
     buys_array = any(plan.hardware.array and not plan.hardware.array.chassis.owned for plan in plans)
     if buys_array or _retires_servers(plans, existing):
         return Text("VMs migrate to the new hardware")

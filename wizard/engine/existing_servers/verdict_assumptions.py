@@ -12,7 +12,7 @@ from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_with_and
 from wizard.model.parts.topology import Topology
-from wizard.model.results.findings import Finding
+from wizard.model.results.findings import UNKNOWN_DRIVES_KEY, Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share
@@ -121,7 +121,7 @@ def check_host_datastores(plan: ExtensionPlan) -> Iterator[Finding]:
             "Once they are entered, Ceph or ZFS can use them instead of new storage.",
             size=datastore_bytes(existing, "local", "hyper-converged"),
         )
-        yield _build_warning(plan, "existing.storage/local-datastores", text)
+        yield plan.context.seller_warning(UNKNOWN_DRIVES_KEY, text)
 
 
 def _assumes_missing_system(plan: ExtensionPlan) -> bool:

@@ -87,7 +87,7 @@ def cheapest_arrays(context: Context, arrays: Iterable[PopulatedArray] | None = 
 def missed_array_limits(part: Array, drives: int, limits: Limits, context: Context) -> Iterator[Text]:
     """Yield the limits of a design standard that a storage system with this many drives does not keep."""
     if part.grade != "data-centre" and not limits.entry_array:
-        yield Text("For this workload, the standard does not use an entry-level storage system.")
+        yield Text("The storage system is an entry-level model, which cannot be scaled out.")
     if part.ports.gbps < limits.min_array_gbps:
         text = Text("The storage system has {gbps} Gbit/s ports; the standard asks for {least}.")
         yield text.filled(gbps=part.ports.gbps, least=limits.min_array_gbps)

@@ -25,6 +25,7 @@ from wizard.model.inputs.project import Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.workload import Workload
 from wizard.model.labels.names import join_texts
+from wizard.model.results.findings import assumes_no_drives
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
@@ -194,7 +195,13 @@ def _workload_problems(project: Project, assessment: Assessment | None) -> list[
 
 def _today_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     count = open_proposal_count(project)
-    return [StepProblem("inventory.choices", Text("{n:open question|open questions}", n=count))] if count else []
+    problems = []
+    if count:
+        problems.append(StepProblem("inventory.choices", Text("{n:open question|open questions}", n=count)))
+    design = offered_solution(assessment)
+    if design is not None and assumes_no_drives(unaccepted_findings(project.offer, design.findings)):
+        problems.append(StepProblem("existing.servers", Text("Drives: not entered")))
+    return problems
 
 
 def _site_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.model.imported.vm_proposals import list_proposals
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.licence_moves import open_licence_questions
 from wizard.model.inputs.licences import Product
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_with_and
+from wizard.model.results.findings import assumes_no_drives
 from wizard.model.sales.offer import Offer, Remark
 from wizard.model.values.text import Text
 
@@ -18,10 +20,16 @@ _PRODUCT_NAMES: Final[dict[Product, str]] = {"windows": "Windows Server", "sql":
 
 
 def check_open_questions(offer: Offer) -> Iterator[Remark]:
-    """Yield a note for the licences that are assumed to move, and for each proposal of the import that is open."""
+    """Yield a note for unknown drives, for licences that are assumed to move, and for each open proposal."""
     project = offer.project
     if not offer.draft or offer.self_assessment:
         return
+    if assumes_no_drives(unaccepted_findings(project.offer, offer.sized.findings)):
+        text = Text(
+            "Open question: which drives do the kept servers have? Until you enter them under “Today”, the price "
+            "includes new storage."
+        )
+        yield Remark("note", text)
     transfer = offer.design.licence_transfer
     products = open_licence_questions(project)
     if transfer is not None and products:

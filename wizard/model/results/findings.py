@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Annotated, Literal
 
@@ -71,3 +72,10 @@ ASSUMED_LOSS_REASON = Text(
 """The only reason that yields to the user's choice of the topology."""
 THIN_VOLUMES_KEY = "default.reserve_percent/shared-lvm"
 """The warning that block storage holds the VMs only if its volumes are thin."""
+UNKNOWN_DRIVES_KEY = "existing.storage/local-datastores"
+"""The warning that new storage is priced because the drives of kept hosts are not entered."""
+
+
+def assumes_no_drives(findings: Iterable[Finding]) -> bool:
+    """Return whether one of the findings is the warning about the unknown drives of kept hosts."""
+    return any(cause.key == UNKNOWN_DRIVES_KEY for finding in findings for cause in finding.causes)

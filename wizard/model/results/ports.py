@@ -20,7 +20,10 @@ _BMC_REASON = Text("It lets you manage the node remotely.")
 
 @dataclass(frozen=True, slots=True)
 class NetworkPorts:
-    """The ports of one node in one network. ``count`` and ``gbps`` are None if unknown."""
+    """The ports of one node in one network. ``count`` and ``gbps`` are None if unknown.
+
+    ``count`` is 0 if the network shares the ports of another.
+    """
 
     network: str
     count: int | None
@@ -43,6 +46,8 @@ class NetworkPorts:
         """The number and speed of the ports."""
         if self.count is None:
             return _UNKNOWN
+        if self.count == 0:
+            return Text("no port of its own")
         if self.gbps is None:
             return Text("{n:port|ports}", n=self.count)
         return Text("{n} × {gbps} Gbit/s", n=self.count, gbps=self.gbps)
@@ -79,6 +84,7 @@ def ports_by_group(design: Design) -> Iterator[tuple[NodeGroup, tuple[NetworkPor
 
 def _connected_ports(design: Design, group: NodeGroup, device: str) -> Iterator[NetworkPorts]:
     """Yield a node's ports in each network: those that the design cables, then those assumed to be cabled."""
+    sharing = _networks_without_ports(design, group, device)
     for network in design.networks:
         loads = tuple(_describe_loads(design, network.name))
         cabled = _cable_ends(design.cabling, device, network.name)
@@ -89,7 +95,27 @@ def _connected_ports(design: Design, group: NodeGroup, device: str) -> Iterator[
             connector = connectors.get(gbps) or ""
             yield NetworkPorts(network.name, len(ends), gbps, connector, cards, network.redundancy, reason, loads)
         for gbps, ends in _cable_ends(design.assumed_cabling, device, network.name).items():
-            yield replace(_existing_ports(group, network, len(ends), gbps), loads=loads)
+            ports = replace(_existing_ports(group, network, len(ends), gbps), loads=loads)
+            if network.name in sharing:
+                ports = replace(ports, count=0, gbps=None, reason=Text("Shares the ports of another network."))
+            yield ports
+
+
+def _networks_without_ports(design: Design, group: NodeGroup, device: str) -> set[str]:
+    """Return the networks for which an existing server has too few ports left. Corosync is served last."""
+    free = sum(ports.count for ports in group.server.ports) if group.server else 0
+    is_all_ethernet = design.ports_per_node == sum(network.links for network in design.networks)
+    sharing = set()
+    for network in sorted(design.networks, key=lambda network: network.name == "corosync"):
+        if network.name == "storage" and not is_all_ethernet:
+            continue
+        for gbps, ends in _cable_ends(design.assumed_cabling, device, network.name).items():
+            needed = _existing_ports(group, network, len(ends), gbps).count or 0
+            if needed > free:
+                sharing.add(network.name)
+            else:
+                free -= needed
+    return sharing
 
 
 def _describe_loads(design: Design, network: str) -> Iterator[Text]:
