@@ -12,6 +12,7 @@ from tests.support.estates import inventory_of, vm
 from tests.support.features import SIZER, project_with
 from tests.support.importers.imported_projects import draft_project
 from tests.support.reworded import stored_states
+from tests.support.tender.links import link_to
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.applications import with_default_applications
@@ -27,7 +28,7 @@ from wizard.persistence.languages import LANGUAGES, language
 from wizard.persistence.projects import write_project
 from wizard.tender.answers import change_bidder_answer
 from wizard.tender.confirmation import design_digest, record_hardware
-from wizard.tender.figure_links import figure_name, link_to, provable_comparisons
+from wizard.tender.figure_links import figure_name
 
 DATA = Path(__file__).parent / "data"
 DEALS = (
@@ -51,7 +52,7 @@ def with_every_reference(project):
     assert len({proof.key for proof in proofs}) == len({figure_name(proof) for proof in proofs})
     for row, proof in enumerate(proofs, start=2):
         value = proof.amount and int(proof.amount.number) + (proof.bound == "at most")
-        link = link_to(proof, provable_comparisons(proof)[0], value)
+        link = link_to(proof, "at most" if proof.bound == "at most" else "at least", value)
         project = change_bidder_answer(project, Requirement(row, "", f"Row {row}", "exclusion"), link=link)
     project = change_bidder_answer(project, Requirement(1, "", "Delivery", "exclusion"), status="fulfilled")
     return record_hardware(project, design_digest(offer.design))

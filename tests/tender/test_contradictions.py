@@ -1,5 +1,7 @@
 """A bid says yes only where the design agrees or the bidder explains, and names what the buyer's file still lacks."""
 
+from dataclasses import replace
+from datetime import date
 from io import BytesIO
 
 import openpyxl
@@ -8,19 +10,26 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of
 from tests.support.importers.books import write_workbook
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.server_contents import printed_contents
 from wizard.documents.workbook.document import price_sheet
+from wizard.flow.offer.bid_terms import check_binding_date
+from wizard.flow.offers import make_offer
+from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.tender.answers import answer_as_shown, change_bidder_answer, check_answers, describe_unread_parts
+from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.service import TenderService
+from wizard.tender.unprinted import describe_unprinted
 
 SERVICE = TenderService(SIZER.size)
 
 
-def answered_with_yes(tmp_path, text):
+def answered_with_yes(tmp_path, text, **answers):
     rows = [["Ref", "Requirement", "Priority", "Compliant (Yes/No)", "Supplier response"], ["1", text, "Desirable"]]
     sheets = {"Lot 1": rows, "Price schedule": [["Item", "Unit price"], ["Cluster node", ""]]}
     listed = SERVICE.open_list(write_workbook(tmp_path / "buyer.xlsx", sheets)).requirement_list
-    project = deal_of(30).project
+    project = deal_of(30, **{"offer__warranty": "3 years", **answers}).project
     draft = SERVICE.draft_answers(project, listed, DAY)
     return answer_as_shown(project, draft.proposed[0], draft.hardware, is_met=True), draft, listed
 
@@ -37,6 +46,7 @@ def test_a_yes_against_the_design_blocks_until_it_is_explained(tmp_path, text):
     project, draft, _ = answered_with_yes(tmp_path, text)
     [blocker] = check_answers(SERVICE.refresh_answers(project, draft))
     assert "you answered yes, but the design has" in str(blocker)
+    assert project.tender[0].figures == ()
     explained = change_bidder_answer(project, draft.proposed[0].requirement, comment="With the customer’s NAS")
     assert list(check_answers(SERVICE.refresh_answers(explained, draft))) == []
 
@@ -54,3 +64,56 @@ def test_the_price_sheet_is_one_sheet_whose_formulas_need_no_other():
     book = openpyxl.load_workbook(BytesIO(price_sheet(deal_of(30).offer, ENGLISH)))
     assert book.sheetnames == ["Bill"]
     assert not any("!" in str(cell.value) for row in book.active.iter_rows() for cell in row if cell.data_type == "f")
+
+
+@pytest.mark.parametrize(
+    ("text", "short", "enough"),
+    [
+        ("Manufacturer support and updates for 60 months", {}, {"budget__subscription_years": 5}),
+        ("Hardware support by the maker for five years", {}, {"offer__warranty": "5 years"}),
+        ("60 months of warranty from the maker", {}, {"offer__warranty": "5 years"}),
+        ("Backups of the archive are kept for 60 days", {}, {"backup__keep": {"daily": 7, "monthly": 6}}),
+        (
+            "Retention of at least 14 daily and 12 monthly backups",
+            {"backup__keep": {"daily": 14}},
+            {"backup__keep": {"daily": 14, "monthly": 12}},
+        ),
+    ],
+)
+def test_a_shorter_period_contradicts_a_yes(tmp_path, text, short, enough):
+    for answers in (short, enough):
+        project, draft, _ = answered_with_yes(tmp_path, text, **answers)
+        assert SERVICE.refresh_answers(project, draft)[0].is_contradicted == (answers is short)
+
+
+@pytest.mark.parametrize(("text", "asks"), [("60 months warranty", False), ("At least 512 GB RAM", True)])
+def test_only_hardware_raises_the_question_of_the_machine(text, asks):
+    row = parse_requirement_row(Requirement(2, "1", text, "exclusion", beside=("Services and terms",)))
+    assert row.asks_machine == asks
+
+
+def test_only_the_checklist_has_reservations_and_no_file_a_default_date():
+    deal = deal_of(6, preferences__drives_per_node=8).terms(mode="tender")
+    offer = make_offer(deal.project, deal.assessment, on=DAY)
+    offer = replace(offer, changes_since="A", changed_answers=(offer.revision_label,), sendable=True)
+    sheet = openpyxl.load_workbook(BytesIO(price_sheet(offer, ENGLISH))).active
+    documents = [offer_document(offer, ENGLISH, edition=edition).blocks for edition in ("offer", "annex")]
+    printed = repr((documents, list(sheet.values))).replace("\\xa0", " ")
+    checklist = " ".join(map(str, describe_unprinted(offer, ENGLISH)))
+    for reservation in ("Training", "the standard a", "Changes since"):
+        assert reservation in checklist
+        assert reservation not in printed
+    assert f"{offer.valid_until.day} {offer.valid_until:%B}" not in printed
+    assert "binding as the tender documents require" in printed
+    assert any(check_binding_date(offer))
+    assert not any(check_binding_date(deal.terms(binding_until=date(2027, 3, 31)).offer))
+
+
+def test_a_suppliers_shorter_service_moves_to_the_checklist():
+    offer = deal_of(6, offer__warranty="5 years on site", offer__mode="tender").offer
+    contents = ("1 × BMC licence, 3 years", "1 × 36 months on-site service")
+    line = offer.lines[0]
+    line = replace(line, article=replace(line.article, contents=contents))
+    offer = replace(offer, groups=(replace(offer.groups[0], lines=(line,)),))
+    assert printed_contents(line, offer) == [contents[0]]
+    assert any("on-site service" in str(text) for text in describe_unprinted(offer, ENGLISH))

@@ -8,15 +8,16 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.tender.bids import PROJECT, SIZER
+from tests.support.tender.links import link_to
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.tender import Amount, Answer, ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
-from wizard.model.values.units import GIB, TB
+from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project, write_project
 from wizard.tender.answers import apply_bidder_answers, change_bidder_answer
 from wizard.tender.buyer_files.csv_writer import fill_csv
-from wizard.tender.figure_links import figure_name, link_to, propose_condition, propose_figure, provable_comparisons
+from wizard.tender.figure_links import figure_name
 from wizard.tender.service import TenderService
 
 PROOFS = collect_proofs(make_offer(PROJECT, SIZER.size(PROJECT, DAY, design_only=True), on=DAY))
@@ -62,24 +63,9 @@ def test_every_figure_has_its_own_name_and_can_be_linked():
     assert len({str(figure_name(proof)) for proof in PROOFS}) == len({(one.label, one.value) for one in PROOFS})
     for proof in PROOFS:
         value = proof.amount and (int(proof.amount.number) + (proof.bound == "at most"))
-        link = link_to(proof, provable_comparisons(proof)[0], value)
+        link = link_to(proof, "at most" if proof.bound == "at most" else "at least", value)
         (linked,) = answer(PROOFS, change_bidder_answer(PROJECT, ROW, link=link)).proofs
         assert (linked.label, linked.value) == (proof.label, proof.value)
-
-
-@pytest.mark.parametrize(
-    ("text", "subject", "condition"),
-    [
-        (ROW.text, "memory", ("at least", 128 * GIB)),
-        ("Frobnicated usable storage: more than 20 TB", "capacity", ("more", 20 * TB)),
-        ("4 frobnicated servers, each with 32 cores", "cores", ("at least", 32)),
-        ("Frobnicated memory of at most 128 GB", "memory", ("at least", None)),
-    ],
-)
-def test_the_link_is_prefilled_from_the_row(text, subject, condition):
-    requirement = replace(ROW, text=text)
-    proof = propose_figure(requirement, PROOFS)
-    assert (proof.subject, propose_condition(requirement, proof)) == (subject, condition)
 
 
 @pytest.mark.slow

@@ -11,6 +11,7 @@ from tests.support.days import DAY
 from tests.support.tender.answers import PROJECT
 from tests.support.tender.bids import sizer_with_firm_prices
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
+from tests.support.tender.links import link_to
 from wizard.cli import main
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.position_edits import change_terms
@@ -24,7 +25,6 @@ from wizard.persistence.projects import read_project, write_project
 from wizard.tender.advice_text import describe_fix
 from wizard.tender.answers import answer_requirements, set_bidder_answer
 from wizard.tender.bid_files import build_bid_bundle
-from wizard.tender.figure_links import link_to
 from wizard.tender.fit_design import DesignAdvice, DesignFitter, apply_fix
 from wizard.tender.importer.read import read_requirements
 

@@ -146,7 +146,7 @@ def test_an_open_exclusion_criterion_blocks_the_release(buyers, tmp_path):
     assert "Exclusion criterion 1.5: not answered" in [str(text) for text in bundle.blockers]
     missing = [str(text) for text in bundle.missing]
     assert "The bidder’s name is missing." in missing
-    assert "The bid validity date is missing." in missing
+    assert "The bid validity date is missing, so the bid is binding as the tender documents require." in missing
     paths = write_bid_bundle(bundle, tmp_path / "bid", ENGLISH)
     assert [path.name for path in paths] == ["checklist.txt"]
     drafted = write_bid_bundle(bundle, tmp_path / "bid", ENGLISH, draft=True)
@@ -202,6 +202,7 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     assert {len(row) for row in rows} == {5}
     checklist = paths[-1].read_text(encoding="utf-8-sig")
     to_do = [line[6:] for line in checklist.splitlines() if line.startswith("  [ ] ")]
+    assert to_do.pop(1).startswith("Hierfür hat das Angebot keine Position")
     assert to_do[:5] == [
         "Prüfen Sie, ob Ihre Antworten für diese Hardware gelten: Anforderung 3.",
         "Anforderung 2: nicht beantwortet",

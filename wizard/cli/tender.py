@@ -91,6 +91,7 @@ def _run_tender(options: argparse.Namespace) -> int:
     from wizard.flow.project.opening import open_project
     from wizard.flow.sizing import bundled_sizer
     from wizard.persistence.languages import language
+    from wizard.tender.bid_files import NO_BINDING_DATE
     from wizard.tender.service import TenderService, usual_particulars
 
     project = open_project(options.project)
@@ -107,6 +108,8 @@ def _run_tender(options: argparse.Namespace) -> int:
     service.remember_answers(project)
     for path in paths:
         print(path)
+    if bundle.offer.stated_validity is None:
+        print(f"{options.project}: {NO_BINDING_DATE.render(locale)}", file=sys.stderr)
     for blocker in bundle.blockers:
         print(f"{options.project}: {blocker.render(locale)}", file=sys.stderr)
     return 0 if bundle.releasable else 2

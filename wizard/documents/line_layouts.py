@@ -134,7 +134,7 @@ def _field_values(offer: Offer, line: _ExportLine) -> _FieldValues:
         "revision": offer.revision,
         "customer": offer.project.customer.name,
         "date": offer.date.isoformat(),
-        "valid_until": offer.valid_until.isoformat(),
+        "valid_until": offer.valid_until.isoformat() if offer.stated_validity else "",
         "currency": offer.currency,
         "product": line.number or line.ean or line.description,
         "quantity": line.quantity.normalize(),

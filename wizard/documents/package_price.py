@@ -79,7 +79,7 @@ def _package_lines(offer: Offer) -> Iterator[OfferLine]:
             net=net,
             vat_percent=rate,
             because=Text("{nothing}", nothing=""),
-            price_valid_until=offer.valid_until,
+            price_valid_until=offer.stated_validity,
         )
 
 

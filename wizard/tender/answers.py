@@ -6,7 +6,6 @@ open, with the closest figures as a hint: an open answer takes a minute to fill 
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -42,6 +41,7 @@ from wizard.tender.feature_statements import bundled_statements, find_statement
 from wizard.tender.figure_links import answer_from_link
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.rows import ParsedRow, parse_requirement_row
+from wizard.tender.periods import shorter_periods
 from wizard.tender.sections import chosen_machine
 
 ANSWER_STATUS_LABELS: Mapping[AnswerStatus, Text] = {
@@ -61,8 +61,6 @@ AnswerField = str | tuple[str, ...] | FigureLink | None
 _TEXT_FIELDS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
 _MAX_ANSWER_LENGTH = 80
 """Number of characters of the bidder's answer shown in the checklist."""
-_COUNTED_SUBJECTS = ("subscription", "kept")
-"""Subjects whose first figure is a plain number, of which a buyer always asks for a minimum."""
 _MAX_HINTS = 3
 """Number of figures listed next to an open requirement."""
 
@@ -151,10 +149,10 @@ def _with_attachments(answer: Answer, stored: TenderAnswer, proofs: Sequence[Pro
 
 
 def answer_as_shown(project: Project, answer: Answer, hardware: str, *, is_met: bool) -> Project:
-    """Answer an open requirement with met or not met, and attach its statement or the figures about it."""
+    """Answer an open requirement. A yes attaches its statement, if any, and a no the figures about it."""
     statement = find_statement(answer.requirement)
     # For a requirement that was not parsed, the figures only share a word with it.
-    has_figures = statement is None and answer.is_understood
+    has_figures = not is_met and statement is None and answer.is_understood
     figures = tuple(proof.key for proof in answer.hinted) if has_figures else ()
     return change_bidder_answer(
         project,
@@ -238,14 +236,15 @@ def propose_answer(
     if None in matches or not matches:
         unproven = [condition for condition, proof in zip(row.conditions, matches, strict=True) if proof is None]
         allowed = [proof for proof in available if row.allows_proof(proof)]
-        closest = _closest_figures(row, unproven, available)
+        short = () if machine == "other" else shorter_periods(requirement.full_text, row.subjects, available)
+        closest = short or _closest_figures(row, unproven, available)
         return Answer(
             requirement,
             None,
             hint=_format_proofs(closest) if closest else None,
             hinted=closest,
             is_understood=bool(row.conditions),
-            falls_short=not row.conditions and _falls_short(requirement, closest),
+            falls_short=bool(short),
             is_missed=any(misses_condition(allowed, condition) for condition in unproven),
             asks_scope=any(condition.has_open_scope for condition in unproven),
             asks_machine=row.asks_machine,
@@ -254,18 +253,6 @@ def propose_answer(
     proofs = tuple(dict.fromkeys(proof for proof in matches if proof is not None))
     comment = _format_proofs(proofs)
     return Answer(requirement, "fulfilled", comment, _format_values(proofs), proofs=proofs, machine=machine)
-
-
-def _falls_short(requirement: Requirement, figures: Sequence[Proof]) -> bool:
-    """Return whether a row asks for more years of subscription, or more kept backups, than the design has."""
-    numbers = re.findall(r"\d+", requirement.text)
-    if len(numbers) != 1:
-        return False
-    for figure in figures:
-        printed = re.findall(r"\d+", str(figure.value))
-        if figure.subject in _COUNTED_SUBJECTS and len(printed) == 1:
-            return int(printed[0]) < int(numbers[0][:9])
-    return False
 
 
 def _format_values(proofs: Sequence[Proof]) -> Text:
@@ -312,8 +299,8 @@ def check_answers(answers: tuple[Answer, ...]) -> Iterator[Text]:
     for answer in answers:
         if answer.is_contradicted:
             yield Text(
-                "Requirement {name}: you answered yes, but the design has “{figure}”. Change the answer or the design, "
-                "or say why under “Explanation”.",
+                "Requirement {name}: you answered yes, but the design has “{figure}”. Change the answer, the design "
+                "or the terms, or say why under “Explanation”.",
                 name=answer.requirement.name,
                 figure=answer.hint or "",
             )

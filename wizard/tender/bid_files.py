@@ -55,6 +55,9 @@ from wizard.tender.buyer_files.workbook_writer import FilledFile
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.sections import describe_section, find_sections
+from wizard.tender.unprinted import describe_unprinted
+
+NO_BINDING_DATE = Text("The bid validity date is missing, so the bid is binding as the tender documents require.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,6 +192,7 @@ def _render_bid(
     missing = (
         *_check_unrecorded(requirement_list, bid),
         *(describe_section(section) for section in find_sections(requirement_list, bid) if section.is_open),
+        *describe_unprinted(offer, language),
         *_remaining_tasks(offer, requirement_list, bid_answers, filled, files, language),
     )
     return BidBundle(offer, bid_answers, files, blockers, missing)
@@ -298,8 +302,8 @@ def _remaining_tasks(
         )
     if not offer.vendor:
         yield Text("The bidder’s name is missing.")
-    if offer.project.offer.binding_until is None:
-        yield Text("The bid validity date is missing.")
+    if offer.stated_validity is None:
+        yield NO_BINDING_DATE
     yield from _check_portal_limits(files)
     documents = portal_rules()["documents"]
     for name in documents.get(language.code, documents["en"]):

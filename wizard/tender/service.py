@@ -203,7 +203,7 @@ class TenderService:
                 source=source,
             )
             for answer in project.tender
-            if answer.status or answer.link
+            if answer.status
         ]
         if answers:
             with suppress(SaveFault):

@@ -53,7 +53,7 @@ class AnswerSuggester:
 
     def __init__(self, project: Project, history: Iterable[EarlierAnswer]) -> None:
         earlier = (*(EarlierAnswer(answer=answer) for answer in reversed(project.tender)), *history)
-        self._earlier = [entry for entry in earlier if entry.answer.status or entry.answer.link]
+        self._earlier = [entry for entry in earlier if entry.answer.status]
         self._suggestions: dict[str, Suggestion | None] = {}
 
     def suggest(self, answer: Answer) -> Suggestion | None:

@@ -1,16 +1,15 @@
-"""The tender tool with pasted text: linking a row to a figure, and using an earlier answer."""
+"""The tender tool with pasted text: a stored link to a figure, and using an earlier answer."""
 
 from __future__ import annotations
 
 import pytest
-from PySide6.QtCore import Qt
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtTest import QTest
 
+from tests.support.tender.links import link_to
 from tests.support.ui.person import Person
 from tests.support.ui.tender_tool import cell_text, choose_status, current_tool, person, short_debounce, wait_until_idle  # noqa: F401 - a fixture
 from wizard.model.values.text import Text
-from wizard.ui.tender.link import FigureLinkDialog
+from wizard.tender.answers import change_bidder_answer
 from wizard.ui.tender.tool import TenderTool
 
 pytestmark = pytest.mark.slow
@@ -27,14 +26,9 @@ def test_a_linked_row_is_rechecked_when_the_design_changes(person: Person) -> No
     guests = sum(group.count for group in person.session.project.workload.groups)
     tool = paste(person, f"Mandatory requirements\n- Frobnicates at least {guests} VMs\n- ISO 9001")
     assert "answer sheet" in tool.counts_label.text()
-    person.click(tool.actions_panel.link_button)
-    dialog = tool.findChild(FigureLinkDialog)
-    assert dialog is not None
-    assert (dialog.value.text(), dialog.verdict.text()[:6]) == (str(guests), "✓ Met.")
-    QTest.keyClicks(dialog.value, "x")
-    assert not dialog.link_button.isEnabled()
-    QTest.keyClick(dialog.value, Qt.Key.Key_Backspace)
-    QTest.keyClick(dialog.value, Qt.Key.Key_Return)
+    link = link_to(next(proof for proof in tool.draft.proofs if proof.subject == "guests"), "at least", guests)
+    linked = change_bidder_answer(person.session.project, tool.draft.proposed[0].requirement, link=link)
+    person.session.apply_change(linked, Text("Answer"))
     wait_until_idle(person)
     assert cell_text(tool, 0, "status") == "fulfilled (linked)"
     project = person.session.project

@@ -89,7 +89,7 @@ def _finding_group_rows(source: DocumentSource, title: Text, findings: list[tupl
 
 
 def _deviation_rows(source: DocumentSource) -> Iterator[Row]:
-    deviations = source.offer.sized.deviations
+    deviations = () if source.is_bid else source.offer.sized.deviations
     if deviations:
         yield Row((source.formatter.render(Text("Deviations from the design standard")), ""), "group")
     for deviation in deviations[:MAX_FINDINGS]:
@@ -314,7 +314,7 @@ def _describe_price_validity(source: DocumentSource, line: OfferLine) -> str:
     render = source.formatter.render
     if source.offer.has_example_price(line) and not line.is_estimate:
         return render(Text("example price"))
-    parts = [source.format_date(line.price_valid_until or source.offer.valid_until)]
+    parts = [source.format_date(line.price_valid_until or source.offer.stated_validity)]
     if line.price_estimated:
         parts.append(render(Text("estimated")))
     if line.price_stale:

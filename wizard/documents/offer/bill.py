@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table, group_anchor, price_anchor
 from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
+from wizard.documents.offer.server_contents import printed_contents
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_rate_label
 from wizard.model.inputs.offer_terms import KEPT_HEADING
@@ -251,7 +252,7 @@ def _content_rows(source: DocumentSource, line: OfferLine) -> Iterator[Row]:
     if not line.article.contents:
         return
     yield Row(_Cells(description=source.formatter.render(Text("Each server contains:"))))
-    for text in line.article.contents:
+    for text in printed_contents(line, source.offer):
         yield Row(_Cells(description=text))
 
 
@@ -446,7 +447,7 @@ def article_texts(source: DocumentSource, line: OfferLine) -> Iterator[str]:
     render = source.formatter.render
     article = line.article
     if article.contents:
-        yield render(Text("Each server contains: {contents}", contents="; ".join(article.contents)))
+        yield render(Text("Each server contains: {contents}", contents="; ".join(printed_contents(line, source.offer))))
     if article.includes:
         accessories = ", ".join(render(ACCESSORIES[accessory]) for accessory in article.includes)
         yield render(Text("Included: {things}", things=accessories))

@@ -228,7 +228,7 @@ def _placeholder_values(brand: Brand, source: DocumentSource) -> Mapping[str, st
         "number": truncate_line(offer.number, 60),
         "revision": offer.revision,
         "date": source.format_date(offer.date),
-        "valid_until": source.format_date(offer.valid_until),
+        "valid_until": source.format_validity(),
         "topology": source.topology_title(),
         "once_net": formatter.money(offer.once_net),
         "per_year_net": formatter.money(offer.per_year_net),

@@ -57,7 +57,7 @@ def _cover_facts(source: DocumentSource, *, with_validity: bool) -> Iterator[Fac
     yield Fact(render(Text("Date")), source.format_date(offer.date))
     if with_validity:
         validity_label = Text("Binding until") if source.is_bid else Text("Valid until")
-        yield Fact(render(validity_label), source.format_date(offer.valid_until))
+        yield Fact(render(validity_label), source.format_validity())
     yield from reference_facts(source)
     if sender := sender_lines(source):
         sender_label = Text("Prepared by") if offer.check_only else Text("Offered by")

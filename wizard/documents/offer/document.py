@@ -84,7 +84,7 @@ def _select_chapters(
         (scope_chapter, is_sale and not source.has_decision_pages),
         (option_comparison_chapter, is_offer),
         (cost_chapter, has("running")),
-        (changes_chapter, is_offer),
+        (changes_chapter, is_offer and not source.is_bid),
         (case_blocks, not source.has_decision_pages),
         (running_cost_chapters, has("running")),
         (costing_chapters, is_sale),

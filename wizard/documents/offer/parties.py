@@ -27,7 +27,7 @@ def build_opening(source: DocumentSource) -> LetterOpening:
     facts: tuple[Fact, ...] = (
         Fact(render(Text("Offer number")), format_offer_number(source)),
         Fact(render(Text("Date")), source.format_date(offer.date)),
-        Fact(render(Text("Valid until")), source.format_date(offer.valid_until)),
+        Fact(render(Text("Valid until")), source.format_validity()),
         *reference_facts(source),
     )
     if source.is_self_assessment:  # It is not an offer, so it has no number and no validity.

@@ -15,7 +15,7 @@ from wizard.documents.offer.bill import (
 )
 from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.licences import itemised_licences, licence_table
-from wizard.documents.offer.scope import excluded_items
+from wizard.documents.offer.scope import printed_exclusions
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_notes, vat_rows
 from wizard.model.results.licence_notes import licence_note
@@ -57,6 +57,10 @@ def describe_status(source: DocumentSource) -> tuple[Text, Text]:
         return Text("Not binding"), Text("This is a self-assessment, which no vendor has reviewed.")
     if offer.mode == "indication":
         return Text("Not binding"), Text("This is a budgetary quote. It is valid until {day}.", day=offer.valid_until)
+    if offer.stated_validity is None:
+        if not offer.sendable:
+            return Text("Not binding"), Text("This is the draft of a bid.")
+        return Text("Binding"), Text("This bid is binding as the tender documents require.")
     if not offer.sendable:
         return Text("Not binding"), Text(
             "This is the draft of an offer that is valid until {day}.", day=offer.valid_until
@@ -66,7 +70,7 @@ def describe_status(source: DocumentSource) -> tuple[Text, Text]:
 
 def describe_exclusions(source: DocumentSource) -> str:
     """Return what is not included, in one paragraph."""
-    return " ".join(f"{source.formatter.render(text)}." for text in excluded_items(source))
+    return " ".join(f"{source.formatter.render(text)}." for text in printed_exclusions(source))
 
 
 def conditions_table(source: DocumentSource) -> Table:

@@ -44,7 +44,7 @@ def scope_lists(source: DocumentSource) -> SideBySide:
     render = source.formatter.render
     lists = (
         (render(Text("What you get")), tuple(_included_items(source))),
-        (render(Text("Not included")), tuple(map(render, excluded_items(source)))),
+        (render(Text("Not included")), tuple(map(render, printed_exclusions(source)))),
     )
     return SideBySide(tuple(Panel(title, items) for title, items in lists if items))
 
@@ -159,6 +159,11 @@ def _lacks_array_support(source: DocumentSource) -> bool:
     return not any(line.support or line.article.promise for line in lines if line.part in sold_arrays)
 
 
+def printed_exclusions(source: DocumentSource) -> Iterable[Text]:
+    """Return the exclusions for the customer. In a bid they could contradict the answers, so its checklist has them."""
+    return () if source.is_bid else excluded_items(source)
+
+
 def excluded_items(source: DocumentSource) -> Iterator[Text]:
     """Yield what the price does not include."""
     design = source.offer.design
@@ -187,7 +192,7 @@ def _describe_excluded_licences(source: DocumentSource, lines: list[OfferLine]) 
     design = source.offer.design
     if any(line.counted and line.group == LICENCE_HEADING for line in lines):
         return Text("Other licences, including CALs")
-    if not design.licences_to_buy or source.is_bid:
+    if not design.licences_to_buy:
         return Text("Licences for operating systems and applications")
     amount = source.formatter.rough(design.licences_to_buy_net)
     text = Text("Software licences (an estimated {amount} for Microsoft)")

@@ -313,6 +313,11 @@ class DocumentSource:
         """Whether this is the vendor's view rather than the customer's."""
         return self.offer.view == "internal"
 
+    def format_validity(self) -> str:
+        """Format the last day of the offer, to follow “until”."""
+        day = self.offer.stated_validity
+        return self.formatter.render(Text("the date in the tender documents")) if day is None else self.format_date(day)
+
     def format_date(self, value: date | None) -> str:
         """Format a date for the document's language, or a dash if it is unknown."""
         return UNKNOWN_MARK if value is None else self.formatter.language.day(value)

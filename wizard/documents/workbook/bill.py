@@ -607,8 +607,9 @@ def _group_subtotals(offer: Offer, body: SummedRows, sheet_name: str) -> Iterato
 def _write_footnotes(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     source = book.source
     columns = range(BillColumn.YEAR + 1)
-    exclusions = Text("{label}: {text}", label=Text("Not included"), text=describe_exclusions(source))
-    book.write_across(sheet, row, columns, book.render(exclusions))
+    if excluded := describe_exclusions(source):
+        exclusions = Text("{label}: {text}", label=Text("Not included"), text=excluded)
+        book.write_across(sheet, row, columns, book.render(exclusions))
     notes = [*example_price_notes(source), *further_price_notes(source, columns=True)]
     if source.marks_examples:
         notes.insert(0, book.render(Text("{mark} Example price.", mark=EXAMPLE_MARK)))

@@ -112,7 +112,7 @@ def named_values(source: DocumentSource) -> Mapping[str, CellValue]:
         "Offer_number": offer.number,
         "Offer_revision": offer.revision,
         "Offer_date": datetime.combine(offer.date, time()),
-        "Valid_until": datetime.combine(offer.valid_until, time()),
+        "Valid_until": datetime.combine(offer.valid_until, time()) if offer.stated_validity else None,
         "Project_title": offer.project.title,
         "Customer": offer.project.customer.name,
         "Contact": offer.project.customer.contact,

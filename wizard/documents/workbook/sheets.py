@@ -72,7 +72,7 @@ def _summary_facts(book: WorkbookWriter) -> list[tuple[Text, str]]:
         (Text("Offer number"), offer.number),
         (Text("Revision"), book.render(offer.revision_label)),
         (Text("Date"), source.format_date(offer.date)),
-        (validity_label, source.format_date(offer.valid_until)),
+        (validity_label, source.format_validity()),
         (topology_label, source.topology_title()),
     ]
     if offer.design.has_nodes:
@@ -256,7 +256,8 @@ def write_assumptions_sheet(book: WorkbookWriter) -> None:
         for assumption in assumptions:
             value = book.source.format_assumed_value(assumption.value)
             rows.append((render(kind), render(assumption.text), value, assumption.key))
-    for deviation in book.source.offer.sized.deviations:
+    deviations = () if book.source.is_bid else book.source.offer.sized.deviations
+    for deviation in deviations:
         rows.append((render(Text("Deviation")), render(deviation.text), "", "preferences.standard"))
     write_table(book, sheet, (Text("Kind"), Text("Assumption"), Text("Value"), Text("Project file field")), rows)
 

@@ -136,7 +136,7 @@ def _check_bmc_ports(runs: Sequence[CableRun], machines: Iterable[NodeSet], cont
     if uncabled := uncabled_bmc_count(runs, machines):
         text = Text(
             "{n:remote management port (BMC)|remote management ports (BMC)} must be connected to the existing network "
-            "(1 Gbit/s); cables for this are not included.",
+            "(1 Gbit/s); each needs a further cable.",
             n=uncabled,
         )
         yield context.finding(Level.ADVICE, "network.management_switches", text)

@@ -374,7 +374,7 @@ class Answer:
     is_understood: bool = False
     """Whether the requirement was parsed, so that the figures in ``hint`` are known to be about its subject."""
     falls_short: bool = False
-    """Whether a requirement that was not parsed has one number, and a figure in ``hint`` is lower."""
+    """Whether a requirement names a longer warranty, support or retention than the figure in ``hint``."""
     is_explained: bool = False
     """Whether the bidder has written a comment."""
 

@@ -532,7 +532,7 @@ _OFFER: Final = (
     FieldSpec(
         "offer.binding_until",
         Text("Bid valid until"),
-        Text("For tenders: overrides the number of days."),
+        Text("As the tender documents require."),
         short_label=Text("Bid validity date"),
     ),
     FieldSpec(

@@ -474,6 +474,13 @@ class Offer:
         return tuple(finding for finding in self._unresolved_findings if finding not in waived and self.shows(finding))
 
     @property
+    def stated_validity(self) -> datetime.date | None:
+        """The last day that documents state. A bid has no default, which could be earlier than the buyer requires."""
+        if self.mode == "tender" and self.project.offer.binding_until is None:
+            return None
+        return self.valid_until
+
+    @property
     def exclusions(self) -> tuple[Text, ...]:
         """What the findings, accepted or not, say is not included."""
         return tuple(dict.fromkeys(finding.exclusion for finding in self._unresolved_findings if finding.exclusion))

@@ -29,6 +29,10 @@ BACKUP_SERVER_CHAPTERS: Final[Mapping[str, str]] = {
 _BACKUP_TOTALS: Final = {"servers": "backup servers", "capacity": "backup space"}
 _OF_EVERY_DEVICE: Final = frozenset(("warranty", "cords"))
 _ADDED_UP: Final = frozenset((*SUMMED_SUBJECTS, "capacity", "raw", "guests", "power", "heat", "height"))
+HARDWARE_SUBJECTS: Final = frozenset(
+    (*BACKUP_SERVER_CHAPTERS, *_BACKUP_TOTALS.values(), "raw", "channels", "paths", "rails", "power", "heat", "height")
+)
+"""The subjects for which the bidder is asked which machine a section describes."""
 _NAMES_CLUSTER: Final = re.compile(
     r"cluster(?![- ]?(node|knoten))|solution|lösung|platt?form|environment|umgebung|gesamtsystem|across all|über alle",
     re.IGNORECASE,

@@ -7,15 +7,15 @@ left to the bidder, and the recognised words serve only as a hint.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import lru_cache
 from unicodedata import normalize
 
-from wizard.model.inputs.tender import Amount, ComparisonOperator
+from wizard.model.inputs.tender import Amount
 from wizard.model.values.units import SECONDS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, SIZE_UNITS
-from wizard.tender.parsing.conditions import Clause, RequirementCondition, build_conditions
+from wizard.tender.parsing.conditions import UPPER_LIMITS, Clause, RequirementCondition, build_conditions
 from wizard.tender.parsing.qualifiers import has_shared_parts
 from wizard.tender.parsing.rewrites import rewrite_phrases
 from wizard.tender.parsing.subjects import SOFTWARE_SUBJECTS, SUBJECT_RULES
@@ -119,16 +119,13 @@ def parse_sentence(text: str) -> ParsedSentence:
     return _parse_cached(text) if len(text) <= _MAX_SENTENCE_LENGTH else ParsedSentence((), ())
 
 
-def parse_amounts(text: str, subject: str) -> list[tuple[ComparisonOperator | None, Amount]]:
-    """Return the amounts of a sentence, even if it is not understood; first those in a clause about ``subject``."""
+def stated_minimums(text: str) -> Iterator[tuple[Amount, set[str]]]:
+    """Yield each amount that is no upper limit, with its clause's kinds, even if the sentence is not understood."""
     clauses, _, _ = _split_clauses(" ".join(normalize("NFC", text[:_MAX_SENTENCE_LENGTH]).casefold().split()))
-    rules = [rule for rule in SUBJECT_RULES if rule.subject == subject]
-    return [
-        (comparison, replace(amount, number=amount.number * clause.binary_factor) if is_memory else amount)
-        for clause in sorted(clauses, key=lambda clause: not any(rule.required <= clause.words for rule in rules))
-        for comparison, amount in clause.amounts
-        for is_memory in [subject == "memory" and amount.unit == "bytes"]
-    ]
+    for clause in clauses:
+        for comparison, amount in clause.amounts:
+            if comparison not in UPPER_LIMITS:
+                yield amount, clause.kinds
 
 
 @lru_cache(maxsize=4096)

@@ -11,6 +11,7 @@ from wizard.model.inputs.tender import Proof, Requirement, SectionMachine, State
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.machines import (
     BACKUP_SERVER_CHAPTERS,
+    HARDWARE_SUBJECTS,
     MACHINE_TOPICS,
     backup_subject,
     holds_under_titles,
@@ -55,7 +56,7 @@ class ParsedRow:
     section: tuple[str, ...] = ()
     """The headings down to the last one that leaves the machine unclear; empty if none does."""
     asks_machine: bool = False
-    """Whether the row is understood, but the bidder has not chosen that section's machine."""
+    """Whether the row is an understood hardware requirement, but the bidder has not chosen that section's machine."""
 
     def allows_proof(self, proof: Proof) -> bool:
         """Return whether a figure belongs to every topic of the row."""
@@ -92,7 +93,8 @@ def parse_requirement_row(
     *outer_unclear, innermost_unclear = unclear
     row = replace(row, section=tuple(label.text for label in labels[: innermost_unclear + 1]))
     if machine is None or machine == "other":
-        return replace(row, conditions=(), asks_machine=machine is None and bool(row.conditions))
+        is_hardware = not HARDWARE_SUBJECTS.isdisjoint(_subjects_of(row.conditions))
+        return replace(row, conditions=(), asks_machine=machine is None and is_hardware)
     titles = [texts[index] for index in unclear]
     for title in titles:
         row = _with_title(row, title)

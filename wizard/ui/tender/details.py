@@ -5,21 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from PySide6.QtCore import Qt, Signal
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.model.inputs.tender import Answer, FigureLink, Proof, Requirement
+from wizard.model.inputs.tender import Answer, Proof, Requirement
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, describe_unread_parts
 from wizard.tender.figure_links import describe_link
 from wizard.tender.service import OpenedRequirementList
 from wizard.tender.suggestions import Suggestion
-from wizard.ui.tender.link import FigureLinkDialog
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
 from wizard.ui.tools.tool import ToolDialog
-from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.base import create_button, create_label, not_none
 from wizard.ui.widgets.notice import Notice
 
 _MAX_QUOTE_LENGTH: Final = 300
@@ -62,23 +61,20 @@ class RequirementActions(QWidget):
         self._tool = tool
         self._answer: Answer | None = None
         self._suggestion: Suggestion | None = None
-        self._proofs: Sequence[Proof] = ()
         self._hardware = ""
         self.link_label = create_label("", wrap=True)
         self.notice = Notice()
         self.notice.setObjectName("earlier-answer")
         self.use_button = create_button(tr("Use this answer"), name="use-earlier-answer")
         self.confirm_button = create_button(tr("Confirm for this hardware"), name="confirm-answer")
-        self.link_button = create_button(tr("Link to a figure …"), name="link-figure")
         self.unlink_button = create_button(tr("Remove link"), name="unlink-figure")
         self.forget_button = create_button(tr("Forget earlier tenders …"), "link", name="forget-answers")
         self.use_button.clicked.connect(self._use_suggestion)
         self.confirm_button.clicked.connect(self._confirm)
-        self.link_button.clicked.connect(self._edit_link)
         self.unlink_button.clicked.connect(self._remove_link)
         self.forget_button.clicked.connect(self.forget_requested)
         row = QHBoxLayout()
-        for button in (self.use_button, self.confirm_button, self.link_button, self.unlink_button):
+        for button in (self.use_button, self.confirm_button, self.unlink_button):
             row.addWidget(button)
         row.addStretch(1)
         row.addWidget(self.forget_button)
@@ -94,14 +90,12 @@ class RequirementActions(QWidget):
         """Show the actions for an answer, which is given for the hardware with this digest."""
         self._answer = answer
         self._suggestion = suggestion
-        self._proofs = proofs
         self._hardware = hardware
         self.confirm_button.setVisible(answer is not None and answer.is_unconfirmed)
         self.setVisible(answer is not None)
         link = None if answer is None else answer.link
         is_checked = answer is not None and answer.status is not None
         self.link_label.setText(localise(describe_link(link, proofs)) if link is not None and is_checked else "")
-        self.link_button.setEnabled(bool(proofs))
         for widget in (self.link_label, self.unlink_button):
             widget.setVisible(link is not None)
         self.notice.setVisible(suggestion is not None)
@@ -115,35 +109,20 @@ class RequirementActions(QWidget):
         if self._answer is not None:
             self._change(self._answer.requirement)
 
-    def _edit_link(self) -> None:
-        if self._answer is not None:
-            self._open_link_dialog(self._answer.requirement, self._answer.link, with_value=True)
-
     def _remove_link(self) -> None:
         if self._answer is not None:
             self._change(self._answer.requirement, link=None)
 
     def _use_suggestion(self) -> None:
-        """Copy the earlier answer, except its evidence, which points into another bid. A link is set up anew."""
+        """Copy the earlier answer, except its evidence, which points into another bid."""
         if self._answer is None or self._suggestion is None:
             return
         requirement = self._answer.requirement
         earlier = self._suggestion.earlier
         answer = earlier.answer
-        if answer.link is not None:
-            self._open_link_dialog(requirement, answer.link, with_value=answer.requirement == requirement.full_text)
-        else:
-            self._change(requirement, status=answer.status, comment=answer.comment, value=answer.value)
+        self._change(requirement, status=answer.status, comment=answer.comment, value=answer.value)
 
-    def _open_link_dialog(self, requirement: Requirement, link: FigureLink | None, *, with_value: bool) -> None:
-        dialog = FigureLinkDialog(requirement, self._proofs, self._tool)
-        dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        if link is not None:
-            dialog.start_from(link, with_value=with_value)
-        dialog.accepted.connect(lambda: self._change(requirement, link=dialog.link))
-        dialog.open()
-
-    def _change(self, requirement: Requirement, **changes: str | FigureLink | None) -> None:
+    def _change(self, requirement: Requirement, **changes: str | None) -> None:
         session = self._tool.session
         name = Text("{column}, requirement {n}", column=Text("Answer"), n=requirement.name[:40])
         try:
@@ -159,7 +138,7 @@ def _describe_suggestion(suggestion: Suggestion) -> tuple[str, str]:
     """Return the heading, with the earlier answer and any warning, and the details."""
     answer = suggestion.earlier.answer
     source = suggestion.earlier.source
-    status = Text("linked to a figure") if answer.link or not answer.status else ANSWER_STATUS_LABELS[answer.status]
+    status = ANSWER_STATUS_LABELS[not_none(answer.status)]
     heading = (
         tr("Earlier answer ({source}): {status}.", source=source, status=status)
         if source

@@ -29,6 +29,7 @@ from wizard.ui.tender.columns import SheetColumns
 from wizard.ui.tender.design import ActionRow, DesignAdvisor
 from wizard.ui.tender.details import RequirementActions, summarise_list
 from wizard.ui.tender.quick_answers import QuickAnswers
+from wizard.ui.tender.terms import BidTerms
 from wizard.ui.text.i18n import tr
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import create_button, create_label, not_none, set_checked_silently
@@ -94,6 +95,8 @@ class TenderTool(ToolDialog):
         self.add_section(self.unconfirmed)
         self.advisor.update(None)
         self.add_section(self._build_tabs())
+        self.terms = BidTerms(session)
+        self.add_section(self.terms)
         yield
         self.add_section(self._build_pages(), 1)
         yield
@@ -379,6 +382,8 @@ class TenderTool(ToolDialog):
         all_blockers = bundle.blockers if bundle is not None else blockers
         self.model.hardware = design_digest(None) if self.draft is None else self.draft.hardware
         self._show_list_summary(answers)
+        self.terms.setVisible(self.pages.currentWidget() is self.checklist)
+        self.terms.refresh()
         for widget in (self.draft_button, self.write_button):
             widget.setEnabled(self.draft is not None and bool(answers) and not self._write_job.busy)
         if blockers:  # those of the offer are settled in the review

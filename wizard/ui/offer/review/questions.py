@@ -10,6 +10,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
+from wizard.flow.offer.bid_terms import BID_TERMS, asked_bid_terms
 from wizard.flow.offer.grid import (
     all_rows,
     confirm_shown_prices,
@@ -40,7 +41,7 @@ from wizard.ui.text.i18n import localise
 from wizard.ui.widgets.base import clear_layout, create_button, create_label
 from wizard.ui.widgets.fields.project_fields import create_field
 
-_ASKED_FIELDS: Final = ("customer.name", "offer.vendor", "offer.warranty", "offer.margin_reason")
+_ASKED_FIELDS: Final = ("customer.name", "offer.vendor", *BID_TERMS, "offer.validity_reason", "offer.margin_reason")
 
 
 class _Answer(NamedTuple):
@@ -65,7 +66,7 @@ class MissingFields(QWidget):
 
     def show_offer(self, offer: Offer) -> None:
         """Ask for what the offer lacks."""
-        self._asked.update(self._missing_paths(offer))
+        self._asked.update(self._missing_paths(offer), asked_bid_terms(offer))
         for path, field in self._fields.items():
             is_secret = path == "offer.margin_reason" and offer.costing is None
             field.setVisible(path in self._asked and not is_secret)

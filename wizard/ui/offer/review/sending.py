@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.offer.bid_terms import check_binding_date
 from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable, with_next_revision
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.results.licence_notes import separate_licence_note
@@ -150,7 +151,10 @@ class SendCard(Card):
 
     def _show_summary(self, offer: Offer, formatter: Formatter) -> None:
         licences = separate_licence_note(offer.sized, formatter.money)
-        sentences = [tr("Valid until {day}.", day=offer.valid_until), localise(licences)]
+        sentences = [
+            tr("Valid until {day}.", day=offer.valid_until) if offer.stated_validity else "",
+            localise(licences),
+        ]
         if offer.draft:
             sentences.append(
                 tr("Sending saves the project and makes content, number and date final. You email the files yourself.")
@@ -169,6 +173,7 @@ class SendCard(Card):
             return
         project = self._session.project
         blocking = step_status.blocking_problems(self._session)
+        blocking += tuple(check_binding_date(offer))
         if offer.draft and not project.customer.name.strip():
             blocking += (Text("The customer’s name is missing."),)
         if offer.draft and offer.mode == "tender" and project.tender and self._session.bid is None:

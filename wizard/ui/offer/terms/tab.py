@@ -183,7 +183,7 @@ class TermsTab(OfferTab):
             text = f"{text} {localise(expired)}"
         elif line := next((line for line in offer.lines if limit is not None and limit in (line.part, line.key)), None):
             text = tr("Valid until {day}, when the price of {part} expires.", day=until, part=line.text)
-        self.valid_until_label.setText(text)
+        self.valid_until_label.setText(text if offer.stated_validity else localise(expired))
         self._tax_name.set_placeholder(localise(offer.tax_name or Text("VAT")))
         self.section_terms.show_offer(displayed)
         self.pricing.section_terms.show_offer(displayed)
