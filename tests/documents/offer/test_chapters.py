@@ -23,7 +23,7 @@ from wizard.model.sales.offer import Offer, OfferView
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
-SALE_CHAPTERS = "sums bill glance scope changes"
+SALE_CHAPTERS = "sums bill glance scope"
 TECHNICAL_CHAPTERS = "request design network recovery backup drill growth"
 ANNEX_CHAPTERS = "findings assumptions calculations rules cabling"
 CHAPTERS: dict[Edition, str] = {
@@ -61,7 +61,7 @@ def test_each_document_has_its_chapters_in_their_order(edition: Edition) -> None
 
 @pytest.mark.slow
 def test_indicative_offer_includes_expansion_and_topologies() -> None:
-    assert {"expansion", "topologies"} <= set(
+    assert {"changes", "expansion", "topologies"} <= set(
         chapter_anchors(offer_document(revised_offer("customer", "indication"), ENGLISH))
     )
 
