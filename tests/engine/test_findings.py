@@ -796,8 +796,8 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "2 remote management ports (BMC) must be connected to the existing network (1 Gbit/s); cables for this are "
-        "not included.",
+        "2 remote management ports (BMC) must be connected to the existing network (1 Gbit/s); each needs a "
+        "further cable.",
         ("two-node-replicated", REPLICATED),
         # Existing 100 Mbit/s switches are not used, so a new switch takes these ports too.
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 0.1}}),

@@ -161,7 +161,7 @@ def test_every_device_that_can_fail_is_clickable(play: OpenDrill, example: str) 
 
 def test_a_remedy_is_listed_and_downtime_follows_edited_rules(play: OpenDrill) -> None:
     drill = play("branch-shop")
-    assert "Automatic restart" in drill.tool.failure_view.failure_table.records.index(drill.row("One node"), 5).data()
+    assert "A second server" in drill.tool.failure_view.failure_table.records.index(drill.row("One node"), 5).data()
     drill.click(drill.person.found(QPushButton, "tab-downtime"))
     page = drill.tool.downtime_page
     before = page.range_label.text()
