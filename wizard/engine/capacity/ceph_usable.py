@@ -1,4 +1,24 @@
-"""Terms of Ceph's usable capacity: before a failure, after a host loss and after an OSD loss."""
+"""Ceph's usable capacity: the smallest of its limits before a failure, after a host loss and after an OSD loss.
+
+Examples
+--------
+Five hosts with five drives of 1.92 TB have 48 TB raw. Three copies leave 16 TB, and a failed host four fifths of that:
+
+>>> from wizard.persistence.rulebook import bundled_rulebook
+>>> rules = bundled_rulebook()
+>>> host = (1_920_000_000_000,) * 5
+>>> terms = ceph_capacity_terms([(host,) * 5], CopyPlacement(copies=3, per_site=3), failures=1, rules=rules)
+>>> terms.ideal / 1e12, terms.after_host_loss / 1e12
+(16.0, 12.8)
+
+The rebuild fills the drives unevenly (0.85) and stops when the first is 90 % full, and BlueStore keeps 1 % for itself.
+So 12.8 × 0.85 × 0.9 × 0.99 TB are usable:
+
+>>> terms.limiting_term(balanced=terms.ideal, rules=rules)
+'host'
+>>> terms.usable_amount(balanced=terms.ideal).value(rules) / 1e12
+9.69408
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

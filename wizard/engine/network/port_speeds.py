@@ -22,7 +22,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage.ceph_rebuild import link_recovery_rate, required_rebuild_rate
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
-from wizard.model.values.units import BITS_PER_BYTE, GB, ceil_div, ceil_exact
+from wizard.model.values.units import BITS_PER_BYTE, GB, ceil_exact
 
 CEPH_NETWORK = "ceph"
 
@@ -103,12 +103,22 @@ def ceph_traffic_gbps(shape: Shape, context: Context) -> int:
     rules = context.rules
     if not demand.expected_iops:
         return 0
-    total_gbps = _traffic_gbps(demand.expected_iops, demand.write_share, shape.copies, rules)
-    return ceil_div(total_gbps, shape.survivors)
+    return io_port_gbps(demand.expected_iops, demand.write_share, shape.copies, shape.survivors, rules)
 
 
 @lru_cache(maxsize=1024)
-def _traffic_gbps(iops: int, write_share: Fraction, copies: int, rules: Rulebook) -> int:
+def io_port_gbps(iops: int, write_share: Fraction, copies: int, nodes: int, rules: Rulebook) -> int:
+    """Return the least speed of the ports of some nodes that share the I/O [Gbit/s].
+
+    Examples
+    --------
+    With 30 % writes and three copies, 300,000 IOPS are 480,000 transfers of 16 KiB a second, or 62.9 Gbit/s. Four
+    nodes carry 15.7 each. That may fill 80 % of a port, so a port of 10 Gbit/s is too slow, and one of 25 will do:
+
+    >>> from wizard.persistence.rulebook import bundled_rulebook
+    >>> io_port_gbps(300_000, Fraction(3, 10), copies=3, nodes=4, rules=bundled_rulebook())
+    20
+    """
     operations = (write_share * (copies - 1) + 1) * iops
     load_gbps = operations * rules("network.operation_bytes") * BITS_PER_BYTE / GB
-    return ceil_exact(load_gbps / rules("network.link_share"))
+    return ceil_exact(load_gbps / nodes / rules("network.link_share"))
