@@ -71,6 +71,14 @@ def mirroring(tmp_path_factory):
         yield Mirroring(clusters, tmp_path_factory.mktemp("sites"))
 
 
+@pytest.fixture(autouse=True)
+def ceph_logs(mirroring):
+    """Print the logs after each test; pytest shows them only if it has failed."""
+    yield
+    mirroring.source.print_logs()
+    mirroring.standby.print_logs()
+
+
 def test_nothing_is_ok_and_nothing_is_shut_down_before_the_first_copy(mirroring):
     mirroring.standby.stop_mirroring()
     for action in ("replicate", "status", "stop"):

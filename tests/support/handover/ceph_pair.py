@@ -81,6 +81,12 @@ class Cluster:
         self._environment = {**os.environ, "CEPH_CONF": str(self.config)}
         self._daemons = {}
 
+    def print_logs(self):
+        """Print the end of each daemon's log."""
+        for log in sorted(self.folder.glob("*.log")):
+            lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
+            print(f"--- {self.name}: {log.name}", *lines[-40:], sep="\n")
+
     def run(self, *command, stdin=b"", check=True):
         command = list(map(str, command))
         result = subprocess.run(
@@ -167,6 +173,10 @@ def mirrored_clusters():
             for cluster in clusters:
                 cluster.start_mirroring()
             yield source, standby
+        except BaseException:
+            for cluster in clusters:
+                cluster.print_logs()
+            raise
         finally:
             for cluster in clusters:
                 cluster.destroy()
