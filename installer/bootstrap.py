@@ -381,7 +381,7 @@ def start_application() -> int:
 
 def quote_example() -> int:
     """Size an example in the user's language, and print its summary and the paths of its documents."""
-    print_status("no display here, so an example project is sized instead of opening the wizard")
+    print_status("no display here, so the README's VM list is sized instead of opening the wizard")
     shutil.rmtree(EXAMPLE_OUT, ignore_errors=True)  # otherwise an older document would be listed as new
     EXAMPLE_OUT.mkdir(parents=True)
     status = subprocess.call(

@@ -1,21 +1,18 @@
-"""Print the summary of an example and write its offer, in the user's language: the first start without a display."""
+"""Size the README's list and write its bill, in the user's language: the first start without a display."""
 
 from __future__ import annotations
 
 import io
 import os
 import sys
-from contextlib import redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
 
 from wizard import cli
-from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template
-from wizard.model.inputs.answers import with_answer
-from wizard.persistence.languages import LANGUAGES, language
-from wizard.persistence.projects import read_project, write_project
+from wizard.persistence.languages import LANGUAGES
 from wizard.persistence.settings import read_settings
 
-EXAMPLE = "vmware-replacement"
+VM_LIST = "Name,Count,vCPU,RAM GB,Disk GB\nweb,10,2,8,80\ndb,2,8,64,500\n"
 LOCALE_VARIABLES = ("LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")  # in the order in which gettext reads them
 
 
@@ -27,18 +24,18 @@ def user_language() -> str:
 
 
 def main(folder: Path) -> int:
-    """Write the example's project, PDF and workbook into a folder, and return the exit status."""
-    code = user_language()
-    template = next(template for template in PROJECT_TEMPLATES if template.id == EXAMPLE)
-    project = project_from_template(template, language(code))
-    project = with_answer(project, "customer.name", read_project(template.path).customer.name)
-    path = folder / f"{EXAMPLE}.rackwright"
-    write_project(project, path)
-    arguments = [str(path), "--language", code, "--bundled-catalogue"]
+    """Write the list, and its bill as PDF and workbook, into a folder, and return the exit status."""
+    path = folder / "vms.csv"
+    path.write_text(VM_LIST, encoding="utf-8")
+    arguments = [str(path), "--language", user_language(), "--bundled-catalogue"]
     if status := cli.main(["size", *arguments, "--brief"]):
         return status
-    with redirect_stdout(io.StringIO()):  # bootstrap.py names the files
-        return cli.main(["quote", *arguments, "--out", str(folder)])
+    # The notes on the list are printed above, and bootstrap.py names the files.
+    with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()) as messages:
+        status = cli.main(["quote", *arguments, "--document", "bill", "--out", str(folder)])
+    if status:
+        print(messages.getvalue(), file=sys.stderr)
+    return status
 
 
 if __name__ == "__main__":
