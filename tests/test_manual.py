@@ -91,7 +91,7 @@ def test_the_api_example_writes_an_offer(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert main(["examples", "--out", "examples"]) == 0
     exec(re.search(r"```python\n(.*?)```", read_page("docs/api.md"), re.DOTALL)[1], {})
-    assert sorted(path.suffix for path in (tmp_path / "offer").iterdir()) == [".pdf", ".xlsx"]
+    assert sorted(path.name.split("_")[-1] for path in (tmp_path / "offer").iterdir()) == ["offer.pdf", "offer.xlsx"]
 
 
 def test_the_ceph_accuracy_is_current():

@@ -1,7 +1,7 @@
 """What a script needs to size a project and write its offer. Later versions keep these names; see ``docs/api.md``."""
 
 from wizard.flow.offers import make_offer
-from wizard.flow.quoting import write_quote
+from wizard.flow.quoting import Paper, write_quote
 from wizard.flow.sizing import Sizer, bundled_sizer, own_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
@@ -20,6 +20,7 @@ __all__ = [
     "FileFault",
     "InputFault",
     "Offer",
+    "Paper",
     "Project",
     "SaveFault",
     "Sizer",
