@@ -49,6 +49,7 @@ def stored_state(project):
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="internal")
     # A warning of an earlier release may be advice today.
     causes = [cause for finding in offer.sized.findings for cause in finding.causes]
+    causes = [cause for cause in causes if cause.level == "warning" or acceptance_reason(project.offer, cause)]
     rows = [Answer(Requirement(entry.row, "", entry.requirement, "exclusion"), None) for entry in project.tender]
     proofs = collect_proofs(offer)
     hardware = design_digest(offer.design)

@@ -25,7 +25,7 @@ def weeks_after_order(offer):
 def test_fourteen_vms_take_a_pilot_and_one_wave():
     offer = offer_with()
     assert weeks_after_order(offer) == {"Order placed": 0, "Installed": 5, "Pilot": 6, "Migration complete": 7}
-    assert "delivery 4 weeks after the order" in str(offer.schedule.basis)
+    assert "delivery within 4 weeks" in str(offer.schedule.basis)
 
 
 @pytest.mark.slow

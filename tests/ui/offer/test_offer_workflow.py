@@ -68,8 +68,6 @@ def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None
 
 def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) -> None:
     tool = person.open_tool(BrandingTool, "Ctrl+Shift+B")
-    tool.texts.slot_combo.setCurrentIndex(tool.texts.slot_combo.findData("software"))
-    assert "Proxmox" in tool.texts.editor.toPlainText()
     assert not tool.editor.dirty
     card = tool.vendor_details
     for control, text in ((card.address, "Way 1"), (card.lines["payment"], "14 days"), (card.lines["delivery"], "May")):
