@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Container, Mapping, Sequence
 from functools import partial
-from typing import Final, NamedTuple, cast
+from typing import Final, NamedTuple
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QGridLayout
+from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.flow.prices.articles import row_key
 from wizard.flow.prices.new_parts import draft_row
@@ -16,7 +16,7 @@ from wizard.model.imported.price_list import PartQuestion
 from wizard.model.parts.catalogue import Catalogue
 from wizard.ui.prices.part_form import PartForm
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, not_none
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _ROWS_AT_ONCE: Final = 10
@@ -51,6 +51,7 @@ class PartQuestionsTable(Card):
         )
         self.setObjectName("part-questions")
         self.forms: dict[str, PartForm] = {}
+        self._row_widgets: dict[str, tuple[QWidget, ...]] = {}
         self._waiting: Sequence[AskedPart] = ()
         self._catalogue: Catalogue | None = None
         self._grid = QGridLayout()
@@ -66,15 +67,15 @@ class PartQuestionsTable(Card):
     def clear(self) -> None:
         """Remove the rows of the previous list."""
         self.forms = {}
+        self._row_widgets = {}
         clear_layout(self._grid)
         self.hide()
 
     def remove_question(self, key: str) -> None:
         """Remove the form of a row that has become another kind of part."""
-        if (form := self.forms.pop(key, None)) is not None:
-            line, *_ = cast("tuple[int, ...]", self._grid.getItemPosition(self._grid.indexOf(form)))
-            for row, column in ((line - 1, 0), (line, 0), (line, 1)):
-                not_none(not_none(self._grid.itemAtPosition(row, column)).widget()).hide()
+        self.forms.pop(key, None)
+        for widget in self._row_widgets.pop(key, ()):
+            widget.hide()
 
     def show_questions(self, asked: Sequence[AskedPart], catalogue: Catalogue, chosen: Container[str]) -> None:
         """Show the first questions and those of the ``chosen`` rows, and offer the others."""
@@ -94,8 +95,11 @@ class PartQuestionsTable(Card):
             form.edited.connect(partial(self._on_edited, key, draft))
             name = " ".join(f"{question.row.part} {question.row.text[:300]}".split())
             form.setAccessibleName(name)
-            self._grid.addWidget(create_separator(), line, 0, 1, 2)
-            self._grid.addWidget(create_label(name, "small", wrap=True), line + 1, 0)
+            separator = create_separator()
+            label = create_label(name, "small", wrap=True)
+            self._row_widgets[key] = (separator, label, form)
+            self._grid.addWidget(separator, line, 0, 1, 2)
+            self._grid.addWidget(label, line + 1, 0)
             self._grid.addWidget(form, line + 1, 1)
         self._waiting = self._waiting[count:]
         self._more_button.setText(tr("Show more ({n:number})", n=len(self._waiting)))
