@@ -1,5 +1,6 @@
 """A configured server is evaluated like any hardware, and billed once."""
 
+import re
 from dataclasses import replace
 from decimal import Decimal
 from functools import cache
@@ -210,3 +211,10 @@ def test_any_project_can_take_a_configured_server(example):
     if '"rackwright-project/' in Path(f"tests/data/deals/{example}.json").read_text(encoding="utf-8"):
         offer = offer_of(configured(example, count=4))
         assert sum(line.quantity for line in offer.lines if line.part.startswith("quoted-")) == 4
+
+
+@pytest.mark.parametrize(("chassis", "free"), [("X1, 1U, 10x 2.5in NVMe", ["6 free bays"]), ("1U chassis", [])])
+def test_bays_that_a_quote_does_not_state_are_unknown(chassis, free):
+    design = offer_of(configured(name="Example node", contents=(*CONTENTS[:-1], (1, chassis)))).design
+    texts = " ".join(str(entry.text) for entry in (*design.findings, *design.deviations))
+    assert re.findall(r"\d+ free bays?|bays are full", texts) == free

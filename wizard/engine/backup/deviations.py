@@ -63,7 +63,7 @@ def _missed_bays(servers: NodeGroup, limits: Limits) -> Iterator[tuple[StandardR
     for text in missed_drive_sizes(servers, limits):
         yield "bays", Text("Backup: {text}", text=text)
     drive = servers.pools[0].drives[-1].part
-    if limits.free_bays and servers.chassis is not None:
+    if limits.free_bays and servers.chassis is not None and servers.chassis.part.has_known_bays:
         free = free_bays(servers.chassis.part, servers, drive, limits.free_bays)
         if free < limits.free_bays:
             text = Text("A backup server has {n:free bay|free bays}; the standard asks for {least}.")

@@ -155,7 +155,7 @@ def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     for group in _new_groups(cluster):
         yield from missed_drive_sizes(group, limits)
         used = occupied_bays(group).total()
-        if not used or group.chassis is None:
+        if not used or group.chassis is None or not group.chassis.part.has_known_bays:
             continue
         free = group.chassis.part.bay_count - used
         if 0 <= free < limits.free_bays:

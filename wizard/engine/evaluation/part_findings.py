@@ -170,6 +170,8 @@ def _describe_drive_bays(cluster: ResolvedCluster, context: Context) -> Text | N
         return Text("The storage system’s bays are full: adding capacity means a second system.")
     if group.chassis is None or not group.pools or cluster.shape.storage is StorageKind.SINGLE:
         return None
+    if not group.chassis.part.has_known_bays:
+        return None
     largest_pool = max(group.pools, key=lambda pool: pool.raw_bytes)
     drive = largest_pool.drives[-1].part
     free = free_bays(group.chassis.part, group, drive)

@@ -159,7 +159,9 @@ def server_of_group(group: NodeGroup, site: str | None, year: int) -> Server:
         "memory_type": platform.memory_type if platform else None,
         "memory_modules": total_count(group.memory) or None,
         "free_memory_slots": max(0, slots) if slots else None,
-        "free_bays": max(0, platform.bay_count - occupied_bays(group).total()) if platform else None,
+        "free_bays": max(0, platform.bay_count - occupied_bays(group).total())
+        if platform and platform.has_known_bays
+        else None,
         "drives": drives,
         "ports": ports,
         "year": None if group.owned else year,

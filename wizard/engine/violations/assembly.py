@@ -176,7 +176,7 @@ def _memory_faults(group: NodeGroup, platform: Platform, cpus: Cpus) -> Iterator
 
 
 def _drive_faults(group: NodeGroup, platform: Platform, storage: StorageKind) -> Iterator[Text]:
-    if (shortage := find_bay_shortage(platform, occupied_bays(group))) is not None:
+    if platform.has_known_bays and (shortage := find_bay_shortage(platform, occupied_bays(group))) is not None:
         yield _too_many_drives(*shortage)
     yield from _controller_faults(group, platform, storage)
     if group.boot is None and storage is not StorageKind.SINGLE:

@@ -58,7 +58,7 @@ def backup_violations(
 
 def _removable_bay_violations(server: NodeGroup, drive: Drive, per_set: int, context: Context) -> Iterator[Reason]:
     """Yield a reason if one set of removable disks does not fit beside the server's own drives."""
-    if server.chassis is None:
+    if server.chassis is None or not server.chassis.part.has_known_bays:
         return
     free = free_bays(server.chassis.part, server, drive)
     if free < per_set:

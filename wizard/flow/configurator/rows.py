@@ -152,7 +152,7 @@ def brief_part_name(part: Part, *, with_vendor: bool = False, is_alone: bool = T
         return Text("{name}", name=part.full_name)
     if isinstance(part, Cpu):
         return Text("{name}, {n:core|cores}", name=short_part_name(part), n=part.cores)
-    if part.vendor == "generic" and not part.sold_as and isinstance(part, Platform):
+    if part.vendor == "generic" and not part.sold_as and isinstance(part, Platform) and part.has_known_bays:
         text = Text("Tower, {n:bay|bays}") if part.form == "tower" else Text("{units}U server, {n:bay|bays}")
         return text.filled(units=part.rack_units, n=part.bay_count)
     ports = part.main_ports if isinstance(part, Switch) else None
@@ -189,7 +189,7 @@ def row_details(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[
         array = cluster.array.chassis.part
         text = Text("{name}, {kind}, {n:drive|drives}", name=brief_part_name(array, with_vendor=True))
         details["array"] = text.filled(kind=STORAGE_LABELS[array.protocol], n=cluster.array.occupied_bays)
-    elif nodes.chassis is not None and nodes.pools:
+    elif nodes.chassis is not None and nodes.chassis.part.has_known_bays and nodes.pools:
         bays = free_bays(nodes.chassis.part, nodes, nodes.pools[0].drives[-1].part)
         details["drives"] = Text("{n:bay|bays} free", n=max(0, bays))
     switch_sets = [switch_set for switch_set in cluster.switch_sets if switch_set.networks != ("corosync",)]

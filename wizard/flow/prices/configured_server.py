@@ -49,6 +49,7 @@ _ONBOARD: Final = re.compile(r"\b(?:on-?board|lom)\b", re.IGNORECASE)
 _MAINBOARD: Final = re.compile(r"^.*(?:mother|main)board (?:with|mit) ", re.IGNORECASE)
 """The start of “R660 Motherboard with Broadcom 5720”, up to the name of the onboard adapter."""
 _CHASSIS: Final = re.compile(r"chassis|gehäuse", re.IGNORECASE)
+_HEIGHT: Final = re.compile(r"\b[1-8] ?(?:U|HE)\b.*(?:\d ?x ?[23][.,]5|[SL]FF)")
 CONTENT_GROUPS: Final = ("cpus", "memory", "drives", "boot_devices", "adapters", "controllers", "gpus")
 
 
@@ -102,7 +103,7 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
     installed = {part.group: part.values for part in parts.values() if part is not None}
     recognised = [(row, part) for row in quote.contents if (part := parts.get(row.text))]
     processors = sum(row.count for row, part in recognised if part.group == "cpus")
-    stated = [_chassis_words(row.text) for row in quote.contents if _CHASSIS.search(row.text)]
+    stated = [_chassis_words(row.text) for row in quote.contents if _is_chassis(row.text, parts.get(row.text))]
     sockets = "dual socket" if processors == 2 else ""
     text = " ".join(("Barebone", quote.name, *stated, sockets))
     draft = draft_part(text, catalogue) or PartDraft("platforms", doubtful=("rack_units",))
@@ -123,6 +124,11 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
     draft = draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})
     counted = [(part, row.count * describe_part(row.text).pieces) for row, part in recognised]
     return _with_room_for(draft.with_values({"needs_drive_cage": None}), counted, catalogue)
+
+
+def _is_chassis(text: str, part: PartDraft | None) -> bool:
+    """Return whether a content is the chassis: by that word, or by height and bays as in “1U, 10x 2.5in”."""
+    return bool(_CHASSIS.search(text) or (part is None and _HEIGHT.search(text)))
 
 
 def _drive_interface(drive: Values) -> str:
@@ -179,7 +185,7 @@ def _with_room_for(chassis: PartDraft, contents: Sequence[tuple[PartDraft, int]]
         # The maker has checked that the drives fit, so the stated bays take their interface.
         bays = [_with_interfaces_of(bay, drives) for bay in known.get("bays", ())]
         bays = [bay for bay in bays if bay["interfaces"]]
-        values["bays"] = tuple(bays)
+        chassis = chassis.with_values({"bays": tuple(bays)})
     bay_count = sum(bay["count"] for bay in bays)
     if not bays or drives.total() > bay_count or interfaces - _bay_interfaces(bays):
         exact = tuple({"form": form, "count": count, "interfaces": (name,)} for (form, name), count in drives.items())

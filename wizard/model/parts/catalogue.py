@@ -347,6 +347,11 @@ class Platform(Part):
         """Number of drive bays of all kinds."""
         return sum(bay.count for bay in self.bays)
 
+    @property
+    def has_known_bays(self) -> bool:
+        """Whether anything can be said about free bays."""
+        return True
+
     def is_made_by(self, vendor: str) -> bool:
         """Return whether ``vendor`` is one of the makers, ignoring letter case."""
         return vendor.strip().casefold() in map(str.casefold, self.makers)
@@ -382,6 +387,11 @@ class ConfiguredPlatform(Platform):
     def generic(self) -> bool:
         """A quoted server is always a specific product."""
         return False
+
+    @property
+    def has_known_bays(self) -> bool:
+        """Whether the quote states the bays. Otherwise ``bays`` has only those that its drives occupy."""
+        return "bays" not in self.assumed
 
     @cached_property
     def article(self) -> Article:

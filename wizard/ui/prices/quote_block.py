@@ -220,6 +220,9 @@ class QuoteBlockEditor(QWidget):
         rows = [_Row(row.text, f"{row.count} × {row.text}", self._draft_for(row)) for row in quote.contents]
         chassis = self._device or draft_chassis(quote, {row.key: row.draft for row in rows}, self._catalogue)
         chassis = chassis.with_values(self._chassis_values)
+        if "bays" in self._chassis_values:
+            assumed = tuple(name for name in chassis.values.get("assumed", ()) if name != "bays")
+            chassis = chassis.with_values({"assumed": assumed})
         self._rows = (
             [_Row(_CHASSIS, quote.name, chassis), *rows] if rows or chassis.group in ("switches", "cables") else []
         )
@@ -262,7 +265,9 @@ class QuoteBlockEditor(QWidget):
         draft, errors = self.form.read()
         self.form.show_errors({name: error for name, error in errors.items() if error != tr("a value is required")})
         if self._selected == _CHASSIS:
-            self._chassis_values |= {name: draft.values[name] for name in self.form.controls if name in draft.values}
+            shown = self.server.chassis.values
+            entered = {name: draft.values[name] for name in self.form.controls if name in draft.values}
+            self._chassis_values |= {name: value for name, value in entered.items() if value != shown.get(name)}
         else:
             self._entered[self._selected] = draft
         self._show_rows()
