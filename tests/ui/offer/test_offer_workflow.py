@@ -70,7 +70,11 @@ def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) 
     tool = person.open_tool(BrandingTool, "Ctrl+Shift+B")
     assert not tool.editor.dirty
     card = tool.vendor_details
-    for control, text in ((card.address, "Way 1"), (card.lines["payment"], "14 days"), (card.lines["delivery"], "May")):
+    for control, text in (
+        (tool.appearance.address, "Way 1"),
+        (card.lines["payment"], "14 days"),
+        (card.lines["delivery"], "May"),
+    ):
         control.setFocus()
         person.write(text)
     person.settle(tool)

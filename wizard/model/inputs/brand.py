@@ -41,7 +41,7 @@ class Brand:
     regular: BrandFile | None = None
     semibold: BrandFile | None = None
     letterhead: tuple[str, ...] = ()
-    """Lines at the foot of the first page: address, register, bank."""
+    """Lines at the foot of the first page, such as register and bank."""
     texts: Mapping[tuple[str, BrandTextKind], BrandFile] = field(default_factory=dict)
     """Text templates by language and kind."""
     address: str = ""

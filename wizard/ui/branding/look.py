@@ -1,4 +1,4 @@
-"""Branding fields for appearance: company, letterhead, colours with contrast check, logo and fonts."""
+"""Branding fields for appearance: company, address, footer, colours with contrast check, logo and fonts."""
 
 from __future__ import annotations
 
@@ -21,7 +21,9 @@ from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.vendor_labels import ADDRESS_LABEL
 from wizard.ui.widgets.base import Card, create_button, create_label
+from wizard.ui.widgets.fields.address import create_address_editor
 from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.text_edits import LineEdit, MultilineEdit
 
@@ -171,14 +173,20 @@ class AppearanceCard(Card):
         self.company_field = LabelledControl(
             tr("Company"), self.company, tr("Text placeholder: {name}", name="{{ vendor }}")
         )
+        self.address = create_address_editor()
+        self.address.textChanged.connect(self._on_address)
         self.letterhead = MultilineEdit()
         self.letterhead.setObjectName("letterhead")
         self.letterhead.setFixedHeight(88)
         self.letterhead.textChanged.connect(self._on_letterhead)
         self.letterhead_field = LabelledControl(
-            tr("Company details"), self.letterhead, tr("Up to six lines in the footer of the first page.")
+            tr("Register and bank"), self.letterhead, tr("Up to six lines in the footer of the first page.")
         )
-        for field in (self.company_field, self.letterhead_field):
+        for field in (
+            self.company_field,
+            LabelledControl(localise(ADDRESS_LABEL), self.address),
+            self.letterhead_field,
+        ):
             self.add(field)
 
     def _build_file_fields(self) -> QWidget:
@@ -203,6 +211,8 @@ class AppearanceCard(Card):
         invalid = self._editor.invalid_inputs
         if "name" not in invalid and self.company.text() != brand.name:
             self.company.setText(brand.name)
+        if self.address.toPlainText() != brand.address:
+            self.address.set_text_silently(brand.address)
         lines = "\n".join(brand.letterhead)
         if "letterhead" not in invalid and self.letterhead.text_lines() != brand.letterhead:
             self.letterhead.set_text_silently(lines)
@@ -228,6 +238,9 @@ class AppearanceCard(Card):
         else:
             self._editor.set_field("name", text, Text("Company"))
 
+    def _on_address(self) -> None:
+        self._editor.set_field("address", self.address.toPlainText(), ADDRESS_LABEL)
+
     def _on_letterhead(self) -> None:
         lines = self.letterhead.text_lines()
         if len(lines) > _MAX_LINES:
@@ -239,7 +252,7 @@ class AppearanceCard(Card):
                 "letterhead", "\n".join(lines), tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
             )
         else:
-            self._editor.set_field("letterhead", lines, Text("Company details"))
+            self._editor.set_field("letterhead", lines, Text("Register and bank"))
 
 
 def _format_contrast(value: float) -> str:

@@ -1,4 +1,4 @@
-"""Vendor details entered once for all offers: address, contact, delivery, payment and warranty."""
+"""Vendor details entered once for all offers: contact, delivery, payment and warranty."""
 
 from __future__ import annotations
 
@@ -15,9 +15,8 @@ from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.text.vendor_labels import ADDRESS_LABEL, CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
+from wizard.ui.text.vendor_labels import CONDITION_LABELS, CONTACT_LABELS, TAX_NUMBER_LABEL
 from wizard.ui.widgets.base import Card, ComboBox
-from wizard.ui.widgets.fields.address import create_address_editor
 from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.text_edits import LineEdit
 
@@ -30,10 +29,9 @@ class VendorDetailsCard(Card):
     """Fields for the vendor's details; the conditions are entered per language."""
 
     def __init__(self, editor: BrandEditor, languages: Mapping[str, str]) -> None:
-        super().__init__(tr("Address and terms"), tr("Applies to every offer, unless its own terms specify otherwise."))
+        super().__init__(tr("Contact and terms"), tr("Applies to every offer, unless its own terms specify otherwise."))
         self._editor = editor
         self.lines: dict[str, LineEdit] = {}
-        self.address = create_address_editor()
         self.language = ComboBox()
         self.paper_size = ComboBox()
         for code, name in languages.items():
@@ -42,8 +40,6 @@ class VendorDetailsCard(Card):
 
     def build(self) -> WorkSteps:
         """Build the fields, a few per step."""
-        self.address.textChanged.connect(self._on_address)
-        self.add(LabelledControl(localise(ADDRESS_LABEL), self.address))
         self._add_line_field("tax_number", TAX_NUMBER_LABEL, lambda text: replace(self._editor.brand, tax_number=text))
         for part, name in CONTACT_LABELS.items():
             self._add_line_field(f"contact.{part}", name, partial(self._with_contact, part))
@@ -70,9 +66,6 @@ class VendorDetailsCard(Card):
         line.textEdited.connect(lambda text: self._editor.apply_change(with_text(text), name, path))
         self.add(LabelledControl(localise(name), line, localise(hint)))
 
-    def _on_address(self) -> None:
-        self._editor.set_field("address", self.address.toPlainText(), ADDRESS_LABEL)
-
     def _on_paper_size(self) -> None:
         self._editor.set_field("paper_size", self.paper_size.currentData(), _PAPER_SIZE.label)
 
@@ -92,8 +85,6 @@ class VendorDetailsCard(Card):
         conditions = {key: wording for key, wording in brand.conditions.items() if key[0] == code}
         entered = replace(brand, conditions=conditions).particulars(code)
         printed = brand.particulars(code)
-        if self.address.toPlainText() != entered.address:
-            self.address.set_text_silently(entered.address)
         self.paper_size.setCurrentIndex(max(self.paper_size.findData(brand.paper_size), 0))
         for path, line in self.lines.items():
             line.setPlaceholderText(attrgetter(path)(printed))
