@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote_rows, write_csv, write_workbook
 from wizard.flow.prices.price_list_import import import_price_list
-from wizard.importers.server_quote import format_contents, parse_contents, read_quote
+from wizard.importers.server_quote import format_contents, is_quote, open_quote, parse_contents, read_quote
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.persistence.catalogues import bundled_catalogue
 
@@ -53,8 +53,7 @@ def test_price_import_says_where_a_quote_belongs(tmp_path):
 
 def test_price_list_is_no_quote(tmp_path):
     rows = [["Part number", "Description", "Qty", "Price"], *([text[:9], text, 5, 100] for _, text in CONTENTS)]
-    with pytest.raises(FileFault, match="no configured server"):
-        read_server_quote(write_csv(tmp_path / "list.csv", rows))
+    assert not is_quote(open_quote(write_csv(tmp_path / "list.csv", rows)))
 
 
 def test_typed_contents():
@@ -112,8 +111,8 @@ def test_a_total_shows_that_plain_prices_are_those_of_whole_rows(tmp_path):
 
 
 def test_options_are_not_added_up_without_the_price_of_their_server(tmp_path):
-    with pytest.raises(FileFault, match="no configured server"):
-        read_rows(tmp_path, ["Unit price"], [(*PRICED[0][:3], "#DIV/0!"), *PRICED[1:]])
+    quote = read_rows(tmp_path, ["Unit price"], [(*PRICED[0][:3], "#DIV/0!"), *PRICED[1:]])
+    assert (quote.unit_net, quote.contents) == (None, ())
 
 
 def test_priced_rows_may_count_per_server_or_be_summed_in_the_servers_row(tmp_path):
@@ -128,7 +127,6 @@ def test_priced_rows_may_count_per_server_or_be_summed_in_the_servers_row(tmp_pa
     [
         ("X", "Installation on site", 1, 800),
         ("X", "Switch, 24x 25G SFP28", 3, 4000),
-        ("X", "Project discount", 3, -500),
         ("X", "3.84TB NVMe SSD", 6, "on request"),
         ("X", "3.84TB NVMe SSD", "", 3000),
         ("X", "PowerEdge R6715 server", 3, 4000),
@@ -137,11 +135,6 @@ def test_priced_rows_may_count_per_server_or_be_summed_in_the_servers_row(tmp_pa
 def test_priced_rows_that_are_not_added_are_further_blocks(tmp_path, row):
     quote, other = read_quote(write_csv(tmp_path / "quote.csv", [[*HEADINGS, "Unit price"], *PRICED, row]))
     assert (quote.unit_net, other.name) == (ONE_SERVER, row[1])
-
-
-def test_a_total_that_differs_from_the_rows_is_reported(tmp_path):
-    (note,) = read_rows(tmp_path, ["Unit price"], [*PRICED, ("", "Total", "", 50000)]).notes
-    assert "add up to 57,000, but the quote states a total of 50,000" in str(note)
 
 
 @pytest.mark.parametrize(
@@ -154,8 +147,7 @@ def test_a_total_that_differs_from_the_rows_is_reported(tmp_path):
     ids=["order quantity", "stock", "alternatives"],
 )
 def test_a_price_list_that_begins_with_a_server_is_no_quote(tmp_path, rows):
-    with pytest.raises(FileFault, match="no configured server"):
-        read_rows(tmp_path, ["Unit price"], rows)
+    assert not read_rows(tmp_path, ["Unit price"], rows).contents
 
 
 def test_priced_rows_can_still_be_imported_as_prices(tmp_path):

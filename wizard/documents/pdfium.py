@@ -1,6 +1,6 @@
 """Serialise access to PDFium, which shares state between documents and crashes if two threads use it.
 
-No other module imports ``pypdfium2``.
+No other module of this process imports ``pypdfium2``.
 """
 
 from __future__ import annotations

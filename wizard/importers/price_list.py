@@ -1,4 +1,4 @@
-"""Read a supplier's price list from a workbook or CSV file: its header row, columns and prices.
+"""Read a supplier's price list from a workbook, CSV file or PDF: its header row, columns and prices.
 
 An unreadable cell invalidates only its row, never the file. Amounts are exact.
 """
@@ -17,6 +17,7 @@ from pathlib import Path
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import with_checkpoints
+from wizard.importers.columns.amounts import CURRENCIES, CURRENCY, MAX_AMOUNT, currency_code
 from wizard.importers.columns.cells import FieldSheet, SheetRow, normalise_heading
 from wizard.importers.columns.headings import (
     CELL_KEYWORDS,
@@ -25,14 +26,16 @@ from wizard.importers.columns.headings import (
     currency_in_heading,
     match_headings,
 )
+from wizard.importers.columns.pdf_table import read_pdf_table
 from wizard.importers.columns.price_columns import with_likely_columns, with_quote_columns
 from wizard.importers.columns.rows import is_total_row, locate_header, repeats_header
 from wizard.importers.files import tables
+from wizard.importers.files.pdf_text import is_pdf
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.model.imported.price_list import PriceList, PriceRow, PriceTable
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PART_ID_FIELDS, PriceField, PriceMapping
-from wizard.model.values.exchange import CURRENCY_SIGNS, OTHER_DOLLARS
+from wizard.model.values.exchange import OTHER_DOLLARS
 from wizard.model.values.faults import FileFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.progress import iter_with_progress
@@ -41,9 +44,6 @@ from wizard.model.values.text import Text
 RowFilter = Callable[[tuple[str, ...], str], bool]
 """Decides from a row's part numbers and description whether it is parsed."""
 
-_CURRENCIES = {**CURRENCY_SIGNS, "EURO": "EUR", "US$": "USD", "SFR.": "CHF", "FR.": "CHF"}
-_CURRENCY = re.compile(r"(€|euro|us\$|\$|£|sfr\.|fr\.|(?<!#)\b[a-z]{3}\b)", re.IGNORECASE)
-"""A currency sign or any three-letter word, as in “12,50 €” or “USD 12.50”, but not the error “#REF!”."""
 _NUMERIC_FIELDS = frozenset({*MONEY_FIELDS, "discount", "price_unit"})
 _SAMPLE_ROWS = 200
 _CENT = Decimal("0.01")
@@ -72,7 +72,9 @@ def open_price_list(
     saved_mapping = _saved_mapping(table, saved)
     mapping = _propose_mapping(table, saved_mapping, overrides).model_copy(update={"sheet": chosen})
     names = tuple(sheet.name for sheet in sheets)
-    opened = PriceTable(path.name, table.header, table.rows, mapping, saved_mapping is not None, table.notes, names)
+    opened = PriceTable(
+        path.name, table.header, table.rows, mapping, saved_mapping is not None, table.notes, names, table.surroundings
+    )
     is_explicit = saved_mapping is not None or "list" in overrides.columns
     return opened if is_explicit or not _list_price_is_gross(opened) else _drop_list_price_column(opened)
 
@@ -225,10 +227,12 @@ def _check_ambiguous_columns(rows: Sequence[PriceRow], days: Sequence[str]) -> I
 
 
 def _read_sheets(path: Path) -> list[RawTable]:
-    """Return the sheets of a workbook that have rows, or the table of a CSV file."""
+    """Return the sheets of a workbook that have rows, or the table of a CSV file or a PDF."""
     with path.open("rb") as file:
-        is_workbook = file.read(4) in (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
-    if not is_workbook:
+        head = file.read(1024)
+    if is_pdf(head):
+        return [read_pdf_table(path)]
+    if not head.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
         return [locate_header(tables.read_csv(path, path.stem), count_price_fields)]
     sheets = tables.read_workbook(path, tables.ANY_SHEET).tables.values()
     located = [locate_header(sheet, count_price_fields) for sheet in sheets]
@@ -250,7 +254,7 @@ def _join_sheets(filled: Sequence[RawTable], saved: Sequence[PriceMapping]) -> R
     skipped = [sheet.name for sheet in filled if ordered[sheet.name] is None and count_price_fields(sheet.header) > 1]
     note = Text("sheets with different headings are skipped: {sheets}", sheets=", ".join(skipped)[:200])
     rows = tuple(row for sheet_rows in ordered.values() for row in sheet_rows or ())
-    return RawTable(main_sheet.name, main_sheet.header, rows, (*main_sheet.notes, *([note] if skipped else [])))
+    return replace(main_sheet, rows=rows, notes=(*main_sheet.notes, *([note] if skipped else [])))
 
 
 def _reorder_columns(header: Sequence[str], table: RawTable) -> Sequence[tuple[int, list[Cell]]] | None:
@@ -286,7 +290,7 @@ def count_price_fields(headings: Sequence[str]) -> int:
 def currency_from_headings(columns: Mapping[PriceField, str]) -> str | None:
     """Return the currency named in the price headings, if they agree on one."""
     words = (word for field in MONEY_FIELDS for word in re.findall(r"[€$£]|[^\W_]+", columns.get(field, "")))
-    codes = {code for word in words if (code := _CURRENCIES.get(word) or currency_in_heading(word))}
+    codes = {code for word in words if (code := CURRENCIES.get(word) or currency_in_heading(word))}
     if codes & OTHER_DOLLARS and "USD" not in "".join(columns.values()).upper():
         codes.discard("USD")  # only the sign
     return codes.pop() if len(codes) == 1 else None
@@ -354,11 +358,6 @@ def _drop_header_and_total_rows(table: RawTable) -> RawTable:
     )
 
 
-def _currency_code(text: str, usual: str | None) -> str:
-    """Return the code for a currency's sign or name. The dollar sign stands for the list's dollars, if it has some."""
-    return usual if text == "$" and usual in OTHER_DOLLARS and usual else _CURRENCIES.get(text.upper(), text.upper())
-
-
 def _extract_currencies(table: RawTable, mapping: PriceMapping) -> tuple[RawTable, dict[int, str]]:
     """Strip ``€`` and ``EUR`` from price cells, and return them as the currency of each row."""
     columns = [
@@ -371,8 +370,8 @@ def _extract_currencies(table: RawTable, mapping: PriceMapping) -> tuple[RawTabl
         cells = list(cells)
         for index in columns:
             cell = cells[index] if index < len(cells) else ""
-            if isinstance(cell, str) and any(map(str.isdigit, cell)) and (match := _CURRENCY.search(cell)):
-                currencies[number] = _currency_code(match[0], mapping.currency)
+            if isinstance(cell, str) and any(map(str.isdigit, cell)) and (match := CURRENCY.search(cell)):
+                currencies[number] = currency_code(match[0], mapping.currency)
                 cells[index] = cell.replace(match[0], "").strip()
         for index in percents:
             if index < len(cells) and isinstance(cell := cells[index], str):
@@ -389,7 +388,7 @@ def _parse_price_row(sheet: FieldSheet, row: SheetRow, currency: str | None, *, 
         text = sheet.text(row, field)
         if value is None and text is not None:
             problems.append(Text("“{written}” is not a valid amount", written=text[:40]))
-        if value is not None and (value < 0 or value > (100 if field == "discount" else 10**9)):
+        if value is not None and (value < 0 or value > (100 if field == "discount" else MAX_AMOUNT)):
             problems.append(Text("“{written}” is not a valid price", written=(text or "")[:40]))
             return None
         if value and field == "discount" and value < 1 and isinstance(sheet.cell(row, field), float):
@@ -419,7 +418,7 @@ def _parse_price_row(sheet: FieldSheet, row: SheetRow, currency: str | None, *, 
         discount_percent=discount,
         purchase_net=read_unit_price("purchase"),
         selling_net=read_unit_price("selling"),
-        currency=_currency_code(sheet.text(row, "currency") or currency or "", currency) or None,
+        currency=currency_code(sheet.text(row, "currency") or currency or "", currency) or None,
         date=read_day("date"),
         valid_until=read_day("valid_until"),
         status=_clean_text(sheet.text(row, "status")),

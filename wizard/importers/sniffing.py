@@ -13,9 +13,11 @@ from pathlib import Path
 from typing import Literal
 
 from wizard.importers.columns.headings import PRICE_HEADINGS, match_headings
+from wizard.importers.columns.price_columns import is_item_header
 from wizard.importers.columns.requirement_columns import split_header
 from wizard.importers.columns.rows import count_guest_fields, locate_header
 from wizard.importers.files import csvtext, prescan, xls_prescan
+from wizard.importers.files.pdf_text import is_pdf
 from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.tables import Cell, ImportSource
 from wizard.importers.files.xls_prescan import MAGIC
@@ -32,6 +34,9 @@ _XLS_HEAD_BYTES = 1 << 18
 _SAMPLE_ROWS = 40
 _TABLE_SUFFIXES = frozenset({".csv", ".xlsx", ".xlsm", ".xls"})
 _PROJECT_MARKER = '"rackwright-project/'
+_PDF_HEAD_BYTES = 1 << 25
+_OWN_PDF = re.compile(rb">Rackwright</|/application#2[fF]json")
+"""The producer in the metadata, or the type of the embedded project. Neither is compressed."""
 _JSON_LIST = re.compile(r'\ufeff?\s*(?:\{\s*"\w+"\s*:\s*)?\[\s*\{')
 """The start of a list of objects, such as ``[{`` or ``{"data": [{``."""
 _JSON_KEY = re.compile(r'"([^"\n]{1,60})"\s*:')
@@ -55,8 +60,9 @@ def sniff_kind(path: Path) -> DroppedFileKind:
         if head.startswith(MAGIC):
             with path.open("rb") as file:
                 return _xls_kind(xls_prescan.peek_shared_strings(file.read(_XLS_HEAD_BYTES)))
-        if b"%PDF-" in head[:1024]:
-            return "offer"
+        if is_pdf(head):
+            with path.open("rb") as file:
+                return "offer" if _OWN_PDF.search(file.read(_PDF_HEAD_BYTES)) else "prices"
         classify = _document_kind if csvtext.looks_like_json_or_xml(head) else _csv_kind
         return classify(path.name, head)
     except (*prescan.ARCHIVE_ERRORS, FileFault):
@@ -98,11 +104,11 @@ def _table_kind(source: ImportSource) -> DroppedFileKind:
     match = detect_format(source).match
     if match is FormatMatch.YES:
         return "inventory"
-    rows = (
-        row
+    rows = [
+        list(map(str, row))
         for table in source.tables.values()
         for row in (table.header, *(row for _, row in table.rows[:_SAMPLE_ROWS]))
-    )
+    ]
     if any(map(_has_prices, rows)):
         return "prices"
     if match:
@@ -111,7 +117,9 @@ def _table_kind(source: ImportSource) -> DroppedFileKind:
         header.is_answerable or {"text", "class"} <= header.columns.keys()
         for _, header in (split_header(table, {}) for table in source.tables.values())
     )
-    return "requirements" if has_requirements else "unreadable"
+    if has_requirements:
+        return "requirements"
+    return "prices" if any(map(is_item_header, rows)) else "unreadable"
 
 
 def _has_prices(row: Iterable[Cell]) -> bool:

@@ -12,7 +12,7 @@ from wizard.flow.inventory.file_drop import preview_drop
 
 TEXT_FILES = {
     "project.txt": '\ufeff {"format": "rackwright-project/1"}',
-    "offer.txt": "%PDF-1.7 …",
+    "offer.txt": "%PDF-1.7 <pdf:Producer>Rackwright</pdf:Producer>",
     "guests.csv": "VM,Powerstate,CPUs,Memory\na,poweredOn,1,1024\n",
     "prices.csv": "Our list\nPart;List price\na;5\n",
     "asked.csv": "Nr;Anforderung;A/B;Erfüllt\n1;Mindestens drei Server;A;\n",
@@ -56,9 +56,9 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     [
         ("project.txt", "project", "Open this project"),
         ("offer.txt", "project", "Open the project in this PDF"),
-        ("prices.csv", "prices", "Import this price list"),
-        ("prices.xlsx", "prices", "Import this price list"),
-        ("prices.xls", "prices", "Import this price list"),
+        ("prices.csv", "prices", "Import this price list or quote"),
+        ("prices.xlsx", "prices", "Import this price list or quote"),
+        ("prices.xls", "prices", "Import this price list or quote"),
         ("guests.xls", "inventory", "Import this inventory"),
         ("asked.csv", "tender", "Answer this requirements list"),
         ("guests.csv", "inventory", "Import this inventory"),

@@ -125,11 +125,10 @@ def test_imported_prices_do_not_block_a_binding_offer(german, tmp_path):
     project = change_terms(sample.project(), mode="binding")
     offer = make_offer(project, Sizer(catalogue, bundled_rulebook()).size(project, DAY, allow_unpriced=True), on=DAY)
     blockers = [str(remark.text) for remark in offer.remarks if remark.level == "blocker"]
-    assert not any("needs your own prices" in text for text in blockers)
-    imported_positions = {line.position for line in offer.lines if line.part in ("epyc-4245p", "ram-udimm-48")}
+    imported = {str(line.text) for line in offer.lines if line.part in ("epyc-4245p", "ram-udimm-48")}
     about_prices = (text for text in blockers if "price" in text)
-    assert not any(text.split(":")[0] in imported_positions for text in about_prices)
-    assert any("the price is indicative" in text for text in blockers), "it is still said where it is so"
+    assert not any(text.split(":")[0] in imported for text in about_prices)
+    assert any("the price is an example" in text for text in blockers), "it is still said where it is so"
 
 
 def test_sizer_uses_the_catalogue_from_the_settings(german, monkeypatch, tmp_path):

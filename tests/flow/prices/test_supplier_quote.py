@@ -8,6 +8,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal
 from tests.support.prices.partner_files import WHOLE_QUOTE, partner_project, write_whole_quote
+from wizard.flow.offer.grid import grid_rows
 from wizard.flow.prices.quote_comparison import compare_block
 from wizard.flow.prices.supplier_quote import propose_roles, stored_blocks, with_quote
 from wizard.flow.scenarios.remedies import find_remedies
@@ -57,6 +58,7 @@ def test_what_a_quote_lacks_stays_as_designed_or_as_quoted_before(tmp_path, deal
     assert use(deal, [backup]).servers == servers
     use(deal.send(), blocks_of(tmp_path, deal, WHOLE_QUOTE[:1]))
     assert quoted_amounts(deal) == {33_000: 3, 11_000: 1}
+    assert not any(row.is_example for row in grid_rows(deal.offer) if row.line.article.contents)
 
 
 def test_a_block_with_less_than_asked_says_what(tmp_path, deal):

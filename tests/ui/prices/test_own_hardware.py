@@ -57,7 +57,6 @@ def test_from_a_quote_to_an_evaluated_offer(person, tmp_path):
     offer = person.session.make_offer()
     assert [(str(line.text), line.net) for line in offer.lines if line.group == "nodes"] == [
         (f"Lenovo {NAME}", 2 * to_cents(PRICE * Decimal("1.1"))),
-        ("Rails, BMC licence (estimate)", 700),
     ]
     assert not offer.design.blockers
     person.go(StepId.DESIGN)
@@ -152,3 +151,19 @@ def test_one_reseller_discount_covers_all_subscriptions(person):
         Decimal("0.8")
     }
     tool.editor.undo()
+
+
+def test_a_row_that_gets_the_role_of_the_nodes_takes_the_rows_below(person, tmp_path):
+    rows = [["Description", "Qty", "Unit price"], ["Box 2U", 2, 900], *([text, 2 * n, 100] for n, text in CONTENTS[:6])]
+    tool = person.open_tool(QuoteTool, "Ctrl+Shift+Q")
+    tool.handle_files([write_csv(tmp_path / "quote.csv", [*rows, ["Total", "", 4000]])])
+    person.settle(tool)
+    tool.markup.insert("10")
+    tool.rows[0].role.setCurrentIndex(tool.rows[0].role.findData("nodes"))
+    assert len(tool.rows) == 1
+    assert "800.00 apart" in tool.total.text()
+    project = person.session.project
+    person.answers.agrees = False
+    use_server(person, tool)
+    assert person.answers.confirmed[-1][1] == (tool.total.text(),)
+    assert person.session.project == project

@@ -72,11 +72,11 @@ def test_two_threads_never_render_at_once(monkeypatch: pytest.MonkeyPatch) -> No
     assert library.closed == 4 * (1 + 2 * 2), "what is left open would be closed by whichever thread collects it"
 
 
-def test_pypdfium2_is_imported_by_one_module_only() -> None:
+def test_pypdfium2_is_imported_by_one_module_per_process() -> None:
     importers = [
         path for path in Path("wizard").rglob("*.py") if "import pypdfium2" in path.read_text(encoding="utf-8")
     ]
-    assert importers == [Path("wizard/documents/pdfium.py")]
+    assert sorted(importers) == [Path("wizard/documents/pdfium.py"), Path("wizard/importers/files/pdf_text.py")]
 
 
 def _visible_pages(preview: PdfPreview) -> list[QLabel]:

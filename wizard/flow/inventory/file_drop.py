@@ -43,10 +43,8 @@ def preview_drop(paths: Sequence[Path], *, at_start: bool, guests: int = 0) -> D
         text = Text("{name} contains the project it was created from. The PDF itself is not changed.", name=name)
         return DropPreview("project", Text("Open the project in this PDF"), text)
     if single_kind == "prices":
-        text = Text(
-            "{name} will be compared with the catalogue row by row. Nothing is saved until you confirm.", name=name
-        )
-        return DropPreview("prices", Text("Import this price list"), text)
+        text = Text("{name} will be shown row by row. Nothing is saved until you confirm.", name=name)
+        return DropPreview("prices", Text("Import this price list or quote"), text)
     if single_kind == "requirements" and at_start:
         text = Text("{name} is a buyer’s requirements list. It is answered from a project’s design.", name=name)
         return DropPreview("tender", Text("Open the project first"), text, acceptable=False)

@@ -75,11 +75,11 @@ def import_price_list(
         If the file cannot be read as a price list.
     """
     from wizard.importers.price_list import open_price_list  # slow to import and often not needed
-    from wizard.importers.server_quote import refuse_server_quote
+    from wizard.importers.server_quote import with_note_on_quote
 
     with progress_stage(0, 0.3):
         table = open_price_list(path, (*catalogue.price_lists, *saved_mappings), mapping)
-    refuse_server_quote(table)
+    table = with_note_on_quote(table)
     with progress_stage(0.3, 1):
         prices = read_relevant_prices(table, table.proposed, catalogue)
     del table  # the cells of a long list take most of the memory

@@ -1,8 +1,8 @@
-"""Compare each block of a supplier's quote with what the design asked for."""
+"""Compare each block of a supplier's quote with what the design asked for, and all with the quote's total."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
@@ -14,8 +14,10 @@ from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.catalogue import Cable, Switch
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup
+from wizard.model.parts.server_quote import adds_up
 from wizard.model.results.design import Design
 from wizard.model.values.faults import InputFault
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 _NOTHING: Final = Text("nothing")
@@ -36,6 +38,29 @@ class BlockComparison(NamedTuple):
     asked: Text | None
     quoted: Text | None
     less: tuple[Text, ...] = ()
+
+
+class TotalCheck(NamedTuple):
+    """Whether the blocks add up to the quote's net total, and the sentence that says so."""
+
+    is_met: bool
+    text: Text
+
+
+def check_total(blocks: Sequence[QuoteBlock]) -> TotalCheck:
+    """Compare the blocks with the quote's net total. Taking an option or leaving a block out is no misreading."""
+    total = blocks[0].server.quote.quote_net
+    as_quoted = [block.server.quote for block in blocks if not block.server.quote.is_optional]
+    as_offered = [block.server.quote for block in blocks if block.role != "unused"]
+    for quotes in (as_quoted, as_offered):
+        amount = sum(((quote.unit_net or ZERO) * quote.count for quote in quotes), ZERO)
+        if adds_up(amount, total, sum(quote.count for quote in quotes)):
+            return TotalCheck(True, Text("✓ The rows add up to the quote’s net total, {total:money}.", total=total))
+    if total is None:
+        text = Text("The rows add up to {sum:money}. No net total was found to check this: compare it with the quote.")
+        return TotalCheck(False, text.filled(sum=amount))
+    text = Text("The rows add up to {sum:money}, but the quote’s net total is {total:money}: {difference:money} apart.")
+    return TotalCheck(False, text.filled(sum=amount, total=total, difference=abs(amount - total)))
 
 
 def compare_block(block: QuoteBlock, design: Design | None) -> BlockComparison:

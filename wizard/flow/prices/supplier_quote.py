@@ -25,11 +25,11 @@ from wizard.flow.prices.products import part_id_from
 from wizard.flow.project.quoted_nodes import offer_quoted_nodes
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
 from wizard.flow.sizing import Sizer
-from wizard.importers.server_quote import listed_accessories
+from wizard.importers.server_quote import listed_accessories, with_contents
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
 from wizard.model.inputs.project import Project
-from wizard.model.parts.catalogue import Cable, Catalogue, ServerContent, Switch
+from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, Cable, Catalogue, ServerContent, Switch
 from wizard.model.parts.configuration import NO_HARDWARE, Configuration
 from wizard.model.parts.server_quote import ServerQuote
 from wizard.model.parts.topology import Topology
@@ -37,6 +37,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.line_keys import base_key, line_keys
 from wizard.model.sales.selling_price import selling_price
 from wizard.model.values.faults import InputFault
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 BlockRole = Literal["nodes", "backup", "switches", "cables", "item", "unused"]
@@ -63,8 +64,15 @@ class QuoteBlock:
     def roles(self) -> tuple[BlockRole, ...]:
         """The roles that the block can have."""
         group = self.server.chassis.group
-        own = _SERVER_ROLES if group == "platforms" else tuple(role for role in _NETWORK_ROLES if role == group)
-        return (*own, "item", "unused")
+        if group == "platforms":
+            return (*_SERVER_ROLES, "item", "unused")
+        network = (role for role in _NETWORK_ROLES if role == group)
+        return (*network, "item", "unused", *_SERVER_ROLES)
+
+    @property
+    def needs_contents(self) -> bool:
+        """Whether a plain row has been given the role of a server; see :func:`with_row_as_server`."""
+        return self.role in _SERVER_ROLES and self.server.chassis.group != "platforms"
 
     @property
     def lacks_data(self) -> bool:
@@ -89,7 +97,7 @@ def propose_roles(quotes: Sequence[ServerQuote], design: Design | None, catalogu
     """Return the blocks with their likely roles. The most numerous server is the nodes, unless it has only disks."""
     servers = [recognise_block(quote, catalogue) for quote in quotes]
     hardware = NO_HARDWARE if design is None else design.configuration
-    machines = [server for server in servers if server.quote.contents]
+    machines = [server for server in servers if server.quote.contents and not server.quote.is_optional]
     machines.sort(key=lambda server: (-server.quote.count, _has_disks(server)))
     roles = list(_SERVER_ROLES if hardware.backup is not None else _SERVER_ROLES[:1])
     has_cluster = any(cluster.nodes > 1 for cluster in hardware.clusters)
@@ -98,10 +106,32 @@ def propose_roles(quotes: Sequence[ServerQuote], design: Design | None, catalogu
     by_machine = dict(zip(map(id, machines), roles, strict=False))
 
     def role_of(server: ConfiguredServer) -> BlockRole:
+        if server.quote.is_optional:
+            return "unused"
         network = next((role for role in _NETWORK_ROLES if role == server.chassis.group), None)
         return by_machine.get(id(server)) or network or "item"
 
     return [QuoteBlock(role_of(server), server) for server in servers]
+
+
+def with_row_as_server(blocks: Sequence[QuoteBlock], index: int, catalogue: Catalogue) -> list[QuoteBlock]:
+    """Make a plain row a server. The items below it that divide among its pieces become its contents."""
+    head = blocks[index].server.quote
+    price = head.unit_net or ZERO
+    contents = []
+    others: list[QuoteBlock] = []
+    for block in blocks[index + 1 :]:
+        item = block.server.quote
+        is_part = block.role == "item" and not item.contents and head.count > 0 and item.count % head.count == 0
+        if is_part and item.name and item.unit_net and 0 < item.count <= MAX_CONTENT_COUNT and not others:
+            count = item.count // head.count
+            contents.append(ServerContent(count=count, text=item.name, number=item.number))
+            price += count * item.unit_net
+        else:
+            others.append(block)
+    quote = with_contents(replace(head, unit_net=head.unit_net and price), contents)
+    server = recognise_block(quote, catalogue) if contents else ConfiguredServer(quote, PartDraft("platforms"), {})
+    return [*blocks[:index], replace(blocks[index], server=server), *others]
 
 
 def _has_disks(server: ConfiguredServer) -> bool:
@@ -158,9 +188,7 @@ def with_quote(
         quotes[part.id] = block
     project = with_kept_hardware(project, hardware, relaxed_rules(design), _fixed_parts(blocks, design))
     project = _with_prices(_without_old_prices(project, hardware), evaluate(hardware, context), quotes)
-    for block in (block for block in blocks if block.role == "item"):
-        project = _with_item(project, block.server.quote)
-    return project
+    return _with_items(project, [block.server.quote for block in blocks if block.role == "item"])
 
 
 def _block(blocks: Sequence[QuoteBlock], role: BlockRole) -> QuoteBlock:
@@ -246,18 +274,18 @@ def _with_prices(project: Project, design: Design, quotes: Mapping[str, QuoteBlo
     return project
 
 
-def _with_item(project: Project, quote: ServerQuote) -> Project:
-    terms = {name: value for name, value in _price_terms(quote, project).items() if value is not None}
-    others = (
-        position
-        for position in project.offer.positions
-        if (position.text, position.number) != (quote.name, quote.number)
-    )
+def _with_items(project: Project, items: Sequence[ServerQuote]) -> Project:
+    """Add items in place of those of an earlier quote. One quote may have the same item twice."""
+    names = {(item.name, item.number) for item in items}
+    others = (position for position in project.offer.positions if (position.text, position.number) not in names)
     project = replace_offer_lists(project, positions=tuple(others))
-    note = "; ".join(f"{row.count} × {row.text}" for row in quote.contents)[:10_000]
-    return add_position(
-        project, quote.name, group="other", quantity=quote.count, number=quote.number, note=note, **terms
-    )
+    for item in items:
+        terms = {name: value for name, value in _price_terms(item, project).items() if value is not None}
+        note = "; ".join(f"{row.count} × {row.text}" for row in item.contents)[:10_000]
+        project = add_position(
+            project, item.name, group="other", quantity=item.count, number=item.number, note=note, **terms
+        )
+    return project
 
 
 def _price_terms(quote: ServerQuote, project: Project) -> dict[str, Any]:

@@ -45,6 +45,10 @@ PRICE_HEADINGS: Final[Mapping[PriceField, tuple[str, ...]]] = {
 """Headings of price lists, by price field."""
 QUOTE_WORDS: Final[Mapping[str, list[str]]] = _VOCABULARY["quotes"]
 """The headings and words of quotes for configured servers."""
+QUOTE_PATTERNS: Final[Mapping[str, re.Pattern[str]]] = {
+    kind: re.compile(f"(?:{'|'.join(words)})", re.IGNORECASE) for kind, words in _VOCABULARY["quote_labels"].items()
+}
+"""The words by which a quote marks its sums, taxes, discounts and options."""
 REQUIREMENT_HEADINGS: Final[Mapping[RequirementField, tuple[str, ...]]] = {
     field: normalise_all(_VOCABULARY["requirements"][field]) for field in get_args(RequirementField)
 }

@@ -2,21 +2,45 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from statistics import fmean
 from typing import Final
 
-from wizard.importers.columns.headings import PRICE_HEADINGS, QUOTE_WORDS, heading_words, match_headings, normalise_all
+from wizard.importers.columns.headings import (
+    PRICE_HEADINGS,
+    QUOTE_PATTERNS,
+    QUOTE_WORDS,
+    heading_words,
+    match_headings,
+    normalise_all,
+)
 from wizard.importers.files.tables import RawTable
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PART_ID_FIELDS, PriceField
 
 _SAMPLE_ROWS: Final = 200
+_MAX_HEADING_WORDS: Final = 5
 _MIN_DESCRIPTION_WORDS: Final = 2.5
 """A description has more words than this on average, and a part number fewer."""
 _QUOTE_HEADINGS: Final[Mapping[PriceField, tuple[str, ...]]] = {
     "quantity": normalise_all(QUOTE_WORDS["quantity"]),
     "extended": normalise_all(QUOTE_WORDS["extended"]),
 }
+
+
+def is_quantity_heading(heading: str) -> bool:
+    """Return whether a heading has a word for a quantity, as “Qty quoted” has; “Preis je Stück” is a price."""
+    has_word = not heading_words(heading).isdisjoint(_QUOTE_HEADINGS["quantity"])
+    return has_word and not QUOTE_PATTERNS["price"].search(heading)
+
+
+def is_item_header(texts: Sequence[str]) -> bool:
+    """Return whether a line has a heading for prices, and another for quantities or descriptions."""
+    headings = [text for text in texts if len(text.split()) <= _MAX_HEADING_WORDS]
+    if not any(QUOTE_PATTERNS["price"].search(text) or QUOTE_PATTERNS["sum"].search(text) for text in headings):
+        return False
+    return any(map(is_quantity_heading, headings)) or not set(normalise_all(headings)).isdisjoint(
+        PRICE_HEADINGS["text"]
+    )
 
 
 def with_quote_columns(table: RawTable, columns: Mapping[PriceField, str]) -> dict[PriceField, str]:
@@ -51,8 +75,9 @@ def with_likely_columns(table: RawTable, columns: Mapping[PriceField, str]) -> d
 
 
 def _sample(table: RawTable, column: int) -> list[str]:
-    rows = table.rows[:_SAMPLE_ROWS]
-    return [str(cells[column]) for _, cells in rows if column < len(cells) and cells[column] != ""]
+    # A row with a single cell is a caption or a paragraph.
+    rows = [cells for _, cells in table.rows[:_SAMPLE_ROWS] if len(cells) - cells.count("") > 1]
+    return [str(cells[column]) for cells in rows if column < len(cells) and cells[column] != ""]
 
 
 def _is_price(heading: str, cells: list[str]) -> bool:

@@ -67,7 +67,10 @@ def locate_header(table: RawTable, count_fields: Callable[[Sequence[str]], int] 
     if any(cell != "" for cell in units) and all(cell == "" or _is_unit(cell) for cell in units):
         best = best + 1
         header = tuple(_concatenate_rows(header, [str(cell) for cell in units]))
-    return table if best == 0 else replace(table, header=header, rows=table.rows[best:])
+    if best == 0:
+        return table
+    titles = tuple(tuple(map(str, cells)) for cells in lines[:best])
+    return replace(table, header=header, rows=table.rows[best:], surroundings=titles)
 
 
 def split_machine_lists(table: RawTable) -> Iterator[RawTable]:

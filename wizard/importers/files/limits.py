@@ -25,6 +25,8 @@ CHILD_SECONDS = 120
 """CPU time, not wall-clock time: the same file takes longer on a busy machine."""
 CELL_CHARACTERS = 32_767
 """Excel's own limit for the text of one cell."""
+PDF_PAGES = 50
+PDF_CHARACTERS = 500_000
 CSV_FILES = 200
 CSV_BYTES = 128 * _MIB
 CSV_CELLS = 10_000_000

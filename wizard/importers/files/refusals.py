@@ -1,4 +1,4 @@
-"""Messages for rejected workbooks.
+"""Messages for rejected workbooks and PDFs.
 
 The child process reports only the key of the reason: loading the messages would double its run time.
 """
@@ -19,6 +19,11 @@ REJECTION_MESSAGES: Mapping[str, Text] = {
     "open document": Text("is an OpenDocument file: save it as .xlsx and import that"),
     "archive": Text("is a zip archive, not a workbook: extract it and import the folder or its files"),
     "locked": Text("is password-protected: save it without a password"),
+    "damaged pdf": Text("the PDF is damaged or incomplete: download it again"),
+    "long pdf": Text(
+        "the PDF has more than {pages:page|pages} or {characters:character|characters}: save only the pages with the "
+        "items and the total"
+    ),
     "expanded": Text("is too large when uncompressed ({expanded:size}): the limit is {limit:size}"),
     "entities": Text(
         "the workbook declares custom XML entities and was rejected for security reasons: export it again"

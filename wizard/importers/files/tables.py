@@ -9,7 +9,7 @@ import signal
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from queue import Empty, SimpleQueue
@@ -19,6 +19,7 @@ from typing import Any, Final
 
 from wizard.checkpoint import checkpoint, with_checkpoints
 from wizard.importers.files import csvtext, limits, worker
+from wizard.importers.files.pdf_text import Phrase
 from wizard.importers.files.refusals import REJECTION_MESSAGES
 from wizard.model.values.faults import FileFault, with_fault_source
 from wizard.model.values.progress import report_progress
@@ -49,6 +50,8 @@ class RawTable:
     notes: tuple[Text, ...] = ()
     is_hidden: bool = False
     is_comma_separated: bool = False
+    surroundings: tuple[tuple[str, ...], ...] = ()
+    """The lines of text outside the table, such as a title above its header."""
 
 
 @dataclass(frozen=True)
@@ -157,14 +160,26 @@ def read_workbook(
     FileFault
         If the file is damaged, password-protected, malicious or too large.
     """
-    if path.stat().st_size > limits.FILE_BYTES:
-        raise _too_large_fault(path, limits.FILE_BYTES)
     column_lists = {name: ",".join(map(str, columns)) for name, columns in (skipped_columns or {}).items()}
     spellings = [f"{tab}{name}:{column_lists.get(name, '')}" for name in sorted(wanted) for tab in ("", "tab")]
-    with _start_reader(path, spellings) as reader:
+    with _read_in_child(path, spellings) as messages:
+        return _build_source(path, messages)
+
+
+def read_pdf_pages(path: Path) -> list[list[Phrase]]:
+    """Read the text of a PDF in a child process; raise a ``FileFault`` if it is damaged, locked or too long."""
+    with _read_in_child(path, []) as messages:
+        return [list(map(Phrase._make, message["page"])) for message in messages if "page" in message]
+
+
+@contextmanager
+def _read_in_child(path: Path, sheets: list[str]) -> Iterator[Iterator[dict[str, Any]]]:
+    if path.stat().st_size > limits.FILE_BYTES:
+        raise _too_large_fault(path, limits.FILE_BYTES)
+    with _start_reader(path, sheets) as reader:
         try:
             with with_fault_source(path.name):
-                return _build_source(path, _reader_messages(reader))
+                yield _reader_messages(reader)
         finally:
             reader.kill()
 
@@ -227,7 +242,7 @@ def _wait_for_line(lines: SimpleQueue[bytes], pid: int) -> bytes:
             ticks = _cpu_ticks(pid)
             if ticks == last_ticks:
                 reason = Text(
-                    "reading the workbook took longer than {seconds:second|seconds} and was stopped: try a smaller "
+                    "reading the file took longer than {seconds:second|seconds} and was stopped: try a smaller "
                     "export, or CSV",
                     seconds=limits.CHILD_SECONDS,
                 )
@@ -250,11 +265,11 @@ def _failure_message(last: Mapping[str, Any], status: int) -> Text:
         return REJECTION_MESSAGES[last["refused"]].filled(**last["values"])
     if status == -_CPU_LIMIT_SIGNAL:
         return Text(
-            "reading the workbook takes more than {seconds:second|seconds} of processing time",
+            "reading the file takes more than {seconds:second|seconds} of processing time",
             seconds=limits.CHILD_SECONDS,
         )
     return Text(
-        "the workbook cannot be read: it needs more than {limit:size} of memory or crashes the import; export it "
+        "the file cannot be read: it needs more than {limit:size} of memory or crashes the import; export it "
         "again, or use CSV",
         limit=limits.CHILD_MEMORY,
     )

@@ -1,4 +1,4 @@
-"""Read a workbook in a child process: ``python -m wizard.importers.files.worker FILE SHEET…``.
+"""Read a workbook or a PDF in a child process: ``python -m wizard.importers.files.worker FILE SHEET…``.
 
 A sheet name may be followed by a colon and the columns to skip: ``vinfo:3,27``.
 
@@ -7,6 +7,7 @@ a memory limit, so that the parent survives. The result is streamed as JSON line
 ``sheets`` and of the ``hidden_sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``rows``
 and which of them are ``hidden``. If a sheet is announced again, its earlier rows are discarded. Any line may report the
 fraction of the work that is ``done``. If the file is rejected, the last line gives the reason as ``refused``.
+A PDF gives one ``page`` of phrases per line.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from pathlib import Path
 from typing import IO, Any
 from unicodedata import normalize
 
-from wizard.importers.files import limits, prescan, xls_prescan, xlsx_fast
+from wizard.importers.files import limits, pdf_text, prescan, xls_prescan, xlsx_fast
 from wizard.importers.files.xlsx_trim import trim_workbook
 
 SheetSelection = Mapping[str, Sequence[int]]
@@ -86,9 +87,12 @@ def main(arguments: Sequence[str]) -> int:
     wanted = {name: [int(column) for column in columns.split(",") if column] for name, _, columns in requested}
     try:
         with Path(arguments[0]).open("rb") as file:
-            is_xls = file.read(len(xls_prescan.MAGIC)) == xls_prescan.MAGIC
+            head = file.read(1024)
             file.seek(0)
-            if is_xls:
+            if pdf_text.is_pdf(head):
+                for phrases in pdf_text.read_pages(file):
+                    writer.send(page=phrases)
+            elif head.startswith(xls_prescan.MAGIC):
                 _read_with_calamine(file, wanted, writer, xls_prescan.validate_xls(file))
             else:
                 _read_xlsx(file, wanted, writer)

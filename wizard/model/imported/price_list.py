@@ -71,6 +71,8 @@ class PriceTable:
     notes: tuple[Text, ...] = ()
     sheets: tuple[str, ...] = ()
     """The sheets of a workbook that have rows."""
+    surroundings: tuple[tuple[str, ...], ...] = ()
+    """The lines of text outside the table."""
 
     def understood(self, mapping: PriceMapping) -> TableInterpretation:
         """Return a preview of the first rows and each column's meaning; of duplicate headings the first is used."""

@@ -29,3 +29,12 @@ class ServerQuote:
     source: str = ""
     notes: tuple[Text, ...] = ()
     """What to check about the price."""
+    is_optional: bool = False
+    """Whether the block is an option or an alternative, which the quote's total leaves out."""
+    quote_net: Decimal | None = None
+    """The net total that the whole quote states."""
+
+
+def adds_up(amount: Decimal, total: Decimal | None, pieces: int) -> bool:
+    """Return whether an amount is a stated total, except for the rounding of each piece's price to a cent."""
+    return total is not None and abs(amount - total) <= Decimal("0.01") * pieces

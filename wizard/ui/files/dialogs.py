@@ -80,7 +80,7 @@ class Dialogs:
 
     def ask_price_list(self, parent: QWidget) -> Path | None:
         """Ask for a supplier's price list."""
-        filters = f"{tr('Price lists')} (*.xlsx *.csv *.txt);;{tr('All files')} (*)"
+        filters = f"{tr('Price lists')} (*.xlsx *.csv *.txt *.pdf);;{tr('All files')} (*)"
         name, _ = QFileDialog.getOpenFileName(parent, tr("Choose a price list"), "", filters)
         return Path(name) if name else None
 

@@ -97,7 +97,7 @@ class PriceListPage(ScrollArea):
         self._column.addWidget(self.questions)
         yield
         self.invitation = DropHint(
-            tr("Drop a supplier’s price list here (CSV or xlsx), or browse for it."),
+            tr("Drop a supplier’s price list or quote here (CSV, xlsx or PDF), or browse for it."),
             tr("You can review the result for every row. Nothing is saved until you confirm."),
         )
         self._column.addWidget(self.invitation, 1)
@@ -118,7 +118,7 @@ class PriceListPage(ScrollArea):
         row = QHBoxLayout(box)
         row.setContentsMargins(0, 0, 0, 0)
         row.setSpacing(12)
-        self.choose_button = create_button(tr("Choose a price list …"), name="choose-list", hint=tr("CSV or xlsx"))
+        self.choose_button = create_button(tr("Choose a price list …"), name="choose-list")
         self.choose_button.clicked.connect(self._on_choose)
         self.file_label = create_label("", "quiet", wrap=True)
         self.file_label.setObjectName("list-name")

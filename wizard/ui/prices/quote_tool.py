@@ -13,8 +13,15 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.prices.configured_server import ConfiguredServer
 from wizard.flow.prices.part_drafts import PartDraft
-from wizard.flow.prices.quote_comparison import compare_block
-from wizard.flow.prices.supplier_quote import ROLE_LABELS, QuoteBlock, propose_roles, stored_blocks, with_quote
+from wizard.flow.prices.quote_comparison import TotalCheck, check_total, compare_block
+from wizard.flow.prices.supplier_quote import (
+    ROLE_LABELS,
+    QuoteBlock,
+    propose_roles,
+    stored_blocks,
+    with_quote,
+    with_row_as_server,
+)
 from wizard.flow.results.outcome import offered_solution
 from wizard.importers.server_quote import read_quote_table
 from wizard.model.imported.price_list import PriceTable
@@ -143,6 +150,9 @@ class QuoteTool(ToolDialog):
         self.editor.hide()
         self.editor.changed.connect(self._on_block_edited)
         self.add_section(self.editor, 5)
+        self.total = create_label("", wrap=True)
+        self.total.setAlignment(Qt.AlignmentFlag.AlignRight)
+        self.add_section(self.total)
         self.add_section(self._build_footer())
         yield
         self._show_blocks(stored_blocks(self.session.project) or [_EMPTY_BLOCK])
@@ -156,7 +166,7 @@ class QuoteTool(ToolDialog):
     def _build_header(self) -> QHBoxLayout:
         self.open_button = create_button(tr("Open quote …"), name="open-quote")
         self.open_button.clicked.connect(self._on_open)
-        text = tr("Open the spreadsheet from the vendor’s configurator (xlsx or CSV), or type the server in.")
+        text = tr("Open the supplier’s quote (PDF, xlsx or CSV), or type the server in.")
         self.notes = create_label(text, wrap=True)
         row = QHBoxLayout()
         row.addWidget(self.notes, 1)
@@ -251,9 +261,7 @@ class QuoteTool(ToolDialog):
         try:
             quotes = read_quote_table(table)
         except FileFault as fault:
-            self.notes.setText(
-                f"{describe_input_error(InputFault(*fault.faults))}. {tr('Check the sheet and the columns.')}"
-            )
+            self.notes.setText(describe_input_error(InputFault(*fault.faults)))
             self._show_blocks([_EMPTY_BLOCK])
             self._open_details(None)
             self.columns.open_chooser()
@@ -266,14 +274,24 @@ class QuoteTool(ToolDialog):
         currency = offer.currency.code if offer.currency else self._catalogue.currency
         notes = [Text("{name}: check each role. What the quote lacks stays as designed.", name=quotes[0].source[:80])]
         notes += quotes[0].notes
+        if quotes[0].valid_until is not None:
+            notes.append(Text("Valid until {day}.", day=quotes[0].valid_until))
         foreign = {quote.currency for quote in quotes if quote.currency not in (None, currency)}
         for code in sorted(map(str, foreign)):
             notes.append(Text("The quote is in {theirs}: enter the price in {ours}.", theirs=code, ours=currency))
         self.notes.setText(" ".join(map(localise, notes)))
-        priced = [replace(quote, unit_net=None) if quote.currency in foreign else quote for quote in quotes]
+        priced = [
+            replace(quote, unit_net=None, quote_net=None) if quote.currency in foreign else quote for quote in quotes
+        ]
         self._show_blocks(propose_roles(priced, self._design, self._catalogue))
 
     def _show_blocks(self, blocks: list[QuoteBlock]) -> None:
+        first = blocks[0].server.quote
+        self.price_kind.setCurrentIndex(int(first.is_selling_price))
+        self.markup.setText(MoneyCodec().to_text(first.markup_percent, i18n.current_language()))
+        self._show_rows(blocks)
+
+    def _show_rows(self, blocks: list[QuoteBlock]) -> None:
         self._open_details(None)
         clear_layout(self._grid)
         for column, (title, stretch) in enumerate(_COLUMNS):
@@ -281,16 +299,35 @@ class QuoteTool(ToolDialog):
             self._grid.setColumnStretch(column, stretch)
         self.rows = [_BlockRow(block, number, self._grid) for number, block in enumerate(blocks)]
         for row in self.rows:
-            row.role.currentIndexChanged.connect(lambda _, row=row: row.refresh(self._design))
+            row.role.currentIndexChanged.connect(lambda _, row=row: self._on_role_changed(row))
             row.details.toggled.connect(partial(self._on_details_toggled, row))
             row.refresh(self._design)
-        first = blocks[0].server.quote
-        self.price_kind.setCurrentIndex(int(first.is_selling_price))
-        self.markup.setText(MoneyCodec().to_text(first.markup_percent, i18n.current_language()))
+        self._show_total()
         self.message.clear()
         doubtful = next((row for row in self.rows if row.block.server.missing_groups), None)
         self._open_details(None if self.columns.section.is_open else self._incomplete_row() or doubtful)
         set_visual_tab_order(self)
+
+    def _on_role_changed(self, row: _BlockRow) -> None:
+        row.refresh(self._design)
+        if row.block.needs_contents:
+            index = self.rows.index(row)
+            self._show_rows(with_row_as_server([other.block for other in self.rows], index, self._catalogue))
+            self.rows[index].role.setFocus()
+        self._show_total()
+
+    def _check_total(self) -> TotalCheck | None:
+        """Check the blocks of a file; typed and stored ones have no total."""
+        if self._table is None or not self.rows[0].block.server.quote.source:
+            return None
+        return check_total([row.block for row in self.rows])
+
+    def _show_total(self) -> None:
+        check = self._check_total()
+        self.total.setVisible(check is not None)
+        if check is not None:
+            self.total.setText(localise(check.text))
+            set_style_property(self.total, "level", "good" if check.is_met else "warning")
 
     def _incomplete_row(self) -> _BlockRow | None:
         offered = (row for row in self.rows if row.block.role != "unused")
@@ -316,6 +353,7 @@ class QuoteTool(ToolDialog):
         if (row := self._edited) is not None:
             row.block = replace(row.block, server=self.editor.server)
             row.refresh(self._design)
+            self._show_total()
 
     # --- confirming --------------------------------------------------------------------------------------------------
 
@@ -369,6 +407,11 @@ class QuoteTool(ToolDialog):
         if isinstance(result, InputFault):
             self.message.setText(describe_input_error(result))
             return
+        check = self._check_total()
+        if check is not None and not check.is_met:
+            title = tr("Use these prices although the quote’s total does not confirm them?")
+            if not self.dialogs.confirm(self, title, [localise(check.text)], tr("Use this quote")):
+                return
         self.session.apply_change(result, Text("Supplier’s quote"))
         self.shut_down()
         self.accept()

@@ -1,0 +1,115 @@
+"""Find a server's contents in the lines of its description, and in the notes below it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+
+from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
+from wizard.importers.part_descriptions import describe_part
+from wizard.model.parts.catalogue import ServerContent
+
+MIN_UNKNOWN_CONTENTS = 3
+"""So many counted parts are taken for a server's, even if none is recognised."""
+_BULLET = re.compile(r"^[-–•·*▪●◦+>]\s*")
+_COUNT = r"([1-9]\d{0,2}) ?(?:[x×]|stk\.?|stück|pcs\.?) +(?![23][.,]5\D*$)"
+"""“8x ” or “2 Stk. ”, but not the bays in “10x 2.5in NVMe”."""
+_COUNTED = re.compile(rf"(?:[^\d:]{{1,25}}: *)?{_COUNT}", re.IGNORECASE)
+"""A count at the start of a line or after a label, as in “Memory: 8x 64 GB”."""
+_LABEL = re.compile(r"[^\d:]{1,25}: ")
+_EXTRA = re.compile(
+    "|".join((r"\d\d? (?:jahre?|years?|monate|months) \w", *QUOTE_WORDS["rails"], *QUOTE_WORDS["management"])),
+    re.IGNORECASE,
+)
+"""The start of what is usually listed without a count, such as “3 years on site” or “Rail kit”."""
+_ENUMERATION = re.compile(r"(?:[,:]| with| mit| and| und) (?=\d{1,3} ?[x×] )|; | [|•] ")
+"""Where the next part begins in “Server with 1x EPYC 9124, 4x 32 GB; rails”."""
+_PRICE = re.compile(r"[€$£] ?\d|\d ?(?:€|(?:EUR|USD|CHF|GBP)\b)|\b(?:EUR|USD|CHF|GBP) ?\d")
+_FULL_LINE = 0.85
+"""A line that its next word makes longer than this share of the longest one was probably wrapped."""
+
+
+def description_lines(cell: str) -> list[str]:
+    """Return the lines of a description without those on prices, since the customer will read it."""
+    lines = [" ".join(line.split()) for line in cell.splitlines() if line.strip()]
+    return lines[:1] + [line for line in lines[1:] if not is_about_price(line)]
+
+
+def join_wrapped(lines: Sequence[str]) -> str:
+    """Return lines as one; a word that was wrapped at its hyphen, such as “DDR5-5600”, gets no space."""
+    return re.sub(r"(?<=\w-)\n", "", "\n".join(lines)).replace("\n", " ")
+
+
+def is_about_price(line: str) -> bool:
+    return bool(_PRICE.search(line) or QUOTE_PATTERNS["discount"].search(line))
+
+
+def may_be_content(note: str) -> bool:
+    """Return whether a note below an item lists a part, unlike a caption or the terms of delivery."""
+    if is_about_price(note):
+        return False
+    part = describe_part(note)
+    is_caption = part.kind in ("server", "switch") and not part.bays
+    is_part = bool(part.kind or part.accessory) and not is_caption
+    return is_part or _starts_content(note)
+
+
+def has_cpu_and_memory(texts: Iterable[str]) -> bool:
+    return {"cpu", "memory"} <= {describe_part(text).kind for text in texts}
+
+
+def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:
+    """Return an item's name and its contents; none unless the lines seem to list those of a server."""
+    by_line = _unwrap(lines)
+    name, *listed = by_line or [""]
+    enumerated = _ENUMERATION.split(join_wrapped(lines))
+    is_running_text = sum(map(_starts_content, enumerated)) > sum(map(_starts_content, by_line))
+    if is_running_text or not has_cpu_and_memory(listed):
+        # The name may have a line of its own.
+        pieces = [*lines[:1], *_ENUMERATION.split(join_wrapped(lines[1:]))]
+        if len(enumerated) >= len(pieces):
+            pieces = enumerated
+        if has_cpu_and_memory(pieces[1:]):
+            name, *listed = pieces
+    counted_lines = sum(bool(_COUNTED.match(line)) for line in by_line[1:])
+    is_unknown_server = counted_lines >= MIN_UNKNOWN_CONTENTS and describe_part(name).kind != "switch"
+    if not (has_cpu_and_memory(listed) or is_unknown_server):
+        return name, []
+    contents = []
+    for line in listed:
+        line = _BULLET.sub("", line)
+        counted = _COUNTED.match(line)
+        text = line[counted.end() :] if counted else line
+        if text and not text.endswith(":") and not QUOTE_PATTERNS["optional"].search(line):
+            contents.append(ServerContent(count=int(counted[1]) if counted else 1, text=text[:300]))
+    return name.rstrip(":,"), contents
+
+
+def _starts_content(line: str) -> bool:
+    return bool(_BULLET.match(line) or _COUNTED.match(line) or _EXTRA.match(line))
+
+
+def _is_other_part(line: str, before: str) -> bool:
+    """Return whether a line has a part's defining figure, unlike the “DDR5-6400” that ends a processor's text."""
+    part = describe_part(line)
+    earlier = describe_part(before)
+    if part.gigabytes:
+        return bool(earlier.gigabytes) or part.kind != earlier.kind
+    if part.gbps:
+        return bool(earlier.ports and part.ports) or earlier.kind not in ("nic", None)
+    return bool(part.model or part.accessory) and (part.kind, part.accessory) != (earlier.kind, earlier.accessory)
+
+
+def _unwrap(lines: Sequence[str]) -> list[str]:
+    """Join each line to the one before if that was full, unless it begins another part."""
+    width = _FULL_LINE * max(map(len, lines), default=0)
+    joined = list(lines[:1])
+    for above, line in pairwise(lines):
+        is_full = len(f"{above} {line.partition(' ')[0]}") > width
+        is_next = _starts_content(line) or _LABEL.match(line) or _is_other_part(line, joined[-1])
+        if is_full and not is_next:
+            joined[-1] = join_wrapped((joined[-1], line))
+        else:
+            joined.append(line)
+    return joined
