@@ -56,7 +56,7 @@ def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
 
 def test_an_offer_that_is_not_sendable_is_not_frozen():
     binding_project = position_edits.change_terms(PROJECT, mode="binding")
-    with pytest.raises(InputFault, match="indicative"):
+    with pytest.raises(InputFault, match="the price is an example"):
         freeze_revision(binding_project, build_internal_offer(binding_project), ENGLISH)
 
 

@@ -233,7 +233,7 @@ def test_offer_suggests_training_without_linux_skills() -> None:
         for note in offer_remarks(answer_question(without_skills, question, question.option_by_id("yes")), sizer)
     )
     trained = add_service(without_skills, "training", ENGLISH)
-    assert not any("training" in note for note in offer_remarks(trained, sizer))
+    assert not any("include training" in note for note in offer_remarks(trained, sizer))
 
 
 def test_licensed_cores_are_compared_with_the_cores_of_the_design() -> None:

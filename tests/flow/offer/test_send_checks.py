@@ -30,7 +30,7 @@ from wizard.model.values.money import ZERO
 
 D = Decimal
 KEY = "nodes/srv-2u"
-POSITION = "01.0010"
+ITEM = "2U server, 24 × NVMe, 1 socket"
 PRICE_EXPIRY = date(2027, 12, 31)
 
 
@@ -92,25 +92,25 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     # --- prices that are not firm
     (
         "blocker",
-        f"{POSITION}: price on request. Enter the price under Items.",
+        f"{ITEM} (price on request): enter the price under Items.",
         case_with_assessment(UNPRICED),
         case_with_assessment(UNPRICED, edits=({"key": KEY, "unit_net": "5.00"},)),
     ),
     (
         "blocker",
-        "A binding offer needs your own prices: import a price list, or type them in.",
+        f"{ITEM}: the price is an example. Type your own, or load a quote or a price list.",
         case_with_assessment(replace(SELLING_PRICE_ASSESSMENT, catalogue_indicative=True)),
         case_with_assessment(replace(SELLING_PRICE_ASSESSMENT, catalogue_indicative=True), mode="indication"),
     ),
     (
         "blocker",
-        f"{POSITION}: the price has expired.",
+        f"{ITEM}: the price has expired.",
         case_with_edit(valid_until=sample.DAY - timedelta(days=1)),
         case_with_edit(valid_until=sample.DAY),
     ),
     (
         "blocker",
-        f"{POSITION}: the price has expired. {EXTEND}",
+        f"{ITEM}: the price has expired. {EXTEND}",
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY - timedelta(days=1))),
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY)),
     ),
@@ -122,51 +122,51 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        f"{POSITION}: the price is an estimate, not a quoted price.",
+        f"{ITEM}: the price is an estimate, not a quoted price.",
         case_with_assessment(assessment_with_line(price_estimated=True)),
         case_with_assessment(assessment_with_line(price_estimated=True), mode="indication"),
     ),
     (
         "blocker",
-        f"{POSITION}: the price is indicative.",
+        f"{ITEM}: the price is an example. Type your own, or load a quote or a price list.",
         case_with_assessment(assessment_with_line(price_indicative=True)),
         case_with_assessment(assessment_with_line(price_indicative=True), mode="indication"),
     ),
     (
         "blocker",
-        "02.0010: the price is missing.",
+        "Own: the price is missing.",
         case_with_terms(positions=(custom_position(unit_net=None),)),
         case_with_terms(positions=(custom_position(unit_net="0.01"),)),
     ),
     (
         "note",
-        "02.0010: the price is missing.",
+        "Own: the price is missing.",
         case_with_terms(positions=(custom_position(unit_net=None),), mode="indication"),
         case_with_terms(positions=(custom_position(kind="text", unit_net="0.00"),)),
     ),
     (
         "note",
-        f"{POSITION}: free of charge, at your own cost.",
+        f"{ITEM}: free of charge, at your own cost.",
         case_with_edit(unit_net="0.00"),
         case_with_edit(unit_net="0.01"),
     ),
     (
         "blocker",
-        f"{POSITION}: the price is missing.",
+        f"{ITEM}: the price is missing.",
         case_with_assessment(assessment_with_line(unit_net=ZERO, net=ZERO, purchase_net=None), **TENDER),
         case_with_terms(edits=({"key": KEY, "unit_net": "0.01"},), **TENDER),
     ),
     # --- validity
     (
         "blocker",
-        f"{POSITION}: the price expires before the bid validity period ends, and no reason is given.",
+        f"{ITEM}: the price expires before the bid validity period ends, and no reason is given.",
         case_with_terms(**TENDER_PAST_EXPIRY),
         case_with_terms(**TENDER),
     ),
     ("note", "The bid validity date is missing.", case_with_terms(mode="tender"), case_with_terms(**TENDER)),
     (
         "note",
-        f"{POSITION}: the offer is valid for longer than this price. Reason: agreed",
+        f"{ITEM}: the offer is valid for longer than this price. Reason: agreed",
         case_with_terms(**TENDER_PAST_EXPIRY, validity_reason="agreed"),
         case_with_terms(**TENDER, validity_reason="agreed"),
     ),
@@ -185,32 +185,32 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "note",
-        "02.0010: its base item no longer exists.",
+        "Own: its base item no longer exists.",
         case_with_terms(positions=(custom_position(kind="alternative", base="nodes/gone"),)),
         case_with_terms(positions=(custom_position(kind="alternative", base=KEY),)),
     ),
     (
         "note",
-        f"{POSITION}: quantity manually set to 9; the sizing requires 10.",
+        f"{ITEM}: quantity manually set to 9; the sizing requires 10.",
         case_with_edit(quantity=9),
         case_with_edit(quantity=10),
     ),
     (
         "note",
-        f"{POSITION}: quantity manually set to 9; the sizing requires 10.",
+        f"{ITEM}: quantity manually set to 9; the sizing requires 10.",
         case_with_edit(quantity=9, sized_quantity=10),
         case_with_edit(quantity=10, sized_quantity=9),
     ),
     (
         "note",
-        f"{POSITION}: quantity manually set to 9. The sizing required 8 at the time and now requires 10.",
+        f"{ITEM}: quantity manually set to 9. The sizing required 8 at the time and now requires 10.",
         case_with_edit(quantity=9, sized_quantity=8),
         case_with_edit(quantity=9, sized_quantity=10),
     ),
     # --- costs
     (
         "blocker",
-        f"{POSITION}: only the purchase price is known. Enter a markup or a margin.",
+        f"{ITEM}: only the purchase price is known. Enter a markup or a margin.",
         case_with_assessment(AT_COST_ASSESSMENT),
         case_with_assessment(AT_COST_ASSESSMENT, markup_percent=1),
     ),
@@ -222,13 +222,13 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "blocker",
-        f"{POSITION}: sold at or below its purchase price. Change the price, or record the reason.",
+        f"{ITEM}: sold at or below its purchase price. Change the price, or record the reason.",
         case_with_edit(unit_net="100.00"),
         case_with_edit(unit_net="100.01"),
     ),
     (
         "note",
-        f"{POSITION}: sold at or below its purchase price. In a tender this can look like cost shifting.",
+        f"{ITEM}: sold at or below its purchase price. In a tender this can look like cost shifting.",
         case_with_terms(edits=({"key": KEY, "unit_net": "100.00"},), margin_reason="agreed"),
         case_with_terms(edits=({"key": KEY, "unit_net": "100.01"},), margin_reason="agreed"),
     ),
@@ -304,6 +304,6 @@ def test_every_remark_has_a_test_case() -> None:
     modules = (send_checks, customer_view, survey_remarks)
     templates = [text.replace("'", "’") for module in modules for text in sentence_templates(module)]
     # These need a server with its parts: see test_server_prices.py.
-    of_servers = ("the server has", "of this server", "confirm that it is included", "another server model")
+    of_servers = ("the server has", "of this server", "and {n} more", "another server model")
     templates = [text for text in templates if not any(words in text for words in of_servers)]
     assert uncovered_templates(templates, [sentence for _, sentence, *_ in REMARK_CASES]) == []

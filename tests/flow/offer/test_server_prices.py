@@ -10,7 +10,9 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of
 from wizard.flow.export.copies import copy_for_new_customer
-from wizard.flow.offer.grid import enter_in_row, grid_rows, include_warranty, server_builds, servers_without_warranty
+from wizard.flow.offer.confirmation import confirm_prices
+from wizard.flow.offer.grid import enter_in_row, grid_rows, server_builds
+from wizard.flow.offer.order_checks import is_cable
 from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offers import make_offer
@@ -183,7 +185,7 @@ def test_a_promised_warranty_is_asked_about_in_every_kind_of_offer(has_server_pr
         enter(deal, "unit_net", 20_000)
     assert {deal.terms(mode=mode).total for mode in ("indication", "binding", "tender")} == {deal.total}
     assert any("warranty" in str(remark.text) for remark in deal.offer.remarks if remark.level == "blocker")
-    deal.apply(include_warranty(deal.project, servers_without_warranty(deal.offer)))
+    deal.apply(confirm_prices(deal.project, deal.offer, DAY))
     assert not any("warranty" in str(remark.text) for remark in deal.offer.remarks if remark.level == "blocker")
 
 
@@ -211,13 +213,10 @@ def test_every_price_that_does_not_block_was_typed_or_confirmed_for_that_item(se
         blocked = {
             remark.key
             for remark in deal.offer.remarks
-            if remark.level == "blocker"
-            and "pric" in str(remark.text)
-            and "warranty" not in str(remark.text)
-            and "not specified" not in str(remark.text)
+            if remark.level == "blocker" and "pric" in str(remark.text) and "warranty" not in str(remark.text)
         }
         counts = {build.key: str(build.counts) for build in server_builds(grid_rows(deal.offer))}
         for line in deal.offer.lines:
-            if line.goods and line.net and line.key not in blocked:
+            if line.goods and line.net and line.key not in blocked and not is_cable(line, deal.offer):
                 assert (counts.get(line.key), line.unit_net) in stated
         assert deal.total == deal.assessment.offer_total_net

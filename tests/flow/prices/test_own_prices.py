@@ -179,7 +179,7 @@ def billed(offer, kind):
 def test_the_billed_warranty_covers_the_promised_one(promise, cost):
     offer = offer_of(change_terms(BINDING, warranty=promise), partner())
     assert billed(offer, "warranty") == {cost * Decimal("1.25")}
-    assert not blockers(offer, "promised warranty")
+    assert not blockers(offer, "less than the promised warranty")
 
 
 def test_the_warranty_of_the_branding_is_billed():
@@ -211,7 +211,7 @@ def test_a_heat_sink_covers_its_processor(cpu, watts, cost):
 )
 def test_an_item_may_be_free_but_not_without_a_price(terms, is_blocked):
     offer = offer_of(add_position(BINDING, "Workshop", **terms))
-    assert bool(blockers(offer, offer.lines[-1].position)) == is_blocked
+    assert bool(blockers(offer, str(offer.lines[-1].text))) == is_blocked
 
 
 def test_a_tax_rate_keeps_its_third_decimal():

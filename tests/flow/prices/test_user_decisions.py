@@ -42,7 +42,7 @@ def test_a_chosen_sheet_and_columns_are_remembered_for_the_layout(tmp_path):
     headings = ["Part number", "Description", "Wie viele", "Taler"]
     dearer = [[*ROWS[0][:3], PRICE + 1], *ROWS[1:]]
     path = write_workbook(tmp_path / "quote.xlsx", {"A": [headings, *dearer], "B": [headings, *ROWS]})
-    with pytest.raises(FileFault, match="no configured server"):
+    with pytest.raises(FileFault, match="check the sheet and the columns"):
         read_quote(path)
     proposed = open_quote(path, sheet="B").proposed
     saved = proposed.model_copy(update={"columns": proposed.columns | {"quantity": "Wie viele", "purchase": "Taler"}})

@@ -171,5 +171,5 @@ def test_a_product_and_a_missing_accessory_are_entered(person, tab):
     select_item(person, 0)
     add_item(person, "rails")
     machine, added, *_ = person.session.make_offer().lines
-    assert (str(machine.text), machine.article.number, str(added.text)) == ("Exempla One", "EX-1", "Rack mounting kit")
+    assert (str(machine.text), machine.article.number, str(added.text)) == ("Exempla One", "EX-1", "Rails")
     assert "rails" not in machine.article.lacks

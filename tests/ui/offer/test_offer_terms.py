@@ -252,7 +252,7 @@ def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
     open_review(person)
     text = person.words()
     assert "Blocks sending:" in text
-    assert "✕ A binding offer needs your own prices" in text
+    assert "the price is an example" in text
     assert not person.found(QPushButton, "send").isEnabled()
 
 

@@ -97,7 +97,7 @@ def review_and_send(user):
     user.click("review")
     user.choose("offer.mode", "Binding offer")
     assert not person.found(QPushButton, "send").isEnabled()
-    for name in ("include-accessories", "include-warranty", "confirm-subscriptions", "decline-cheaper-parts"):
+    for name in ("confirm-prices", "decline-cheaper-parts"):
         if any(button.isVisible() for button in person.window.findChildren(QPushButton, name)):
             user.click(name)
     if "the warranty and its response time are missing" in person.words():

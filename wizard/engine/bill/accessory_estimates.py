@@ -92,6 +92,8 @@ def _line_for_unstated(
         lacks = tuple(name for name in server.article.lacks if name not in stated)
         text = Text("Accessories and warranty") if "warranty" in subjects else Text("Accessories")
         return replace(line, text=text, because=Text("Completes the server"), article=Article(includes=lacks))
+    if server.article.contents:  # a quoted server costs what its quote says
+        return None
     # An open question is no reason to ask for an exchange rate: the server's own item asks it as well.
     if line.lacks_rate and terms.mode != "indication":
         return None

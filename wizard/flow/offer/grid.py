@@ -9,16 +9,15 @@ from decimal import Decimal
 from operator import attrgetter
 from typing import Any, Final
 
-from wizard.engine.bill.accessory_estimates import lacks_warranty
+from wizard.flow.offer.order_checks import is_cable
 from wizard.flow.offer.position_edits import change_position, enter_value, position_terms
 from wizard.flow.offer.server_prices import (
     SERVER_AMOUNTS,
     enter_server_value,
     priced_server,
 )
-from wizard.model.inputs.offer_terms import KEPT_HEADING, SizedEdit
+from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.inputs.project import Project
-from wizard.model.results.line_keys import line_keys
 from wizard.model.sales.bill_sections import BillBlock, bill_sections
 from wizard.model.sales.offer import LineCost, Offer, OfferLine
 from wizard.model.sales.priced_servers import ServerBuild, find_builds
@@ -71,7 +70,7 @@ def grid_rows(offer: Offer) -> tuple[GridRow, ...]:
             is_server = block.server is not None and len(block.lines) > 1
             items = tuple(_item_row(line, costs.get(line.position), offer, is_part=is_server) for line in block.lines)
             if is_server:
-                rows.append(_server_row(block, items, builds.get(block.lines[0].key)))
+                rows.append(_server_row(block, items, builds.get(block.lines[0].key), offer))
             else:
                 rows += items
     return tuple(rows)
@@ -126,7 +125,7 @@ def _unpriced_row(line: OfferLine, *, is_part: bool) -> GridRow:
     )
 
 
-def _server_row(block: BillBlock, parts: tuple[GridRow, ...], build: ServerBuild | None) -> GridRow:
+def _server_row(block: BillBlock, parts: tuple[GridRow, ...], build: ServerBuild | None, offer: Offer) -> GridRow:
     assert block.server is not None
     sold = [part for part in parts if part.line in block.lines_per_server]
     sold = [part for part in sold if not (part.line.own or part.line.in_server_price)]
@@ -151,7 +150,7 @@ def _server_row(block: BillBlock, parts: tuple[GridRow, ...], build: ServerBuild
         discount_percent=discount or None,
         total=sum((line.net for line in one_off_lines), ZERO),
         margin_percent=_margin(cost, costed_net),
-        is_example=any(part.is_example for part in parts if part.line.counted),
+        is_example=any(part.is_example for part in parts if part.line.counted and not is_cable(part.line, offer)),
         is_below_floor=any(part.is_below_floor for part in sold),
         block=block,
         parts=parts,
@@ -245,43 +244,4 @@ def _enter_margin(project: Project, items: Sequence[GridRow], percent: Decimal |
         if percent is not None:
             changes["unit_net"] = None
         project = change_position(project, item.line, **changes)
-    return project
-
-
-def confirm_shown_prices(project: Project, items: Sequence[GridRow], on: date) -> Project:
-    """Make the shown prices of some items the vendor's own."""
-    for item in items:
-        project = enter_value(project, item.line, "unit_net", item.price, on)
-    return project
-
-
-def include_accessories(project: Project, offer: Offer) -> Project:
-    """State that the price of each device includes the accessories that no item covers."""
-    for line in offer.lines:
-        if not line.article.lacks or not line.priced or line.own:
-            continue
-        stated = getattr(position_terms(project, line), "includes", ())
-        included = tuple(dict.fromkeys((*stated, *line.article.lacks)))
-        project = change_position(project, line, includes=included)
-    return project
-
-
-def servers_without_warranty(offer: Offer) -> list[OfferLine]:
-    """Return the servers whose warranty is only estimated, or not known to be part of their price."""
-    estimated = {(line.group, line.location, line.server) for line in offer.lines if line.is_estimate and line.counted}
-    bill = dict(zip(line_keys(offer.sized.bill), offer.sized.bill, strict=True))
-
-    def has_estimated_warranty(line: OfferLine) -> bool:
-        if (line.group, line.location, line.server) not in estimated or line.key not in bill:
-            return False
-        edit = position_terms(offer.project, line)
-        return isinstance(edit, SizedEdit) and lacks_warranty(bill[line.key], offer.project.offer, edit)
-
-    return [line for line in offer.lines if line.needs_warranty or has_estimated_warranty(line)]
-
-
-def include_warranty(project: Project, servers: Sequence[OfferLine]) -> Project:
-    """State that the price of some servers includes the promised warranty. It holds for all of the same model."""
-    for line in servers:
-        project = change_position(project, line, includes_warranty=True)
     return project

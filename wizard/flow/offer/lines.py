@@ -214,18 +214,20 @@ def _with_listed_accessories(lines: list[PricedLine]) -> list[PricedLine]:
 
 
 def _with_priced_accessories(lines: list[PricedLine]) -> list[PricedLine]:
-    """Complete each server whose block has one price for its accessories."""
+    """Complete each server whose block has one item for its accessories and warranty."""
     sold = {}
     for priced in lines:
         line = priced.line
-        if line.completes_server and line.counted and line.article.includes:
+        if line.completes_server and line.counted:
             sold[line.group, line.location, line.server] = line.article.includes
 
     def completed(priced: PricedLine) -> PricedLine:
         line = priced.line
-        included = sold.get((line.group, line.location, line.server), ())
+        included = sold.get((line.group, line.location, line.server))
+        if included is None or not (line.article.lacks or line.needs_warranty):
+            return priced
         lacks = tuple(accessory for accessory in line.article.lacks if accessory not in included)
-        return replace(priced, line=replace(line, article=replace(line.article, lacks=lacks)))
+        return replace(priced, line=replace(line, needs_warranty=False, article=replace(line.article, lacks=lacks)))
 
     return list(map(completed, lines)) if sold else lines
 
@@ -406,16 +408,18 @@ def _price_installed(
 ) -> PricedLine:
     """Price the installed parts of a line: on their own, or with their server."""
     if server is None:
-        return _price_sized_line(key, line, edit, pricing)
+        priced = _price_sized_line(key, line, edit, pricing)
+        if line.article.contents and lacks_warranty(line, pricing.terms, edit):
+            return replace(priced, line=replace(priced.line, needs_warranty=True))
+        return priced
     without_own_prices = replace(line, list_net=None, purchase_net=None, at_cost=False)
     priced = _price_sized_line(key, without_own_prices, with_server_price(key, edit, server), pricing)
     offer_line = replace(priced.line, in_server_price=True)
     if key == server.build.key:
-        has_warranty_line = any(other.is_estimate for other in server.build.lines.values())
         offer_line = replace(
             priced.line,
             is_whole_server=True,
-            needs_warranty=not has_warranty_line and lacks_warranty(line, pricing.terms, edit),
+            needs_warranty=lacks_warranty(line, pricing.terms, edit),
             price_estimated=server.needs_confirmation,
             price_confidence="C" if server.needs_confirmation else "A",
         )

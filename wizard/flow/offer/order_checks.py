@@ -2,45 +2,85 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Literal
+from collections.abc import Iterator, Sequence
 
-from wizard.model.inputs.offer_terms import OfferMode, OfferTerms
+from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.article import ACCESSORIES
-from wizard.model.parts.catalogue import OPTION_TYPES
+from wizard.model.parts.catalogue import OPTION_TYPES, Cable, Part
+from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.warranty import parse_warranty
 from wizard.model.sales.offer import Offer, OfferLine, Remark, RemarkLevel
+from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.text import Text
 
-OrderDetail = Literal["product", "number", "accessories", "warranty", "warranty-price"]
-_MESSAGES: Mapping[OrderDetail, Text] = {
-    "product": Text("{position}: this is a generic product class. Type the actual product and its part number."),
-    "number": Text("{position}: the manufacturer part number or EAN is missing."),
-    "accessories": Text("{position}: not specified: {things}. Confirm that they are included, or price them."),
-    "warranty": Text("{position}: the warranty and its response time are missing."),
-    "warranty-price": Text("{position}: the offer promises a warranty. Confirm that your prices include it."),
-}
-_BLOCKING: Mapping[OfferMode, tuple[OrderDetail, ...]] = {
-    "binding": ("accessories", "warranty", "warranty-price"),
-    "tender": ("product", "warranty-price"),
-}
-"""What must be stated before sending: the scope of a binding offer, and the products of a bid."""
+_PARTS_CACHE = EqualityCache[tuple[Configuration], dict[str, Part]](maxsize=1)
+"""Each position of an offer asks for the same parts."""
+_UNCONFIRMED = Text(
+    "Confirm that the prices include accessories and the promised warranty, and that subscriptions and cables are at "
+    "list price, or add items for: {item}."
+)
+
+
+def item_remark(level: RemarkLevel, text: Text, line: OfferLine) -> Remark:
+    """Return a remark that names its item: the window shows no numbers for the parts of a closed row."""
+    return Remark(level, text.filled(item=line.text), line.key)
+
+
+def is_cable(line: OfferLine, offer: Offer) -> bool:
+    """Return whether a position sells cables, which are worth too little to hold up an offer."""
+    hardware = offer.design.configuration
+    return isinstance(_PARTS_CACHE.get_or_compute((hardware,), hardware.parts).get(line.part), Cable)
+
+
+def is_at_list_price(line: OfferLine, offer: Offer) -> bool:
+    """Return whether a position has a bundled price that the vendor need only confirm."""
+    is_bundled = line.quoted and (offer.has_example_price(line) or line.price_estimated)
+    return is_bundled and (line.group == "subscriptions" or is_cable(line, offer))
+
+
+def needs_confirmation(line: OfferLine, offer: Offer) -> bool:
+    """Return whether the vendor has yet to say what a position's price includes, or that its list price applies."""
+    if not line.priced or not line.quantity:
+        return False
+    is_estimate = line.is_estimate and not line.in_server_price
+    return bool(line.article.lacks) or line.needs_warranty or is_estimate or is_at_list_price(line, offer)
+
+
+def lacks_warranty_terms(line: OfferLine, offer: Offer) -> bool:
+    """Return whether neither a device nor the offer states a warranty."""
+    stated = line.article.warranty.strip() or line.support.strip() or offer.particulars.warranty.strip()
+    return line.priced and line.article.machine and not stated
 
 
 def check_orderability(offer: Offer) -> Iterator[Remark]:
-    """Yield a remark for each position that cannot be ordered. Further bid details depend on the tender."""
+    """Yield what must be stated before sending: the scope of a binding offer, and the products of a bid."""
     if offer.mode == "indication":
         return
+    is_bid = offer.mode == "tender"
     for line in offer.lines:
-        if not line.priced or not line.quantity:
+        if not line.priced or not line.quantity or is_cable(line, offer):
             continue
-        for detail in missing_order_details(line, offer):
-            text = _MESSAGES[detail]
-            if detail == "accessories":
-                text = text.filled(things=join_texts([ACCESSORIES[accessory] for accessory in line.article.lacks]))
-            level: RemarkLevel = "blocker" if detail in _BLOCKING[offer.mode] else "note"
-            yield Remark(level, text.filled(position=line.position), line.key)
+        if line.article.of_class:
+            text = Text("{item}: this is a generic product class. Type the actual product and its part number.")
+            yield item_remark("blocker" if is_bid else "note", text, line)
+        elif line.goods and not (line.article.number or line.article.ean):
+            yield item_remark("note", Text("{item}: the manufacturer part number or EAN is missing."), line)
+        has_no_warranty = lacks_warranty_terms(line, offer)
+        if has_no_warranty:
+            text = Text("{item}: the warranty and its response time are missing.")
+            yield item_remark("note" if is_bid else "blocker", text, line)
+        if needs_confirmation(line, offer):
+            # The tender says which accessories a bid must include.
+            promises_warranty = line.needs_warranty and not has_no_warranty
+            is_about_price = promises_warranty or line.is_estimate or is_at_list_price(line, offer)
+            level: RemarkLevel = "note" if is_bid and not is_about_price else "blocker"
+            yield Remark(level, _UNCONFIRMED.filled(item=_with_open_accessories(line)), line.key)
+
+
+def _with_open_accessories(line: OfferLine) -> Text:
+    names = [ACCESSORIES[accessory] for accessory in line.article.lacks]
+    return Text("{text} ({names})", text=line.text, names=join_texts(names)) if names else line.text
 
 
 def check_warranties(offer: Offer) -> Iterator[Remark]:
@@ -57,16 +97,16 @@ def check_warranties(offer: Offer) -> Iterator[Remark]:
         if stated is not None and stated.covers(promised):
             continue
         level: RemarkLevel = "note"
-        text = Text("{position}: check that “{stated}” covers the promised warranty, “{promised}”.")
+        text = Text("{item}: check that “{stated}” covers the promised warranty, “{promised}”.")
         if stated is not None and stated.contradicts(promised):
             text = Text(
-                "{position}: “{stated}” is less than the promised warranty, “{promised}”. Add such a warranty to your "
+                "{item}: “{stated}” is less than the promised warranty, “{promised}”. Add such a warranty to your "
                 "parts, or change the terms."
             )
             if offer.mode != "indication" and (line.location, line.server) in with_billed_warranty:
                 level = "blocker"
-        text = text.filled(position=line.position, stated=line.article.warranty, promised=offer.particulars.warranty)
-        yield Remark(level, text, line.key)
+        text = text.filled(stated=line.article.warranty, promised=offer.particulars.warranty)
+        yield item_remark(level, text, line)
 
 
 def check_configured_servers(offer: Offer) -> Iterator[Remark]:
@@ -79,8 +119,8 @@ def check_configured_servers(offer: Offer) -> Iterator[Remark]:
     for line in lines:
         is_in_configured_server = (line.group, line.location, line.server) in configured
         if is_in_configured_server and isinstance(parts.get(line.part), OPTION_TYPES):
-            text = Text("{position}: this is added to the quoted server. Ask the supplier whether it fits.")
-            yield Remark("note", text.filled(position=line.position), line.key)
+            text = Text("{item}: this is added to the quoted server. Ask the supplier whether it fits.")
+            yield item_remark("note", text, line)
 
 
 def check_repeated_accessories(terms: OfferTerms, lines: Sequence[OfferLine]) -> Iterator[Remark]:
@@ -91,21 +131,5 @@ def check_repeated_accessories(terms: OfferTerms, lines: Sequence[OfferLine]) ->
         if line.key not in by_hand or not line.priced:
             continue
         if (line.location, line.server, by_hand[line.key]) in listed:
-            text = Text("{position}: the offer already has this accessory from your price list. Remove one of them.")
-            yield Remark("note", text.filled(position=line.position), line.key)
-
-
-def missing_order_details(line: OfferLine, offer: Offer) -> Iterator[OrderDetail]:
-    """Yield what must still be stated before a position can be ordered."""
-    article = line.article
-    if article.of_class:
-        yield "product"
-    elif line.goods and not (article.number or article.ean):
-        yield "number"
-    if article.lacks:
-        yield "accessories"
-    stated_warranty = article.warranty.strip() or line.support.strip() or offer.particulars.warranty.strip()
-    if article.machine and not stated_warranty:
-        yield "warranty"
-    elif line.needs_warranty:
-        yield "warranty-price"
+            text = Text("{item}: the offer already has this accessory from your price list. Remove one of them.")
+            yield item_remark("note", text, line)

@@ -204,14 +204,14 @@ def check_remedy_options(offer: Offer) -> Iterator[Remark]:
             continue
         if basis.bill != _bill_digest(offer):
             text = Text(
-                "{position}: the design or prices have changed since this option was priced. Reprice it under "
+                "{item}: the design or prices have changed since this option was priced. Reprice it under "
                 "“Warnings”, or remove it from the bill of materials."
             )
         elif offer.mode != "indication" and not (basis.firm or is_typed):
             text = Text(
-                "{position}: a part in this option has no firm price or no part number. Type the option’s price in "
+                "{item}: a part in this option has no firm price or no part number. Type the option’s price in "
                 "the bill of materials, or remove it there."
             )
         else:
             continue
-        yield Remark("blocker", text.filled(position=line.position), line.key)
+        yield Remark("blocker", text.filled(item=line.text), line.key)

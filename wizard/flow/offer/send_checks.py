@@ -12,24 +12,27 @@ from wizard.flow.offer.order_checks import (
     check_orderability,
     check_repeated_accessories,
     check_warranties,
+    is_at_list_price,
+    is_cable,
+    item_remark,
 )
 from wizard.flow.offer.validity import OfferValidity, describe_expired_prices
 from wizard.model.inputs.offer_terms import OfferTerms
-from wizard.model.labels.names import abbreviate_names
+from wizard.model.labels.names import join_texts
 from wizard.model.results.bill import BillLine
 from wizard.model.results.line_keys import SPARES_SUFFIX, base_key, line_keys, share_key, without_server_number
 from wizard.model.sales.offer import Costing, Offer, Remark, RemarkLevel
 from wizard.model.sales.priced_servers import PriceOrigin, describe_unused_price
 from wizard.model.values.text import Text
 
-_MAX_LISTED_POSITIONS = 8
+_MAX_LISTED_ITEMS = 2
 _CHANGED_SERVER = Text(
-    "{position}: the server has changed since you priced it. It costs the old price plus the parts’ difference; "
+    "{item}: the server has changed since you priced it. It costs the old price plus the parts’ difference; "
     "confirm that, or type the new price."
 )
 _UNCONFIRMED_SERVER_TEXTS: Mapping[PriceOrigin, Text] = {
-    "typed": Text("{position}: the server has only a cost. Type its price or a margin."),
-    "kept": Text("{position}: the kept price of this server is out of date. Confirm it, or type the new price."),
+    "typed": Text("{item}: the server has only a cost. Type its price or a margin."),
+    "kept": Text("{item}: the kept price of this server is out of date. Confirm it, or type the new price."),
     "shares": _CHANGED_SERVER,
     "changed": _CHANGED_SERVER,
 }
@@ -85,7 +88,7 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
     is_binding = offer.mode != "indication"
     level: RemarkLevel = "blocker" if is_binding else "note"
     if line.priced and line.on_request:
-        yield level, Text("{position}: price on request. Enter the price under Items.")
+        yield level, Text("{item}: enter the price under Items.")
     if not line.quoted or line.in_server_price:
         return
     if priced.server is not None and priced.server.needs_confirmation:
@@ -93,33 +96,32 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
         return
     if not line.unit_net and not priced.is_free:
         missing_level: RemarkLevel = level if offer.mode == "tender" or line.own else "note"
-        yield missing_level, Text("{position}: the price is missing.")
-    if not is_binding:
+        yield missing_level, Text("{item}: the price is missing.")
+    if not is_binding or line.is_estimate:
         return
-    if line.is_estimate:
-        text = Text("{position}: “{item}” is not a quoted price. Type the price, or confirm that it is included.")
-        yield level, text.filled(item=line.text)
-    elif offer.has_example_price(line):
-        yield level, Text("{position}: the price is indicative.")
+    if is_cable(line, offer):
+        level = "note"
+    elif is_at_list_price(line, offer):
+        return
+    if offer.has_example_price(line):
+        yield level, Text("{item}: the price is an example. Type your own, or load a quote or a price list.")
     elif line.price_estimated:
-        yield level, Text("{position}: the price is an estimate, not a quoted price.")
+        yield level, Text("{item}: the price is an estimate, not a quoted price.")
     elif line.price_stale and priced.edit.valid_until is not None:
-        yield level, Text("{position}: the price has expired.")
+        yield level, Text("{item}: the price has expired.")
     elif line.price_stale:
         yield (
             level,
-            Text("{position}: the price has expired. Import a new price list, or extend this one (prices --extend)."),
+            Text("{item}: the price has expired. Import a new price list, or extend this one (prices --extend)."),
         )
 
 
 def check_customer_prices(offer: Offer, lines: Sequence[PricedLine], validity: OfferValidity) -> Iterator[Remark]:
     """Yield the price, article and validity remarks that reveal nothing about cost."""
     terms = offer.project.offer
-    if terms.mode != "indication" and offer.assessment.catalogue_indicative and offer.indicative:
-        yield Remark("blocker", Text("A binding offer needs your own prices: import a price list, or type them in."))
     for priced in lines:
         for level, text in _check_price(priced, offer):
-            yield Remark(level, text.filled(position=priced.line.position), priced.line.key)
+            yield item_remark(level, text, priced.line)
     if terms.mode == "indication" and (expired := describe_expired_prices(offer)):
         yield Remark("note", expired)
     yield from check_orderability(offer)
@@ -135,8 +137,8 @@ def _check_bid_validity(terms: OfferTerms, validity: OfferValidity) -> Iterator[
     if terms.binding_until is not None and validity.first_expiring is not None and is_shortened:
         line = validity.first_expiring.line
         text = Text(
-            "{position}: the price expires before the bid validity period ends, and no reason is given.",
-            position=line.position,
+            "{item}: the price expires before the bid validity period ends, and no reason is given.",
+            item=line.text,
         )
         yield Remark("blocker", text, line.key)
     if terms.binding_until is None:
@@ -170,7 +172,7 @@ def check_edits_against_sizing(
         if position.base is not None and position.base not in bases:
             yield Remark(
                 "note",
-                Text("{position}: its base item no longer exists.", position=by_key[position.id].line.position),
+                Text("{item}: its base item no longer exists.", item=by_key[position.id].line.text),
                 position.id,
             )
     for priced in lines:
@@ -186,16 +188,16 @@ def _check_manual_quantity(priced: PricedLine) -> Iterator[Remark]:
     sized_at_edit = getattr(priced.edit, "sized_quantity", None)
     if sized_at_edit is None or sized_at_edit == sized_now:
         message = Text(
-            "{position}: quantity manually set to {hand:number}; the sizing requires {now}.",
-            position=line.position,
+            "{item}: quantity manually set to {hand:number}; the sizing requires {now}.",
+            item=line.text,
             hand=manual,
             now=sized_now,
         )
     else:
         message = Text(
-            "{position}: quantity manually set to {hand:number}. The sizing required {then} at the time and now "
+            "{item}: quantity manually set to {hand:number}. The sizing required {then} at the time and now "
             "requires {now}.",
-            position=line.position,
+            item=line.text,
             hand=manual,
             then=sized_at_edit,
             now=sized_now,
@@ -211,8 +213,8 @@ def check_costs(
         yield Remark(
             "note",
             Text(
-                "{position}: the offer is valid for longer than this price. Reason: {reason}",
-                position=validity.first_expiring.line.position,
+                "{item}: the offer is valid for longer than this price. Reason: {reason}",
+                item=validity.first_expiring.line.text,
                 reason=terms.validity_reason,
             ),
         )
@@ -221,35 +223,30 @@ def check_costs(
             yield Remark(
                 "blocker",
                 Text(
-                    "{position}: only the purchase price is known. Enter a markup or a margin.",
-                    position=priced.line.position,
+                    "{item}: only the purchase price is known. Enter a markup or a margin.",
+                    item=priced.line.text,
                 ),
                 priced.line.key,
             )
-    yield from _check_margins(terms, costs, {priced.line.position for priced in lines if priced.is_free})
+    yield from _check_margins(terms, costs, {priced.line.position: priced for priced in lines})
     if costs.unknown and (costs.floor_percent is not None or costs.cost_net):
         yield Remark("note", Text("Items without a known purchase price: {n}", n=costs.unknown))
 
 
-def _check_margins(terms: OfferTerms, costs: Costing, free_positions: set[str]) -> Iterator[Remark]:
+def _check_margins(terms: OfferTerms, costs: Costing, by_position: Mapping[str, PricedLine]) -> Iterator[Remark]:
     has_reason = bool(terms.margin_reason.strip())
     level: RemarkLevel = "note" if has_reason or terms.mode == "indication" else "blocker"
     for line in costs.lines:
         if not line.counted or not line.cost_net:
             continue
-        if line.position in free_positions and terms.mode != "tender":
-            yield Remark("note", Text("{position}: free of charge, at your own cost.", position=line.position))
+        priced = by_position[line.position]
+        if priced.is_free and terms.mode != "tender":
+            yield Remark("note", Text("{item}: free of charge, at your own cost.", item=priced.line.text))
         elif line.paid_net <= line.cost_net:
-            message = Text(
-                "{position}: sold at or below its purchase price. In a tender this can look like cost shifting.",
-                position=line.position,
-            )
+            text = Text("{item}: sold at or below its purchase price. In a tender this can look like cost shifting.")
             if level == "blocker":
-                message = Text(
-                    "{position}: sold at or below its purchase price. Change the price, or record the reason.",
-                    position=line.position,
-                )
-            yield Remark(level, message)
+                text = Text("{item}: sold at or below its purchase price. Change the price, or record the reason.")
+            yield Remark(level, text.filled(item=priced.line.text))
     floor = costs.floor_percent
     margin = costs.margin_percent
     if floor is not None and margin is not None and margin < floor:
@@ -281,19 +278,19 @@ def redact_cost_blockers(remarks: Iterable[Remark], *, at_cost: bool) -> Iterato
 
 
 def group_remarks_by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
-    """Return each distinct message once, listing the positions it applies to."""
-    positions: dict[Text, list[str]] = {}
+    """Return each distinct message once, listing the items it applies to."""
+    items: dict[Text, list[Text]] = {}
     for remark in remarks:
         values = dict(remark.text.values)
-        position = str(values.pop("position", ""))
-        positions.setdefault(Text.of(remark.text.template, **values), []).append(position)
-    messages = []
-    for text, numbers in positions.items():
-        if numbers != [""]:  # [""] is a single remark without a position
-            text = text.filled(position=_list_positions(numbers))
-        messages.append(text)
-    return tuple(messages)
+        item = values.pop("item", None)
+        names = items.setdefault(Text.of(remark.text.template, **values), [])
+        if isinstance(item, Text) and item not in names:
+            names.append(item)
+    return tuple(text.filled(item=_list_items(names)) if names else text for text, names in items.items())
 
 
-def _list_positions(numbers: Sequence[str]) -> str | Text:
-    return ", ".join(numbers) if len(numbers) <= _MAX_LISTED_POSITIONS else abbreviate_names(numbers)
+def _list_items(names: Sequence[Text]) -> Text:
+    listed = join_texts(names[:_MAX_LISTED_ITEMS], "; ")
+    if len(names) <= _MAX_LISTED_ITEMS:
+        return listed
+    return Text("{text} and {n} more", text=listed, n=len(names) - _MAX_LISTED_ITEMS)

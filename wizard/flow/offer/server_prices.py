@@ -7,14 +7,38 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.flow.offer.position_edits import replace_offer_lists, validate_terms
-from wizard.model.inputs.offer_terms import ServerPrice
+from wizard.model.inputs.offer_terms import OfferTerms, ServerPrice
 from wizard.model.inputs.project import Project
-from wizard.model.sales.priced_servers import PricedServer, ServerBuild, price_servers, server_selling_price
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.line_keys import line_keys
+from wizard.model.sales.priced_servers import (
+    PricedServer,
+    ServerBuild,
+    find_builds,
+    may_have_server_prices,
+    price_servers,
+    server_selling_price,
+)
+from wizard.model.sales.selling_price import line_edits
 from wizard.model.sales.server_shares import without_shares
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 SERVER_AMOUNTS = ("unit_net", "purchase_net")
+
+
+def has_example_prices(assessment: Assessment, terms: OfferTerms) -> bool:
+    """Return whether hardware of the offered design has an example price, and not a typed or quoted one."""
+    bill = assessment.chosen.bill if assessment.chosen else ()
+    entered = {key for key, edit in line_edits(bill, terms).items() if edit.has_price}
+    if may_have_server_prices(bill, terms):
+        for server in price_servers(find_builds(bill, terms), terms):
+            entered.update(server.build.lines)
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        is_example = assessment.catalogue_indicative or line.price_indicative
+        if is_example and line.net and line.group != "subscriptions" and key not in entered:
+            return True
+    return False
 
 
 def priced_server(project: Project, build: ServerBuild, builds: Sequence[ServerBuild]) -> PricedServer | None:

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.offer.server_prices import has_example_prices
 from wizard.flow.results.changes import figure_changes, figure_loads, storage_figure_key
 from wizard.flow.results.outcome import describe_choice, offered_headline, offered_solution
 from wizard.flow.results.sites import describe_site_recovery
@@ -50,7 +51,7 @@ from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
 from wizard.ui.widgets.results.load_bar import LoadBar
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
-from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, has_example_prices, price_caption
+from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 from wizard.ui.widgets.scroll import ScrollArea
 from wizard.ui.widgets.source_label import format_source_name
 
@@ -276,7 +277,7 @@ class SizingPanel(ScrollArea):
         self.price_figure.show_figure(format_amount(total, assessment))
         self.price_remark.setText(describe_budget_gap(total, assessment))
         notes = [
-            Text("At example prices.") if has_example_prices(assessment) else None,
+            Text("With example prices.") if has_example_prices(assessment, self._session.project.offer) else None,
             describe_changed_price(self._session.project.offer, solution.bill),
             blocker_notice(solution),
             unpriced_items_note(solution.bill),

@@ -11,17 +11,10 @@ from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
 from wizard.flow.offer.bid_terms import BID_TERMS, asked_bid_terms
-from wizard.flow.offer.grid import (
-    all_rows,
-    confirm_shown_prices,
-    grid_rows,
-    include_accessories,
-    include_warranty,
-    server_builds,
-    servers_without_warranty,
-)
+from wizard.flow.offer.confirmation import confirm_prices
+from wizard.flow.offer.grid import all_rows, grid_rows, server_builds
 from wizard.flow.offer.open_questions import with_licence_answer
-from wizard.flow.offer.order_checks import missing_order_details
+from wizard.flow.offer.order_checks import is_at_list_price, lacks_warranty_terms, needs_confirmation
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offer.tax_question import check_tax, tax_choices
@@ -79,7 +72,7 @@ class MissingFields(QWidget):
             yield "offer.vendor"
         if offer.mode == "indication":
             return
-        if any("warranty" in missing_order_details(line, offer) for line in offer.lines if line.priced):
+        if any(lacks_warranty_terms(line, offer) for line in offer.lines):
             yield "offer.warranty"
         if offer.costing is not None and any(line.below_floor and line.cost_net for line in offer.costing.lines):
             yield "offer.margin_reason"
@@ -131,17 +124,12 @@ class QuickAnswers(QWidget):
             if servers := [row.key for row in examples if row.line.is_whole_server]:
                 confirm_servers = partial(confirm_server_prices, builds=server_builds(rows), keys=servers, on=today)
                 yield self._edit("confirm-servers", Text("Confirm server prices"), confirm_servers)
-            if listed := [row for row in examples if row.line.group == "subscriptions" and row.price]:
-                confirm = partial(confirm_shown_prices, items=listed, on=today)
-                yield self._edit("confirm-subscriptions", Text("Confirm subscription prices"), confirm)
-            if len(examples) > len(listed) + len(servers):
+            lines = (row.line for row in examples if row.key not in servers)
+            if not all(line.is_estimate or is_at_list_price(line, offer) for line in lines):
                 yield _Answer("enter-prices", Text("Enter the missing prices"), self.prices_requested.emit)
-            if any(line.article.lacks and line.priced and not line.own for line in offer.lines):
-                include = partial(include_accessories, offer=offer)
-                yield self._edit("include-accessories", Text("Accessories are included"), include)
-            if unstated := servers_without_warranty(offer):
-                confirm_warranty = partial(include_warranty, servers=unstated)
-                yield self._edit("include-warranty", Text("Warranty is included"), confirm_warranty)
+            if any(needs_confirmation(line, offer) for line in offer.lines):
+                confirm = partial(confirm_prices, offer=offer, on=today)
+                yield self._edit("confirm-prices", Text("Confirm what the prices include"), confirm)
         if any(not (line.own or line.price_entered) for line in offer.expired_lines):
             text = Text("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
             yield _Answer("extend-prices", text, partial(self._extend_prices, text))

@@ -8,6 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QVBoxLayout
 
 from wizard.documents.formatting import Formatter
+from wizard.flow.offer.server_prices import has_example_prices
+from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.ui.text import i18n
@@ -21,13 +23,6 @@ def estimate_formatter(assessment: Assessment) -> Formatter:
     bill = assessment.chosen.bill if assessment.chosen else ()
     is_estimate = assessment.catalogue_indicative or any(line.price_estimated or line.price_indicative for line in bill)
     return Formatter(i18n.current_language(), assessment.currency, whole_estimates=is_estimate)
-
-
-def has_example_prices(assessment: Assessment) -> bool:
-    """Return whether hardware of the offered design is priced from the example catalogue."""
-    bill = assessment.chosen.bill if assessment.chosen else ()
-    hardware = (line for line in bill if line.group != "subscriptions")
-    return assessment.catalogue_indicative or any(line.price_indicative for line in hardware)
 
 
 def format_amount(amount: Decimal, assessment: Assessment) -> str:
@@ -68,11 +63,11 @@ class PriceButton(FigureButton):
             label.setAlignment(Qt.AlignmentFlag.AlignRight)
             column.addWidget(label)
 
-    def show_price(self, assessment: Assessment, design: Design, total: Decimal) -> None:
+    def show_price(self, assessment: Assessment, design: Design, total: Decimal, terms: OfferTerms) -> None:
         """Show the offer's total."""
         budget = assessment.budget_net
         remark = tr("net, {n:year|years}", n=design.price.years)
-        if has_example_prices(assessment):
+        if has_example_prices(assessment, terms):
             remark = tr("{text}, example prices", text=remark)
         self.budget.setText("" if budget is None else describe_budget_gap(total, assessment))
         self.budget.setVisible(budget is not None)
