@@ -181,6 +181,7 @@ def _verify_setup(wine: Wine, setup: Path) -> None:
     require(wine.run(program, "import", f"Z:{inventory}", "--out", f"Z:{project}") == 0, "it read no workbook")
     written = {path.suffix for path in out.rglob("*")}
     require({".pdf", ".xlsx", ".rackwright"} <= written, f"the offer has only {written}")
+    verify_pdf_reader(["wine", program], out, f"Z:{out}", wine.environment)
     print_status("the offer is there, and the sizing is that of Linux")
     settings = folder.parents[1] / "rackwright"
     require(wine.double_click(project, settings / "settings.json"), "a double click on a project did not open it")
@@ -223,6 +224,23 @@ def _write_inventory(path: Path) -> None:
     book.save(path)
 
 
+def verify_pdf_reader(command: Sequence[str], folder: Path, seen_as: str, environment: dict[str, str]) -> None:
+    """Check that the program's child process reads a PDF; the program knows ``folder`` by the name ``seen_as``."""
+    from reportlab.platypus import SimpleDocTemplate, Table
+
+    rows = [
+        ["Description", "Qty", "Unit price"],
+        ["Example server", "1", "9,000.00"],
+        ["AMD EPYC 9124", "1", ""],
+        ["32GB DDR5 RDIMM", "4", ""],
+    ]
+    SimpleDocTemplate(str(folder / "supplier.pdf")).build([Table(rows)])
+    arguments = ["prices", f"{seen_as}/supplier.pdf", "--out", f"{seen_as}/unused.json"]
+    result = subprocess.run([*command, *arguments], env=environment, input=b"", capture_output=True, check=False)
+    # The command refuses a server's quote, and names the server that it has read.
+    require(b"Example server" in result.stderr, f"it read no PDF: {result.stderr.decode(errors='replace')[-500:]}")
+
+
 def verify_debian_package(package: Path, suite: str, display: str) -> None:
     """Install the package in a fresh Debian, use it, and remove it."""
     root = contents.WORK_DIR / suite
@@ -246,6 +264,7 @@ def verify_debian_package(package: Path, suite: str, display: str) -> None:
         subprocess.run(quote, env=environment, capture_output=True, check=False).returncode == 0, "it made no offer"
     )
     require({path.suffix for path in (root / "srv/offer").iterdir()} == {".pdf", ".xlsx"}, "the offer is not whole")
+    verify_pdf_reader([*chroot, "rackwright"], root / "srv", "/srv", environment)
     _verify_file_associations(root, {**environment, "DISPLAY": display})
     run_logged(f"Removing from Debian {suite}", [*chroot, "dpkg", "--purge", "rackwright"])
     leftovers = [str(path) for path in (root / "usr").rglob("*rackwright*")]
