@@ -121,14 +121,19 @@ class ProjectSizing:
 
     def assess(self, depth: Depth) -> Assessment:
         """Return the assessment. Its chosen design and total are the same at every depth."""
-        if (sent := stored_assessment(self.project)) is not None:
-            return sent
+        return stored_assessment(self.project) or self._assess_anew(depth)
+
+    def _assess_anew(self, depth: Depth) -> Assessment:
+        # The designer sizes the automatic parts. Its proposer holds the catalogue, prices and rules of the search.
         designer = self._designer(depth)
         validate_project(self.project)
-        stored = designer.stored_design()
-        new, existing = self._proposals(designer, stored, depth)
+        # 1. Evaluate the hardware that the user has chosen. A new project has none.
+        given = designer.stored_design()
+        # 2. Search the cheapest new hardware of each topology, and what today's servers would need.
+        new, existing = self._proposals(designer, given, depth)
         assessment = build_assessment(self.project, self._catalogue_in_one_currency, designer.proposer, new, existing)
-        assessment = self._with_offered_design(assessment, designer.proposer, new, stored)
+        # 3. Offer the given hardware, or else the best proposal.
+        assessment = self._with_offered_design(assessment, designer.proposer, new, given)
         assessment = self._with_totals(assessment)
         if depth != "complete":
             return assessment
@@ -157,31 +162,31 @@ class ProjectSizing:
         )
 
     def _proposals(
-        self, designer: PartsDesigner, stored: PartlyGiven | None, depth: Depth
+        self, designer: PartsDesigner, given: PartlyGiven | None, depth: Depth
     ) -> tuple[NewHardware, ExistingAssessment | None]:
         """Return the new hardware, and the extensions of the existing servers."""
         project = self.project
         # A design whose hardware is given needs no proposal, unless it is shown beside one.
-        if depth == "design" and stored is not None and revision_with_kept_hardware(project) is None:
-            return NewHardware.without_search(stored.context, designer.proposer.prices, project.budget), None
+        if depth == "design" and given is not None and revision_with_kept_hardware(project) is None:
+            return NewHardware.without_search(given.context, designer.proposer.prices, project.budget), None
         new = designer.new_hardware
         if depth == "design" and not may_offer_extension(project):
             return new, None
         return new, assess_existing_servers(project, self.hardware, designer.proposer, new.proposal)
 
     def _with_offered_design(
-        self, assessment: Assessment, proposer: Proposer, new: NewHardware, stored: PartlyGiven | None
+        self, assessment: Assessment, proposer: Proposer, new: NewHardware, given: PartlyGiven | None
     ) -> Assessment:
         """Choose the hardware that is offered, and add what only that design needs."""
         project = self.project
         sized = new.proposal.sized
-        if stored is None:
+        if given is None:
             # The offered design may have parts that the search left out, so it gets the whole catalogue.
             context = replace(sized.context, catalogue=proposer.catalogue)
         else:
-            context = stored.context
+            context = given.context
         assessment = with_offered_hardware(
-            assessment, project, sized, stored, context, proposer.prices, self._size_as_sent
+            assessment, project, sized, given, context, proposer.prices, self._size_as_sent
         )
         assessment = require_rates(assessment, context)
         return complete_assessment(assessment, project, self.hardware, context)

@@ -58,48 +58,6 @@ class SearchResult:
     """Whether fewer nodes would do, but cost more."""
 
 
-@dataclass(slots=True)
-class _SearchState:
-    limit: int | None
-    """The highest price of interest: the caller's, then that of the best candidate [cents]."""
-    node_saving: Fraction
-    best: Candidate | None = None
-    first_nodes: int | None = None
-    """The node count of the first candidate that was found."""
-    evaluated: int = 0
-    unplaced: UnplacedGuest | None = None
-    nodes: int = 0
-    failed_restarts: list[RestartCost] = field(default_factory=list)
-
-    def would_improve(self, cents: int, nodes: int) -> bool:
-        if self.best is None:
-            return self.limit is None or cents <= self.limit
-        further_nodes = nodes - self.best.shape.nodes
-        return cents < _price_to_beat(self.best.cents, further_nodes, self.node_saving)
-
-    def result(self) -> SearchResult:
-        restart_cost = None
-        has_smaller_candidate = False
-        if self.best is not None:
-            cheaper = [failed for failed in self.failed_restarts if failed.cents < self.best.cents]
-            restart_cost = min(cheaper, key=lambda failed: failed.cents, default=None)
-            has_smaller_candidate = self.first_nodes != self.best.shape.nodes
-        return SearchResult(
-            candidate=self.best,
-            evaluated=self.evaluated,
-            unplaced=self.unplaced,
-            nodes_tried=self.nodes,
-            restart_cost=restart_cost,
-            has_smaller_candidate=has_smaller_candidate,
-        )
-
-
-@lru_cache(maxsize=256)
-def _price_to_beat(cents: int, further_nodes: int, node_saving: Fraction) -> int:
-    """Return the price that a design with further nodes must stay below [cents]."""
-    return ceil_exact(cents * (1 - node_saving) ** further_nodes)
-
-
 def find_cheapest_design(
     shapes: Iterable[Shape],
     search_cache: SearchCache,
@@ -148,6 +106,48 @@ def find_cheapest_design(
         for server_cache in sorted(caches, key=lambda cache: bounds[nodes, cache].min_cents):
             _search_if_promising(shape, bounds[nodes, server_cache], server_cache, extra_cents, plan_networks, state)
     return state.result()
+
+
+@dataclass(slots=True)
+class _SearchState:
+    limit: int | None
+    """The highest price of interest: the caller's, then that of the best candidate [cents]."""
+    node_saving: Fraction
+    best: Candidate | None = None
+    first_nodes: int | None = None
+    """The node count of the first candidate that was found."""
+    evaluated: int = 0
+    unplaced: UnplacedGuest | None = None
+    nodes: int = 0
+    failed_restarts: list[RestartCost] = field(default_factory=list)
+
+    def would_improve(self, cents: int, nodes: int) -> bool:
+        if self.best is None:
+            return self.limit is None or cents <= self.limit
+        further_nodes = nodes - self.best.shape.nodes
+        return cents < _price_to_beat(self.best.cents, further_nodes, self.node_saving)
+
+    def result(self) -> SearchResult:
+        restart_cost = None
+        has_smaller_candidate = False
+        if self.best is not None:
+            cheaper = [failed for failed in self.failed_restarts if failed.cents < self.best.cents]
+            restart_cost = min(cheaper, key=lambda failed: failed.cents, default=None)
+            has_smaller_candidate = self.first_nodes != self.best.shape.nodes
+        return SearchResult(
+            candidate=self.best,
+            evaluated=self.evaluated,
+            unplaced=self.unplaced,
+            nodes_tried=self.nodes,
+            restart_cost=restart_cost,
+            has_smaller_candidate=has_smaller_candidate,
+        )
+
+
+@lru_cache(maxsize=256)
+def _price_to_beat(cents: int, further_nodes: int, node_saving: Fraction) -> int:
+    """Return the price that a design with further nodes must stay below [cents]."""
+    return ceil_exact(cents * (1 - node_saving) ** further_nodes)
 
 
 def _search_if_promising(
