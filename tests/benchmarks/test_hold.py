@@ -230,7 +230,7 @@ def measure_recommendation_page(timer: ActionTimer) -> None:
     timer.do("configurator: a pin", lambda: fields["topology"].apply_value(Topology.CLUSTER_REPLICATED))
     timer.do("configurator: undo", timer.window.session.undo)
     timer.do("configurator: one node more", fields["nodes_per_site"].plus_button.click)
-    timer.do("configurator: reset", page.hardware.release_buttons["nodes_per_site"].click)
+    timer.do("configurator: reset", page.hardware.release_buttons["nodes"].click)
 
 
 def measure_plain_mode(timer: ActionTimer) -> None:

@@ -169,5 +169,5 @@ def test_the_first_page_says_that_a_fleet_misses_the_required_site_failover(name
     offer = make_offer(project, sizer.size(project, DAY, offered_only=True), on=DAY)
     assert bool(list(missed_requirement_notes(offer_source(offer, ENGLISH)))) == is_missed
     consequences = [str(text) for scenario in failure_scenarios(offer) for text in scenario.consequences]
-    assert any("Failover is manual" in text for text in consequences) == is_missed
+    assert any("An administrator starts the VMs" in text for text in consequences) == is_missed
     assert not is_missed or not any("need new servers" in text for text in consequences)
