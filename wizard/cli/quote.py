@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from wizard.cli.terminal import AddCommonArguments, CliCommand, print_warnings, report_kept_files, terminal_progress
-from wizard.flow.export_options import EVERYTHING
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
@@ -151,6 +150,7 @@ def _run_quote(options: argparse.Namespace) -> int:
     from wizard.flow.document_defaults import export_needs
     from wizard.flow.export.preparing import complete_offer, with_additions_of
     from wizard.flow.export.sending import with_sent_files, write_sent_offer
+    from wizard.flow.export_options import EVERYTHING
     from wizard.flow.offer.missing_glyphs import check_glyphs
     from wizard.flow.offer.revision_labels import with_next_revision
     from wizard.flow.offer.validity import price_age_warnings
