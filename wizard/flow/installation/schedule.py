@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from calendar import FRIDAY
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
@@ -73,8 +74,9 @@ def _work_milestones(plan: HandoverPlan, waves: Sequence[Counter[int]], delivery
     rules = plan.rules
     days = estimate_service_days(offer.project, offer.design.configuration, rules)
     work_days = Fraction(days.get("installation", 0) + days.get("acceptance", 0))
-    installed = offer.valid_until + _WEEK * (delivery_weeks + max(1, ceil(work_days / rules("schedule.week_days"))))
-    yield Milestone(offer.valid_until, Text("Order placed"), Text("at the latest"))
+    ordered = _last_working_day(offer.valid_until)
+    installed = ordered + _WEEK * (delivery_weeks + max(1, ceil(work_days / rules("schedule.week_days"))))
+    yield Milestone(ordered, Text("Order placed"), Text("at the latest"))
     yield Milestone(installed, Text("Installed"), Text("and tested"))
     largest = max(waves, key=Counter.total)
     pilot = largest[min(largest)]
@@ -89,6 +91,10 @@ def _work_milestones(plan: HandoverPlan, waves: Sequence[Counter[int]], delivery
     note = Text("{n:more wave|more waves}, {rate} a week") if rounds > 1 else Text("{n:more wave|more waves}")
     finished = installed + _WEEK * (1 + ceil(Fraction(rounds, per_week)))
     yield Milestone(finished, Text("Migration complete"), note.filled(n=rounds, rate=per_week))
+
+
+def _last_working_day(day: date) -> date:
+    return day - timedelta(days=max(day.weekday() - FRIDAY, 0))
 
 
 def _contract_end(until: date, finished: date) -> Milestone:
