@@ -956,13 +956,13 @@ FINDING_PAIRS = [
     (ADVICE, "Wien: The second Corosync link *", ("fleet", {"sites": SITES[:2]}), ("fleet", fleet_project())),
     (
         ADVICE,
-        "There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.",
+        "There is no automatic failover between sites.",
         ("fleet", fleet_project()),
         ("fleet", fleet_project(availability={"survive_site_loss": True}, **WITH_BACKUP)),
     ),
     (
         WARNING,
-        "There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.",
+        "There is no automatic failover between sites.",
         ("fleet", fleet_project(availability={"survive_site_loss": True}, **WITH_BACKUP)),
         ("fleet", fleet_project()),
     ),

@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 
+from tests.support.deals import deal_of
 from tests.support.documents.once import workbook
 from tests.support.documents.reading import workbook_cells
 from tests.support.documents.scenes import assert_valid_layout, labels_of, picture_of
@@ -18,6 +19,7 @@ from wizard.documents.offer.opening import opening_blocks
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.services import estimate_service_days
 from wizard.flow.offers import make_offer
+from wizard.flow.results.drill import offer_with_drill_results
 from wizard.flow.results.explaining import explanation_step
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.flow.sizing import bundled_sizer
@@ -175,3 +177,15 @@ def test_a_remedy_for_one_site_does_not_change_the_others():
     offer = offer_of("shops")
     paths = {path for purchase in rule.purchases for path in purchase.answers(offer.project, offer.sized) or {}}
     assert [path for path in paths if "preferences" in path] == []
+
+
+def test_the_opening_counts_the_vms_that_the_standby_site_lacks():
+    opening = next(opening_blocks(offer_source(offer_of("partial"), ENGLISH))).text
+    assert "10 VMs are not covered" in opening
+
+
+@pytest.mark.parametrize(("vms", "event"), [(12, "A drive fails"), (200, "A drive or a switch fails")])
+def test_only_known_switches_are_said_to_have_a_spare(vms, event):
+    deal = deal_of(vms)
+    offer = offer_with_drill_results(deal.offer)
+    assert str(next(failure_scenarios(offer)).event) == event

@@ -145,14 +145,14 @@ def test_catalogue_label_appears_only_in_the_internal_view(code: str) -> None:
 
 def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     texts = document_texts(example_document("vmware-replacement"))
-    assert any("Installation and migration" in text for text in texts)
+    assert any("migration of your VMs" in text for text in texts)
     project, assessment = assess_example(DEALS / "vmware-replacement.json")
     custom_positions = [OwnPosition(id="work", text="Installation", quantity=Decimal(1), unit_net=Decimal("900.00"))]
     project = project.model_copy(
         update={"offer": project.offer.model_copy(update={"positions": tuple(custom_positions)})}
     )
     with_work = document_texts(offer_document(make_offer(project, assessment, on=DAY), ENGLISH))
-    assert not any("Installation and migration" in text for text in with_work)
+    assert not any("migration of your VMs" in text for text in with_work)
     assert "Installation" in with_work
     ports = next(text for text in with_work if re.match(r"\d+\s×\s\d+\sGbit/s.*for remote management", text))
     design = assessment.best.design  # type: ignore[union-attr]

@@ -160,7 +160,9 @@ def _drive_scenarios(offer: Offer, designs: Sequence[Design]) -> Iterator[Failur
         yield FailureScenario(_NOT_CHECKED, event, (Text("We cannot tell, because we do not know your storage."),))
     elif not any(design.storage.existing for design in designs) and wants_redundancy:
         switch_states = {failure.state for failure in offer.sized.failures if failure.what == "switch"}
-        if switch_states == {"runs"}:
+        # Of the customer's own network we know too little to promise anything.
+        has_switches = all(cluster.switch_sets for cluster in offer.design.configuration.clusters)
+        if has_switches and switch_states == {"runs"}:
             event = Text("A drive or a switch fails")
         yield FailureScenario(WORK_CONTINUES, event, (Text("Nothing stops, and nothing is lost."),))
 

@@ -12,7 +12,7 @@ from wizard.documents.offer.existing_servers import (
     describe_support_end,
 )
 from wizard.documents.offer.failure_table import count_vms_without_ha
-from wizard.documents.offer.plain_language import describe_lost_work, lost_time
+from wizard.documents.offer.plain_language import lost_time
 from wizard.documents.offer.site_figures import short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.project import Project
@@ -144,8 +144,7 @@ def _describe_node_failure(offer: Offer) -> Iterator[Text]:
     active = [cluster.design for cluster in design.clusters if cluster.role != "standby"]
     protected = [cluster for cluster in active if cluster.compute.plans_failure]
     if not protected:
-        yield Text("If a server fails, its VMs are down until it is repaired.")
-        yield from _describe_restore_loss(active)
+        yield _describe_repair(Text("If a server fails"), active)
         return
     lost = max(cluster.recovery.rpo_minutes or 0 for cluster in protected)
     restart = Text("its VMs restart")
@@ -156,13 +155,15 @@ def _describe_node_failure(offer: Offer) -> Iterator[Text]:
     event = Text("If a node or a whole site fails") if survives_loss_of_any_site(design) else Text("If a node fails")
     yield Text("{event}, {restart}, and {loss}.", event=event, restart=restart, loss=_describe_loss(lost))
     if len(protected) < len(active):
-        yield Text("Where a server stands alone, its VMs wait for the repair.")
-        yield from _describe_restore_loss([cluster for cluster in active if not cluster.compute.plans_failure])
+        unprotected = [cluster for cluster in active if not cluster.compute.plans_failure]
+        yield _describe_repair(Text("If a server without a spare fails"), unprotected)
 
 
-def _describe_restore_loss(clusters: Sequence[Design]) -> Iterator[Text]:
+def _describe_repair(event: Text, clusters: Sequence[Design]) -> Text:
     if minutes := max(cluster.recovery.rpo_minutes or 0 for cluster in clusters):
-        yield describe_lost_work(minutes)
+        text = Text("{event}, its VMs are down until it is repaired, and {loss}.")
+        return text.filled(event=event, loss=_describe_loss(minutes))
+    return Text("{event}, its VMs are down until it is repaired.", event=event)
 
 
 def _describe_site_loss(design: Design) -> Iterator[Text]:
@@ -175,6 +176,8 @@ def _describe_site_loss(design: Design) -> Iterator[Text]:
             yield Text("If {site} fails, the other takes over, and {loss}.", site=rooms, loss=loss)
         else:
             yield Text("If a site is lost, an administrator starts its VMs at another, and {loss}.", loss=loss)
+            if design.standby is not None and design.standby.unprotected_guests:
+                yield Text("{n:VM is|VMs are} not covered.", n=design.standby.unprotected_guests)
             return
     if design.relies_on_existing_backup or design.failover_rooms:
         return

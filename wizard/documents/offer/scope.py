@@ -195,9 +195,9 @@ def _describe_excluded_licences(source: DocumentSource, lines: list[OfferLine]) 
     if not design.licences_to_buy:
         return Text("Licences for operating systems and applications")
     amount = source.formatter.rough(design.licences_to_buy_net)
-    text = Text("Software licences (an estimated {amount} for Microsoft)")
+    text = Text("Software licences ({amount} for Microsoft)")
     if any(line.per == "year" for line in design.licences_to_buy):
-        text = Text("Software licences (an estimated {amount} for Microsoft over {years:year|years})")
+        text = Text("Software licences ({amount} for Microsoft over {years:year|years})")
     return text.filled(amount=amount, years=design.price.years)
 
 
@@ -205,7 +205,7 @@ def _excluded_services(source: DocumentSource, lines: list[OfferLine]) -> Iterat
     """Yield installation, training and the rack, each unless the total has an item of its bill group."""
     installation = Text("Installation")
     if _needs_migration(source):
-        installation = Text("Installation and migration of your applications")
+        installation = Text("Installation, and the migration of your VMs")
     has_ups = any(line.counted and line.group == UPS_HEADING for line in lines)
     rack = Text("The rack and power distribution") if has_ups else Text("The rack, power distribution and a UPS")
     for group, label in (("services", installation), ("training", Text("Training")), ("other", rack)):

@@ -68,8 +68,7 @@ def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
         yield condition
     elif not plan.hardware.storage_specified and not plan.existing.datastores:
         text = Text(
-            "No drives or storage system specified: the verdict applies if every server can access {size:size} of "
-            "storage for all VMs.",
+            "The storage is unknown: we assume that every server can access {size:size} for all VMs.",
             size=context.demand.disk_bytes,
         )
         warning = _build_warning(plan, "existing.storage/not-specified", text)
@@ -206,7 +205,7 @@ def _network_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
     need = replace(need, gbps=min_storage_gbps(need, plan.context.rules))
     clause = Text("the network runs at {gbps} Gbit/s", gbps=need.gbps)
     if any(not server.ports for server in plan.servers):
-        text = Text("The network ports are unknown: the verdict applies if each server has {links} × {gbps} Gbit/s.")
+        text = Text("The network ports are unknown: we assume that each server has {links} × {gbps} Gbit/s.")
         text = text.filled(links=need.links, gbps=need.gbps)
         yield VerdictCondition(clause, _build_warning(plan, "network.ceph_gbps_minimum/ports-unknown", text))
     if (

@@ -78,7 +78,7 @@ def _check_sites_without_servers(
 def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding:
     answers = context.answers
     key = "fleet.failover/none"
-    text = Text("There is no automatic failover between sites: if one is lost, its VMs are restored elsewhere.")
+    text = Text("There is no automatic failover between sites.")
     is_missed = answers.survive_site_loss
     if any(site.design.recovery.site_loss_survived for site in sites):
         key = "fleet.failover/rooms-only"

@@ -29,9 +29,9 @@ ACCESSORY_LABELS: Final[Mapping[str, Text]] = {
 EAN_PATTERN: Final = r"[0-9]{8}|[0-9]{12,14}"
 _RESPONSE_TEXTS: Final = {
     "forum only": Text("Community forum support only, no response time"),
-    "1 business day": Text("Support responds within one business day"),
-    "4 h": Text("Support responds within 4 business hours"),
-    "2 h (severity 1)": Text("Support responds to critical faults within 2 hours"),
+    "1 business day": Text("Proxmox support responds within one business day"),
+    "4 h": Text("Proxmox support responds within 4 business hours"),
+    "2 h (severity 1)": Text("Proxmox support responds to critical faults within 2 hours"),
     "2 h (severity 1), 24/7": Text("Support responds to critical faults within 2 hours, 24/7 under Proxmox’s terms"),
 }
 

@@ -148,5 +148,5 @@ def describe_first_limit(design: Design) -> Iterator[Text]:
     text = Text("With the planned growth, {limit}.")
     following = first_limit(pool for pool in pools if pool.resource != "backup")
     if first.resource == "backup" and following is not None and following.until is not None:
-        text = Text("With the planned growth, {limit}, and the nodes until {day:month}.", day=following.until)
+        text = Text("With the planned growth, {limit}; the nodes have room until {day:month}.", day=following.until)
     yield text.filled(limit=limit.filled(day=first.until))

@@ -151,7 +151,7 @@ def describe_backup_basis(project: Project, assessment: Assessment, design: Desi
         yield text.filled(retention=retention)
     if backup is not None:
         yield from _describe_backup_size(design, backup)
-        text = Text("A full restore takes {time:minutes}.")
+        text = Text("A full restore on site takes {time:minutes}.")
         if design.is_fleet:
             text = Text("A full restore takes {time:minutes}, not counting the links between sites.")
         yield text.filled(time=backup.restore_all_minutes)

@@ -95,6 +95,8 @@ def describe_assumed_purchase(inputs: CaseInputs) -> Text | None:
     months = inputs.value("refresh_month")
     if has_entered_refresh(inputs):
         return Text("We count new hardware only for the months in which it is used.")
+    if inputs.offer.design.has_nodes and not inputs.offer.design.storage.specified:
+        return Text("We assume that moving needs no new storage, and that you would buy any offered hardware anyway.")
     if not inputs.value("hardware_once"):
         return None
     if inputs.offer.design.keeps_servers:
