@@ -9,6 +9,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of
+from tests.support.prices.partner_files import WHOLE_QUOTE
 from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.offer.confirmation import confirm_prices
 from wizard.flow.offer.grid import enter_in_row, grid_rows, server_builds
@@ -220,3 +221,10 @@ def test_every_price_that_does_not_block_was_typed_or_confirmed_for_that_item(se
             if line.goods and line.net and line.key not in blocked and not is_cable(line, deal.offer):
                 assert (counts.get(line.key), line.unit_net) in stated
         assert deal.total == deal.assessment.offer_total_net
+
+
+def test_a_typed_price_keeps_the_cost_of_a_quoted_server_with_added_parts(tmp_path):
+    deal = deal_of(60).use_quote(tmp_path, WHOLE_QUOTE[:1]).plus("drives_per_node").type_server_price(180)
+    nodes = grid_rows(deal.offer)[0]
+    assert nodes.cost >= 30_000
+    assert nodes.margin_percent < 0

@@ -22,6 +22,7 @@ from wizard.model.sales.priced_servers import (
 from wizard.model.sales.selling_price import line_edits
 from wizard.model.sales.server_shares import without_shares
 from wizard.model.values.faults import InputFault
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 SERVER_AMOUNTS = ("unit_net", "purchase_net")
@@ -65,7 +66,7 @@ def enter_server_value(
     old = None if server is None else server.source
     if old is None:
         discount = build.edits[build.key].selling_discount_percent
-        fields = dict(build.new_price(selling_discount_percent=discount))
+        fields = dict(build.new_price(selling_discount_percent=discount, purchase_net=_quoted_cost(build)))
     else:
         fields = dict(old)
     if field in SERVER_AMOUNTS and value is not None:
@@ -83,6 +84,14 @@ def enter_server_value(
     fields[field] = value
     new = validate_terms(ServerPrice, fields, "offer.server_prices")
     return _replacing(project, old, new, builds)
+
+
+def _quoted_cost(build: ServerBuild) -> Decimal | None:
+    """Return the cost of a quoted server. An added part without a cost earns nothing, so it counts at its price."""
+    is_quoted = bool(build.lines[build.key].article.contents)
+    if not is_quoted or build.contents[0].purchase_net is None:
+        return None
+    return sum((part.count * (part.purchase_net or part.unit_net or ZERO) for part in build.contents), ZERO)
 
 
 def _replacing(project: Project, old: ServerPrice | None, new: ServerPrice, builds: Sequence[ServerBuild]) -> Project:

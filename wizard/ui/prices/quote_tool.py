@@ -272,7 +272,13 @@ class QuoteTool(ToolDialog):
     def _show_quotes(self, quotes: Sequence[ServerQuote]) -> None:
         offer = self.session.project.offer
         currency = offer.currency.code if offer.currency else self._catalogue.currency
-        notes = [Text("{name}: check each role. What the quote lacks stays as designed.", name=quotes[0].source[:80])]
+        notes = [
+            Text(
+                "{name}: check each role. Rackwright adds what these servers need and the quote lacks, such as cards "
+                "or switches.",
+                name=quotes[0].source[:80],
+            )
+        ]
         notes += quotes[0].notes
         if quotes[0].valid_until is not None:
             notes.append(Text("Valid until {day}.", day=quotes[0].valid_until))

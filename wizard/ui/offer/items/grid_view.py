@@ -126,17 +126,26 @@ class OfferGrid(EditableRecordsView):
 
     def select_first_example(self) -> None:
         """Make the first example price the current cell, if there is one."""
+        self._open_partly_priced_servers()
         if (row := self._next_row(-1, self._needs_price)) is not None:
             self._select(row, _PRICE)
 
     def go_to_example_price(self) -> None:
         """Focus the next example price, starting again at the top after the last."""
+        self._open_partly_priced_servers()
         current = self.currentIndex()
         start = current.row() if self.hasFocus() and current.column() == _PRICE else -1
         rows = (self._next_row(after, self._needs_price) for after in (start, -1))
         if (row := next((row for row in rows if row is not None), None)) is not None:
             self._select(row, _PRICE)
             self.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def _open_partly_priced_servers(self) -> None:
+        """A quoted server lacks only the prices of added parts, which must not be typed over its own."""
+        servers = {row.key for row in self._model.top_rows if row.is_example and row.line.article.contents}
+        if not servers <= self._model.open_keys:
+            self._model.open_keys |= servers
+            self._show_rows()
 
     def _needs_price(self, row: GridRow) -> bool:
         return row.is_example and row.key not in self._model.open_keys
