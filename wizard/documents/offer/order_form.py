@@ -72,11 +72,14 @@ def _terms_blocks(source: DocumentSource) -> Iterator[Block]:
     render = source.formatter.render
     weeks = max((line.lead_weeks or 0 for line in offer.lines if line.counted), default=0)
     lead = render(Text("The longest lead time for any item is {n:week|weeks}.", n=weeks)) if weeks else ""
+    warranty = offer.particulars.warranty
+    if warranty and any(line.counted and line.article.warranty for line in offer.lines):
+        warranty = render(Text("{warranty}, or more where an item says so", warranty=warranty.rstrip(". ")))
     conditions = (
         (Text("Delivery"), " · ".join(filter(None, (offer.particulars.delivery, lead)))),
         (Text("Delivery address"), ", ".join(address_lines(offer.project.customer.delivery_address))),
         (Text("Payment"), offer.particulars.payment),
-        (Text("Warranty"), offer.particulars.warranty),
+        (Text("Warranty"), warranty),
     )
     rows = []
     for label, text in conditions:

@@ -102,7 +102,6 @@ def further_price_notes(source: DocumentSource, *, columns: bool = False) -> Ite
     yield from totals_scope_notes(source, columns=columns)
     yield from _unconfirmed_price_notes(source)
     yield from open_items_notice(source)
-    yield from _validity_limit_notes(source)
     if not itemised_licences(source):
         yield from licence_notes(source, with_amount=columns)
 
@@ -163,20 +162,6 @@ def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iter
         yield source.formatter.render(
             Text("Unless an item states otherwise, {tax} is {percent:number} %.", tax=TAX, percent=default_rate)
         )
-
-
-def _validity_limit_notes(source: DocumentSource) -> Iterator[str]:
-    """Yield the price that limits the validity, if one does."""
-    offer = source.offer
-    limit = offer.validity_limited_by
-    if limit is None:
-        return
-    line = next((line for line in offer.lines if limit in (line.part, line.key)), None)
-    name = truncate_line(limit if line is None else source.bill_titles.item(line).description, 120)
-    text = Text("The validity ends with the price of: {part}.")
-    if offer.expired_lines:
-        text = Text("The next price to expire is for: {part}.")
-    yield source.formatter.render(text.filled(part=name))
 
 
 def example_price_notes(source: DocumentSource) -> Iterator[str]:
