@@ -36,6 +36,12 @@ def test_layout(tmp_path, layout):
     assert (quote.currency, quote.valid_until) == ("EUR", date(2027, 1, 31))
 
 
+def test_figures_in_the_middle_of_evenly_spaced_lines(tmp_path):
+    rows = [("", "Rack server 1U, 1x AMD EPYC 9355P"), ("1", "32C, 8x 64GB DDR5 RDIMM, 4x", *SERVER[2:])]
+    (quote,) = read_quote(write_pdf(tmp_path / "quote.pdf", [(HEADINGS, *rows, ("", "3.84TB NVMe SSD"), *SUMS)]))
+    assert (quote.name, [row.count for row in quote.contents]) == ("Rack server 1U", [1, 8, 4])
+
+
 def test_the_total_covers_a_second_table_that_is_not_read(tmp_path):
     services = [("", "Leistung", "Anzahl", "Preis", "Betrag"), ("", "Aufbau", "1", "900,00", "900,00")]
     page = (*PAGE[:-2], *services, sum_row("Gesamt netto", "60.900,00"))

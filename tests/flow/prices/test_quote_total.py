@@ -28,6 +28,7 @@ def blocks_of(tmp_path, *rows):
     ("rows", "prices"),
     [
         ([(TEXT, 2, 5000, "10 %", ""), ("Total", 9000)], [4500]),
+        ([SERVER, ("Subtotal", 10_000), ("Deal registration", "(1,000.00)"), ("Net total", 9000)], [4500]),
         ([SERVER, ("Total", "", "", "", 10_000, "see note")], [5000]),
         ([(TEXT, 2, 5000, "", 9000), ("Total", 9000)], [4500]),
         ([SERVER, ("Freight", 200), ("Project discount", "(1,000.00)"), ("Total", 9200)], [4500, 200]),
@@ -54,6 +55,8 @@ def test_discounts_freight_and_options(tmp_path, rows, prices):
         ([("Subtotal", 10_000), ("Paketpreis 9.000,00 € zzgl. MwSt.",)], "net total is 9,000"),
         ([("Subtotal", 10_000), ("ALV 24 %", 2400), ("Total", 12_400)], "net total is 10,000"),
         ([], "No net total"),
+        ([("Total", 10_000), ("Auf die Nettosumme erhalten Sie 4 % Partnerrabatt.",)], "4 % Partnerrabatt"),
+        ([("Total", 10_000), ("Freight of 290.00 EUR is added on the invoice.",)], "Freight of 290.00"),
         ([("Carried forward", 10_000)], "No net total"),
         ([("Total incl. VAT", 10_000)], "No net total"),
         ([("Total", 10_000), ("All prices include 25 % VAT.",)], "No net total"),
@@ -75,10 +78,11 @@ def test_neither_a_gross_amount_nor_a_subtotal_confirms_the_rows(tmp_path, rows,
     [
         [(f"{TEXT}\nYour price: 5,000 EUR", *SERVER[1:])],
         [(TEXT.replace("\n", ", "), *SERVER[1:])],
+        [(f"Rack server\n{PARTS[0]}, 512GB DDR5-5600 RDIMM (8 x 64GB), {PARTS[2]}", *SERVER[1:])],
         [("Rack server", *SERVER[1:]), *((part,) for part in PARTS), ("Delivery in ten days",)],
         [(PARTS[0][3:], 2, 900), ("Rack server", 2, 100), (PARTS[1][3:], 16, 250), (PARTS[2][3:], 8, 500)],
     ],
-    ids=["one cell", "running text", "notes", "basket"],
+    ids=["one cell", "running text", "commas", "notes", "basket"],
 )
 def test_contents(tmp_path, rows):
     (block,) = blocks_of(tmp_path, *rows, ("Total", 10_000))

@@ -55,6 +55,9 @@ def check_total(blocks: Sequence[QuoteBlock]) -> TotalCheck:
     for quotes in (as_quoted, as_offered):
         amount = sum(((quote.unit_net or ZERO) * quote.count for quote in quotes), ZERO)
         if adds_up(amount, total, sum(quote.count for quote in quotes)):
+            if terms := blocks[0].server.quote.further_terms:
+                text = Text("The rows add up to {total:money}. Check whether that includes this: “{terms}”")
+                return TotalCheck(False, text.filled(total=total, terms=" ".join(terms)))
             return TotalCheck(True, Text("✓ The rows add up to the quote’s net total, {total:money}.", total=total))
     if total is None:
         text = Text("The rows add up to {sum:money}. No net total was found to check this: compare it with the quote.")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
 from wizard.importers.columns.amounts import is_money, parse_amount, parse_quantity
@@ -17,6 +17,8 @@ _MAX_PITCH = 1.8
 _MAX_PITCH_ABOVE = 1.55
 """A line further above the figures is a caption."""
 _MAX_ROW_PITCH = 3
+_FULL_LINE = 0.8
+"""A wrapped line has at least this share of the next one's length."""
 _TOLERANCE = 0.3
 """Distances that differ by fewer points are equal."""
 
@@ -36,7 +38,7 @@ def join_lines(lines: Sequence[TableLine], header: Sequence[str]) -> Iterator[li
     items = {index for index, line in enumerate(lines) if _is_item(line, quantities, text)}
     sums = {index for index, line in enumerate(lines) if _ends_in_amount(line, text)}
     anchors = sorted(items | sums)
-    starts = _row_starts(lines, anchors, items, text)
+    starts = _centred_starts(lines, anchors, items, text) or _row_starts(lines, anchors, items, text)
     yield from _note_rows(lines[: min(starts, default=len(lines))], text)
     for anchor, (start, following) in zip(anchors, pairwise([*starts, len(lines)]), strict=True):
         end = anchor + 1
@@ -93,6 +95,24 @@ def _note_rows(lines: Sequence[TableLine], text: int) -> list[list[Cell]]:
 def _gap(above: TableLine, below: TableLine) -> float:
     """Return the distance between two lines, which is infinite across a page break."""
     return below.baseline - above.baseline if below.baseline >= above.baseline else math.inf
+
+
+def _centred_starts(lines: Sequence[TableLine], anchors: Sequence[int], items: set[int], text: int) -> list[int]:
+    """Return the first line of each row if every item has as many lines above its figures as below; else none."""
+    if not anchors or anchors[0] == 0:
+        return []
+    is_caption = len(lines[0].cells[text]) < _FULL_LINE * len(lines[1].cells[text])
+    if is_caption or not _follows(lines[0], lines[1]):
+        return []
+    starts: list[int] = []
+    start = 0
+    for anchor in takewhile(items.__contains__, anchors):
+        if start > anchor:
+            return []
+        starts.append(start)
+        start = anchor + (anchor - start) + 1
+    sums = anchors[len(starts) :]
+    return [*starts, *sums] if sums and sums[0] == start and items.isdisjoint(sums) else []
 
 
 def _row_starts(lines: Sequence[TableLine], anchors: Sequence[int], items: set[int], text: int) -> list[int]:

@@ -25,6 +25,9 @@ _EXTRA = re.compile(
 """The start of what is usually listed without a count, such as “3 years on site” or “Rail kit”."""
 _ENUMERATION = re.compile(r"(?:[,:]| with| mit| and| und) (?=\d{1,3} ?[x×] )|; | [|•] ")
 """Where the next part begins in “Server with 1x EPYC 9124, 4x 32 GB; rails”."""
+_COMMA = re.compile(r", (?![^()]*\))| (?:with|mit) (?=\d{1,3} ?[x×] )")
+_SUM_OF_MODULES = re.compile(r"^\d+ ?[GT]B([^()]*?) \((\d+ ?[x×]) ?([^()]+)\)")
+"""As in “512GB RAM (16 x 32GB)”."""
 _PRICE = re.compile(r"[€$£] ?\d|\d ?(?:€|(?:EUR|USD|CHF|GBP)\b)|\b(?:EUR|USD|CHF|GBP) ?\d")
 _FULL_LINE = 0.85
 """A line that its next word makes longer than this share of the longest one was probably wrapped."""
@@ -41,8 +44,12 @@ def join_wrapped(lines: Sequence[str]) -> str:
     return re.sub(r"(?<=\w-)\n", "", "\n".join(lines)).replace("\n", " ")
 
 
+def has_price(line: str) -> bool:
+    return bool(_PRICE.search(line))
+
+
 def is_about_price(line: str) -> bool:
-    return bool(_PRICE.search(line) or QUOTE_PATTERNS["discount"].search(line))
+    return has_price(line) or bool(QUOTE_PATTERNS["discount"].search(line))
 
 
 def may_be_content(note: str) -> bool:
@@ -70,20 +77,27 @@ def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:
         pieces = [*lines[:1], *_ENUMERATION.split(join_wrapped(lines[1:]))]
         if len(enumerated) >= len(pieces):
             pieces = enumerated
-        if has_cpu_and_memory(pieces[1:]):
+        if not has_cpu_and_memory(pieces[1:]):  # some parts have no count
+            pieces = [*_COMMA.split(name), *_COMMA.split(join_wrapped(listed))]
+        has_cpu = any(describe_part(piece).kind == "cpu" for piece in pieces[1:])
+        is_better = has_cpu and _has_counted_parts(pieces[1:]) and not _has_counted_parts(listed)
+        if has_cpu_and_memory(pieces[1:]) or is_better:
             name, *listed = pieces
-    counted_lines = sum(bool(_COUNTED.match(line)) for line in by_line[1:])
-    is_unknown_server = counted_lines >= MIN_UNKNOWN_CONTENTS and describe_part(name).kind != "switch"
+    is_unknown_server = _has_counted_parts(listed) and describe_part(name).kind != "switch"
     if not (has_cpu_and_memory(listed) or is_unknown_server):
         return name, []
     contents = []
     for line in listed:
-        line = _BULLET.sub("", line)
+        line = _SUM_OF_MODULES.sub(r"\2 \3\1", _BULLET.sub("", line))
         counted = _COUNTED.match(line)
         text = line[counted.end() :] if counted else line
         if text and not text.endswith(":") and not QUOTE_PATTERNS["optional"].search(line):
             contents.append(ServerContent(count=int(counted[1]) if counted else 1, text=text[:300]))
     return name.rstrip(":,"), contents
+
+
+def _has_counted_parts(lines: Sequence[str]) -> bool:
+    return sum(bool(_COUNTED.match(line)) for line in lines) >= MIN_UNKNOWN_CONTENTS
 
 
 def _starts_content(line: str) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from itertools import filterfalse, takewhile
+from itertools import filterfalse, islice, takewhile
 from typing import NamedTuple
 
 from wizard.checkpoint import with_checkpoints
@@ -25,7 +25,7 @@ from wizard.importers.quotes.contents import (
     may_be_content,
     split_contents,
 )
-from wizard.importers.quotes.terms import read_currency, read_validity
+from wizard.importers.quotes.terms import find_further_terms, read_currency, read_validity
 from wizard.importers.quotes.totals import LabelledAmount, labelled_amount, net_total
 from wizard.model.imported.price_list import PriceTable
 from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, ServerContent
@@ -37,6 +37,7 @@ from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
 _MIN_SUM = 100
+_MAX_FURTHER_TERMS = 3
 _PER_PIECE = re.compile(r"unit|each|einzel|stück|piece", re.IGNORECASE)
 _POSITION = re.compile(r"\d{1,3}(?:\.\d*)?")
 _PERCENT = re.compile(r"(\d{1,2}(?:[.,]\d{1,2})?) ?%")
@@ -108,6 +109,7 @@ def read_rows(table: PriceTable) -> QuoteRows:
         source=table.file,
         notes=notes,
         quote_net=total,
+        further_terms=tuple(islice(find_further_terms(reader.outside_items), _MAX_FURTHER_TERMS)),
     )
     return QuoteRows(rows, terms)
 
@@ -128,6 +130,7 @@ class _RowReader:
         self.sums: list[LabelledAmount] = []
         self.last_days: list[date] = []
         self.other_text = [" ".join(cells) for cells in (*table.surroundings, table.headings)]
+        self.outside_items = [" ".join(cells) for cells in table.surroundings]
 
     def read(self, cells: Sequence[Cell]) -> None:
         fields = {name: cells[column] for name, column in self._columns.items() if column < len(cells)}
@@ -143,9 +146,9 @@ class _RowReader:
             self.other_text.append(text)
             return
         if stated is not None and row.quantity is None and self._changes_total(stated):
-            row = QuoteRow(
-                [stated.label.rstrip(":")], row.number if row.lines else "", None, stated.amount, stated.amount
-            )
+            # Among the sums, brackets mark a credit.
+            amount = -abs(stated.amount) if self.sums and text.endswith(")") else stated.amount
+            row = QuoteRow([stated.label.rstrip(":")], row.number if row.lines else "", None, amount, amount)
         elif stated is not None and stated.label and not row.lines:
             row.lines = [stated.label]
         if row.lines and (row.quantity is not None or row.price or row.amount):
@@ -201,6 +204,8 @@ class _RowReader:
 
     def _add_note(self, lines: Sequence[str], text: str) -> None:
         self.other_text.append(text)
+        if self.sums:
+            self.outside_items.append(text)
         if QUOTE_PATTERNS["optional"].match(text) and not may_be_content(text):
             self._is_in_options = True
         elif any(map(may_be_content, lines)):

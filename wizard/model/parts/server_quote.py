@@ -33,6 +33,8 @@ class ServerQuote:
     """Whether the block is an option or an alternative, which the quote's total leaves out."""
     quote_net: Decimal | None = None
     """The net total that the whole quote states."""
+    further_terms: tuple[str, ...] = ()
+    """Sentences outside the items that name a discount or a charge. The total may not include it."""
 
 
 def adds_up(amount: Decimal, total: Decimal | None, pieces: int) -> bool:
