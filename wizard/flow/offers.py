@@ -8,11 +8,8 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.flow.offer.currency import at_prices_of, describe_conversion
-from wizard.flow.offer.customer_view import (
-    at_offer_prices,
-)
-from wizard.flow.offer.defaults import usual_country as usual_country
-from wizard.flow.offer.defaults import vat_countries as vat_countries
+from wizard.flow.offer.customer_view import at_offer_prices
+from wizard.flow.offer.defaults import offer_defaults, running_defaults, usual_country, vat_countries
 from wizard.flow.offer.lines import PricingContext, price_lines
 from wizard.flow.offer.revision_labels import is_renewable
 from wizard.flow.offer.services import with_current_services
@@ -39,7 +36,15 @@ from wizard.model.sales.offer import (
 )
 from wizard.model.values.equality_cache import EqualityCache
 
-__all__ = ["made_by", "make_offer", "offered_total"]
+__all__ = [
+    "made_by",
+    "make_offer",
+    "offer_defaults",
+    "offered_total",
+    "running_defaults",
+    "usual_country",
+    "vat_countries",
+]
 
 _OFFER_CACHE = EqualityCache[tuple[Project, Assessment, OfferRequest, bool], Offer](maxsize=16)
 
