@@ -18,7 +18,6 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.workbook.document import workbook
 from wizard.engine.explore.baseline import growth_headroom
 from wizard.flow.offers import make_offer
-from wizard.flow.results.changes import figure_changes
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.tender import Requirement
 from wizard.model.results.pools import describe_room, pool_changes, pool_sizes
@@ -66,14 +65,6 @@ def test_headroom_is_that_of_the_fullest_pool(offer):
     flash, disk = offer.design.storage.pools
     storage = replace(offer.design.storage, pools=(replace(flash, needed_bytes=flash.usable_bytes), disk))
     assert growth_headroom(replace(offer.design, storage=storage)) == Fraction(0)
-
-
-def test_a_change_is_shown_at_its_pool(offer):
-    larger = offer_for(two_pool_project((APPLICATIONS, ARCHIVE | {"disk": "70 TiB"})))
-    old, new = (sized.design.storage.pools[1].usable_bytes for sized in (offer, larger))
-    changes = figure_changes(offer.assessment, larger.assessment)
-    assert str(changes["storage-disk"]) == ENGLISH.size(new - old, signed=True)
-    assert "storage" not in changes
 
 
 def test_a_pool_that_is_dropped_counts_as_a_change(offer):

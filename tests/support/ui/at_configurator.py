@@ -11,7 +11,7 @@ from wizard.ui.configurator.views import ALTERNATIVES, OVERVIEW
 from wizard.ui.pages.design import RecommendationPage
 
 _TIMEOUT_MS = 120_000
-_VIEWS_OF_CARDS = {"calculations": "sizing", "servers": ALTERNATIVES, "topologies": ALTERNATIVES}
+_VIEWS_OF_CARDS = {"servers": ALTERNATIVES, "topologies": ALTERNATIVES}
 
 
 def configurator(person: Person) -> RecommendationPage:

@@ -10,7 +10,7 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QAccessible
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QPushButton, QWidget
+from PySide6.QtWidgets import QWidget
 
 from tests.support.days import DAY
 from tests.support.paths import DEALS
@@ -159,23 +159,9 @@ def test_every_device_that_can_fail_is_clickable(play: OpenDrill, example: str) 
         assert drill.device("2:node-1").isChecked()
 
 
-def test_a_remedy_is_listed_and_downtime_follows_edited_rules(play: OpenDrill) -> None:
+def test_a_remedy_is_listed(play: OpenDrill) -> None:
     drill = play("branch-shop")
     assert "A second server" in drill.tool.failure_view.failure_table.records.index(drill.row("One node"), 5).data()
-    drill.click(drill.person.found(QPushButton, "tab-downtime"))
-    page = drill.tool.downtime_page
-    before = page.range_label.text()
-    table = page.rules.table
-    row = next(row for row in range(20) if page.rules.model.record(row).id == "downtime.node_failures")
-    table.setCurrentIndex(page.rules.model.index(row, 2))
-    table.setFocus()
-    drill.person.write("50")
-    drill.press("Return")
-    drill.wait()
-    assert drill.person.session.project.rules == {"downtime.node_failures": 0.5}
-    assert page.range_label.text() != before
-    drill.press("Ctrl+Z")
-    assert page.range_label.text() == before
 
 
 def test_existing_servers_are_drilled_with_assumed_cabling(play: OpenDrill) -> None:

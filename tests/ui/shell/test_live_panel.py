@@ -21,7 +21,6 @@ from tests.support.ui.person import Person, has_pending_steps
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.answers import with_answers
-from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import resource_loads
 from wizard.model.values.text import ENGLISH
@@ -222,7 +221,6 @@ def test_the_last_edit_alone_is_shown_with_its_difference(open_window: OpenWindo
     assert after.best.design is not None
     difference = after.best.design.price.total_net - before.best.design.price.total_net
     assert panel.figures["price"].change.text() == f"+{difference:,.0f} EUR"
-    assert panel.previous_topology.text() == f"previously: {TOPOLOGY_LABELS[before.best.id]}"
     assert f"+{difference:,.0f}" in panel.figures["price"].accessibleName()
     person.fill("workload.years", "2")
     person.wait()

@@ -305,9 +305,6 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     person.go(StepId.DESIGN)
     person.wait()
     assert "4 nodes with Ceph" in person.words()
-    open_detail(person, "calculations").table.setFocus()
-    person.press("Down")
-    assert "Drives\n6" in person.words()
     fold = open_detail(person, "topologies").comparison.fold
     assert (fold.button.accessibleName().split()[0], fold.is_open) == ("10", False)
     select_button = person.found(QPushButton, "take-hci-ceph-mesh")

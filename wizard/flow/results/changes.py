@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from decimal import Decimal
 
 from wizard.flow.results.outcome import budget_shortfall
@@ -11,26 +10,20 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.design_names import design_label
 from wizard.model.results.loads import Load, pool_loads, resource_loads
-from wizard.model.results.pools import PoolSize, Storage, pool_changes, pool_sizes, stated_pools
 from wizard.model.sales.offer import blocker_notice
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.money import ZERO, round_to_whole
 from wizard.model.values.text import Text
 
 
-def figure_changes(before: Assessment, after: Assessment) -> dict[str, Text]:
-    """Return the differences between two chosen designs by panel figure; empty if either is missing."""
-    old = before.chosen
-    new = after.chosen
-    if old is None or new is None:
-        return {}
-    differences = _design_differences(old, new) if old.has_nodes and new.has_nodes else {}
-    if old.topology is not None and str(design_label(old)) != str(design_label(new)):
-        differences["topology"] = Text("previously: {topology}", topology=design_label(old))
-    price_delta = (after.offer_total_net or ZERO) - (before.offer_total_net or ZERO)
-    if price_delta and before.currency == after.currency:
-        differences["price"] = signed_money(price_delta, after.currency)
-    return differences
+def price_change(before: Assessment | None, after: Assessment | None) -> Text | None:
+    """Return how the offer's total has changed, if both results have one in the same currency."""
+    if before is None or after is None or before.currency != after.currency:
+        return None
+    if before.offer_total_net is None or after.offer_total_net is None:
+        return None
+    difference = after.offer_total_net - before.offer_total_net
+    return signed_money(difference, after.currency) if difference else None
 
 
 def announce_result(assessment: Assessment, total: Decimal, before: tuple[Assessment, Decimal] | None = None) -> Text:
@@ -64,55 +57,8 @@ def signed_money(amount: Decimal, currency: str) -> Text:
     return Text("{amount:+estimate} {currency}", amount=amount, currency=currency)
 
 
-def signed_nodes(amount: int) -> Text:
-    """Format a signed number of nodes."""
-    return Text("{n:+node|nodes}", n=amount)
-
-
 def signed_number(amount: int) -> Text:
     return Text("{n:+number}", n=amount)
-
-
-def signed_size(amount: int) -> Text:
-    return Text("{size:+size}", size=amount)
-
-
-def _design_differences(old: Design, new: Design) -> dict[str, Text]:
-    differences: dict[str, Text] = {}
-    if old.node_count != new.node_count:
-        differences["nodes"] = signed_nodes(new.node_count - old.node_count)
-    if old.is_fleet or new.is_fleet:  # the loads are those of the fullest site, which may now be another
-        return differences
-    loads = figure_loads(old)
-    loads_now = figure_loads(new)
-    for key, formatter in (("cores", signed_number), ("memory", signed_size)):
-        load = loads[key]
-        load_now = loads_now[key]
-        if (
-            text := _capacity_change(load_now.needed - load.needed, load_now.there - load.there, formatter)
-        ) is not None:
-            differences[key] = text
-    if old.storage.specified and new.storage.specified:
-        differences |= _storage_differences(old.storage, new.storage)
-    return differences
-
-
-def _capacity_change(needed: int, available: int, formatter: Callable[[int], Text]) -> Text | None:
-    """Format the change in available capacity or, if there is none, the change in demand."""
-    if available:
-        return formatter(available)
-    return Text("{needed} required", needed=formatter(needed)) if needed else None
-
-
-def _storage_differences(old: Storage, new: Storage) -> dict[str, Text]:
-    """Return the change in each storage figure that the panel shows for the new design."""
-    total = PoolSize("", new.usable_bytes - old.usable_bytes, new.needed_bytes - old.needed_bytes)
-    shown = {size.medium: pool.medium for size, pool in zip(pool_sizes(new), stated_pools(new), strict=True)} | {"": ""}
-    return {
-        storage_figure_key(shown[change.medium]): text
-        for change in pool_changes(pool_sizes(old), pool_sizes(new)) or (total,)
-        if change.medium in shown and (text := _capacity_change(change.needed_bytes, change.usable_bytes, signed_size))
-    }
 
 
 def storage_figure_key(medium: str) -> str:

@@ -22,7 +22,7 @@ from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
 from wizard.ui.widgets.results.figure_button import FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar
+from wizard.ui.widgets.results.load_bar import LoadBar, format_load
 
 _VALUE_MARGIN: Final = 6
 
@@ -50,11 +50,7 @@ class LoadButton(FigureButton):
             share = Fraction(2 if load.needed else 0)
         self.bar.shares = (share / growth, share, limit)
         self.bar.update()
-        needed = format_value(load.needed)
-        available = format_value(load.there)
-        unit = available.lstrip("0123456789.,’'")
-        amounts = tr("{needed} of {available}", needed=needed.removesuffix(unit), available=available)
-        self.show_figure(amounts)
+        self.show_figure(format_load(load, format_value))
         level = ""
         if share > 1:
             level = "blocker"

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence
-from PySide6.QtWidgets import QButtonGroup, QHBoxLayout, QStackedWidget, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.drill_labels import DOWNTIME_HEADING, DRILL_TITLE, drill_notices
+from wizard.documents.drill_labels import DRILL_TITLE, drill_notices
 from wizard.documents.formatting import Formatter, truncate_line
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.flow.results.drill import build_drill, can_drill, with_drill_results
@@ -22,10 +22,8 @@ from wizard.model.results.design_names import design_label
 from wizard.model.results.failures import Failure
 from wizard.model.sales.offer import Solution, default_solution, sizing_result_for
 from wizard.model.sales.remedy import Remedy
-from wizard.model.values.calculation import Calculation
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.ui.drill.downtime_page import DowntimePage
 from wizard.ui.drill.failure_view import FailureView
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -57,21 +55,15 @@ class DrillTool(ToolDialog):
         self._assessment: Assessment | None = None
         self._failed_devices: tuple[str, ...] = ()
         self.failure: Failure | None = None
-        self.downtime_page: DowntimePage | None = None
 
     def build(self) -> WorkSteps:
         """Build the header and the failure view."""
         self.add_section(self._build_header())
         yield
-        self.failure_view, self._pages, self._why_card = (
-            FailureView(),
-            QStackedWidget(),
-            ExplanationPopup(self),
-        )
-        self._pages.addWidget(self.failure_view)
-        self.add_section(self._pages, 1)
-        self._dimmer = Dimmer(self.session, self._pages)
-        self._tabs.idToggled.connect(self._on_tab)
+        self.failure_view = FailureView()
+        self._why_card = ExplanationPopup(self)
+        self.add_section(self.failure_view, 1)
+        self._dimmer = Dimmer(self.session, self.failure_view)
         self.failure_view.board.device_toggled.connect(self._on_device_toggled)
         self.failure_view.failure_table.failure_selected.connect(lambda row: self._set_failed_devices(row.devices))
         self.failure_view.failure_table.details_requested.connect(
@@ -95,13 +87,6 @@ class DrillTool(ToolDialog):
         titles.addWidget(create_label(localise(DRILL_TITLE), "title"))
         titles.addWidget(self._lead)
         row.addLayout(titles, 1)
-        self._tabs = QButtonGroup(self)
-        for number, (name, text) in enumerate((("failures", tr("Failures")), ("downtime", localise(DOWNTIME_HEADING)))):
-            tab = create_button(text, "tab", name=f"tab-{name}")
-            tab.setCheckable(True)
-            tab.setChecked(not number)
-            self._tabs.addButton(tab, number)
-            row.addWidget(tab)
         self._repair_button = create_button(tr("Repair all (Esc)"), name="repair")
         self._close_button = create_button(tr("Close"), name="close-drill")
         self._repair_button.clicked.connect(lambda: self._set_failed_devices(()))
@@ -122,10 +107,6 @@ class DrillTool(ToolDialog):
             self._set_failed_devices(())
         else:
             super().keyPressEvent(event)
-
-    def _on_tab(self) -> None:
-        self._pages.setCurrentIndex(self._tabs.checkedId())
-        self.failure_view.setVisible(self._drill is not None and not self._tabs.checkedId())
 
     # --- the design --------------------------------------------------------------------------------------------------
 
@@ -153,14 +134,11 @@ class DrillTool(ToolDialog):
             )
 
     def _show_unavailable(self, reason: str) -> None:
-        """Show why there is no drill. The parameters stay visible, because one of them may be the cause."""
         self._cancel_jobs()
         self._drill = None
         self._failed_devices = ()
         self._lead.setText(reason)
         self._close_button.setAccessibleDescription(reason)
-        if self.downtime_page is not None:
-            self.downtime_page.show_message(tr("No result yet"), reason)
         self._update_visibility()
 
     def _show_drill(self, project: Project, topology: Solution, assessment: Assessment, drill: FailureDrill) -> None:
@@ -173,14 +151,6 @@ class DrillTool(ToolDialog):
         self._lead.setText(localise(join_texts((lead, *drill_notices(design)), " ")))
         self._close_button.setAccessibleDescription("")
         self.failure_view.show_design(design, drill.devices)
-        if (downtime := drill.downtime) is not None:
-            if self.downtime_page is None:
-                self.downtime_page = DowntimePage(self.session, downtime)
-                self.downtime_page.model_button.clicked.connect(self._explain_downtime)
-                self._pages.addWidget(self.downtime_page)
-            self.downtime_page.show_downtime(downtime)
-        elif self.downtime_page is not None:
-            self.downtime_page.show_message(tr("No result yet"), "")
         self._set_failed_devices(key for key in self._failed_devices if key in drill.devices)
         self._update_visibility()
         size = self.session.services.size
@@ -195,9 +165,8 @@ class DrillTool(ToolDialog):
         self._pricing_job.run("", self.windowTitle(), price_remedies, self._show_remedies)
 
     def _update_visibility(self) -> None:
-        for widget in (*self._tabs.buttons(), self._repair_button):
-            widget.setVisible(self.downtime_page is not None)
-        self._on_tab()
+        for widget in (self.failure_view, self._repair_button):
+            widget.setVisible(self._drill is not None)
         self._dimmer.refresh()
         if not self.is_ready:
             self.mark_ready()
@@ -238,7 +207,7 @@ class DrillTool(ToolDialog):
     def _explain_failure(self, anchor: QWidget) -> None:
         failure = self.failure
         drill = self._drill
-        if failure is None or drill is None:
+        if failure is None or drill is None or self._assessment is None:
             return
         lists = [(Text("Out of service"), failure.down_names)]
         lists += [
@@ -250,22 +219,8 @@ class DrillTool(ToolDialog):
             for title, names in lists
             if names
         )
-        self._show_explanation(
-            failure.title, join_texts((failure.text, *name_lines), "\n\n"), failure.calculations, anchor
-        )
-
-    def _explain_downtime(self) -> None:
-        if self._drill is not None and self._drill.downtime is not None and self.downtime_page is not None:
-            self._show_explanation(
-                DOWNTIME_HEADING, None, self._drill.downtime.calculations, self.downtime_page.model_button
-            )
-
-    def _show_explanation(
-        self, title: Text, summary: Text | None, calculations: Sequence[Calculation], anchor: QWidget
-    ) -> None:
-        assert self._assessment is not None
-        steps = tuple(explanation_step(calculation, self._assessment, calculations) for calculation in calculations)
+        summary = join_texts((failure.text, *name_lines), "\n\n")
+        steps = tuple(explanation_step(step, self._assessment, failure.calculations) for step in failure.calculations)
+        title = truncate_line(localise(failure.title), 140)
         self._why_card.open_beside(anchor)
-        self._why_card.show_explanation(
-            truncate_line(localise(title), 140), FigureExplanation(summary, steps), self._formatter
-        )
+        self._why_card.show_explanation(title, FigureExplanation(summary, steps), self._formatter)

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QFrame, QHBoxLayout, QLabel, QVBoxLayout, QWidget
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.offer.server_prices import has_example_prices
-from wizard.flow.results.changes import figure_changes, figure_loads, storage_figure_key
+from wizard.flow.results.changes import figure_loads, price_change, storage_figure_key
 from wizard.flow.results.outcome import describe_choice, offered_headline, offered_solution
 from wizard.flow.results.sites import describe_site_recovery
 from wizard.flow.results.verdict import (
@@ -49,7 +49,7 @@ from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.results.dimmer import UPDATING, Dimmer
 from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar
+from wizard.ui.widgets.results.load_bar import LoadBar, format_load
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
 from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 from wizard.ui.widgets.scroll import ScrollArea
@@ -70,7 +70,7 @@ _POOL_FIGURE_LABELS: Final = {storage_figure_key(medium): label for medium, labe
 
 
 class SizingPanel(ScrollArea):
-    """Live sizing: the chosen design, its price and its load, with their recent changes and their explanations."""
+    """Live sizing: the chosen design, its price and its load, with their explanations."""
 
     findings_requested = Signal()
 
@@ -118,8 +118,6 @@ class SizingPanel(ScrollArea):
         self.card.header.addWidget(self.terms_button)
         self.topology = create_label("", "name", wrap=True)
         self.topology.setObjectName("panel-topology")
-        self.previous_topology = create_label("", "change", wrap=True)
-        self.previous_topology.setObjectName("panel-before")
         self.message = create_label("", "quiet", wrap=True)
         self.picture = SmallPicture()
         self.figures_box = QWidget()
@@ -130,12 +128,11 @@ class SizingPanel(ScrollArea):
         self._build_findings(QVBoxLayout(self.findings_box))
         for widget in (
             self.topology,
-            self.previous_topology,
             self.picture,
             self.price_box,
+            self.findings_box,
             self.figures_box,
             self.message,
-            self.findings_box,
         ):
             if isinstance(widget, QLabel | SceneWidget):
                 line = QHBoxLayout()
@@ -217,7 +214,7 @@ class SizingPanel(ScrollArea):
         for box in (self.picture, self.price_box, self.figures_box, self.findings_box):
             box.setVisible(solution is not None)
         self._show_headline(assessment)
-        self._show_changes()
+        self.price_figure.show_change(localise(price_change(self._session.result_before_last_edit(), assessment)))
         if assessment is not None and solution is not None:
             self._show_design(assessment, solution)
             self._show_price(assessment, solution, self._session.offer_total() or solution.price.total_net)
@@ -267,7 +264,7 @@ class SizingPanel(ScrollArea):
                 self.figures[key].show_figure(tr("not specified"))
                 continue
             format_value = formatter.number if key == "cores" else formatter.language.rough_size
-            value = tr("{needed} of {available}", needed=format_value(load.needed), available=format_value(load.there))
+            value = format_load(load, format_value)
             self.figures[key].show_figure(value, "" if share is None else _whole_percent(share))
 
     def _show_price(self, assessment: Assessment, solution: Design, total: Decimal) -> None:
@@ -300,30 +297,10 @@ class SizingPanel(ScrollArea):
                 finding.level, localise(LEVEL_LABELS[finding.level]), localise(finding.text), terms=[finding.text]
             )
             notice.setToolTip(escape_tooltip(format_source_name(finding.source)))
-        self._place_findings(first=bool(blockers))
         warnings = sum(finding.level is Level.WARNING for finding in findings)
         self.more_button.setVisible(warnings > 0)
         self.more_button.setText(tr("{n:warning|warnings}", n=warnings))
         self.more_button.setAccessibleName(self.more_button.text())
-
-    def _place_findings(self, *, first: bool) -> None:
-        """Put the findings above the figures, or at the end."""
-        body = self.card.body
-        if first != (body.indexOf(self.findings_box) < body.indexOf(self.figures_box)):
-            body.removeWidget(self.findings_box)
-            body.insertWidget(body.indexOf(self.figures_box) if first else -1, self.findings_box)
-
-    # --- changes ----------------------------------------------------------------------------------------------------
-
-    def _show_changes(self) -> None:
-        """Show what the last edit has changed."""
-        before = self._session.result_before_last_edit()
-        after = self._session.assessment
-        differences = {} if before is None or after is None else figure_changes(before, after)
-        for key, figure in self.figures.items():
-            figure.show_change(localise(differences.get(key)))
-        self.previous_topology.setText(localise(differences.get("topology")))
-        self.previous_topology.setVisible("topology" in differences)
 
     def _on_project_changed(self) -> None:
         if self._session.assessment is None:

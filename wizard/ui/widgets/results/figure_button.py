@@ -149,8 +149,8 @@ class FigureButton(QAbstractButton):
 
     @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
-        """Draw the background: tinted while a change is shown, lighter on hover, framed when focused."""
+        """Draw the background: lighter on hover, framed when focused."""
         painter = QPainter(self)
         background = "hover" if self.underMouse() else None
-        draw_background(painter, self, "accent-soft" if self.change.text() else background)
+        draw_background(painter, self, background)
         painter.end()

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from fractions import Fraction
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
+from wizard.model.results.loads import Load
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.text.i18n import tr
 
 _BAR_HEIGHT = 9
 _MARK_HEIGHT = 15
@@ -48,3 +51,10 @@ class LoadBar(QWidget):
             painter.setBrush(theme.colour("ink"))
             painter.drawRect(QRectF(width * float(limit), 0, 2, _MARK_HEIGHT))
         painter.end()
+
+
+def format_load(load: Load, format_value: Callable[[int], str]) -> str:
+    """Return a load as in “292 of 442 GiB”."""
+    available = format_value(load.there)
+    unit = available.lstrip("0123456789.,’'")
+    return tr("{needed} of {available}", needed=format_value(load.needed).removesuffix(unit), available=available)
