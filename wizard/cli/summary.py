@@ -15,7 +15,13 @@ from wizard.cli.priced_choices import NO_CHOICES, PricedChoices
 from wizard.flow.offer.validity import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
-from wizard.flow.results.outcome import describe_misses, estimate_price, main_savings, offered_solution_name
+from wizard.flow.results.outcome import (
+    describe_budget_effect,
+    describe_misses,
+    estimate_price,
+    main_savings,
+    offered_solution_name,
+)
 from wizard.flow.scenarios.main_findings import MAIN_WARNINGS, main_findings
 from wizard.flow.server_decision import describe_chosen_servers
 from wizard.model.inputs.project import Project
@@ -137,8 +143,8 @@ def _summary_rows(
     existing = assessment.existing
     yield from ((Text("Not met:"), text) for text in describe_misses(assessment))
     yield from ((Text("Way out:"), way) for way in choices.ways_out)
-    if (relaxation := assessment.budget_relaxation) is not None and relaxation.changes_design:
-        yield Text("Budget:"), relaxation.describe()
+    if effect := describe_budget_effect(assessment):
+        yield Text("Budget:"), effect
     if decision := describe_chosen_servers(project, assessment):
         yield Text("Verdict:"), decision
     elif existing is not None:

@@ -39,11 +39,6 @@ def extended():
     return assess("nodes")
 
 
-def test_verdict_says_which_design_the_figures_describe(extended):
-    assert "The offer extends them: " in str(verdict.verdict_summary(extended))
-    assert verdict.verdict_summary(assess(None)) is None
-
-
 def test_warning_about_three_hosts_is_not_listed_for_the_extension(extended):
     groups = {
         str(title): " ".join(str(finding.text) for finding in findings)

@@ -14,7 +14,7 @@ from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
 from wizard.documents.blocks import Figure
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.plain_language import approximate_duration, describe_consequences
+from wizard.documents.offer.plain_language import describe_consequences
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import answer_question, load_questionnaire, selected_option
@@ -28,6 +28,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.sales.self_assessment import PriceEstimate
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB
 from wizard.persistence.languages import language

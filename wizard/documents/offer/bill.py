@@ -317,14 +317,6 @@ class DiscountAmount(NamedTuple):
     per: str
 
 
-def discount_amounts(source: DocumentSource, discounts: Iterable[Discount]) -> Iterator[DiscountAmount]:
-    """Yield discounts on a sum, separately for one-off and yearly amounts."""
-    for discount in discounts:
-        for amount, per in ((discount.once_net, "once"), (discount.per_year_net, "year")):
-            if amount:
-                yield DiscountAmount(discount_label(source, discount, per), -amount, per)
-
-
 def discount_label(source: DocumentSource, discount: Discount, per: str = "") -> str:
     """Return the label of a discount on a sum, with its VAT rate if the offer has several rates."""
     render = source.formatter.render

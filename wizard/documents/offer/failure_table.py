@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from wizard.documents.blocks import Block, Heading, Paragraph, Row, labelled_table
 from wizard.documents.formatting import truncate_line
-from wizard.documents.offer.plain_language import approximate_duration, describe_lost_work
+from wizard.documents.offer.plain_language import describe_lost_work
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_power_cut
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -20,6 +20,7 @@ from wizard.model.results.site_loss import describe_either_room, site_failovers,
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.self_assessment import FailureOutcome
 from wizard.model.sales.survey_answers import has_own_ups
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
 WORK_CONTINUES = Text("Work goes on")

@@ -21,7 +21,9 @@ from wizard.model.results.loads import growth_parameters
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
 from wizard.model.results.site_loss import describe_either_room, survives_loss_of_any_site
 from wizard.model.sales.offer import blocker_notice
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
+from wizard.model.values.units import MINUTES_PER_HOUR
 
 ESTIMATE_NOTICE: Final = Text(
     "This is an estimate from typical prices and from answers that nobody has checked yet. A partner’s offer can be "
@@ -56,11 +58,6 @@ _TOPOLOGY_DESCRIPTIONS: Final[Mapping[str, Text]] = {
     ),
     Topology.FLEET: Text("A separate server at each site, all managed centrally."),
 }
-_MINUTES_PER_HOUR = 60
-_MINUTES_PER_DAY = 1440
-_MAX_EXACT_MINUTES = 90
-_MIN_DAYS_TO_ROUND = 3
-"""Threshold for rounding to whole days, so that “about a day” never means forty hours."""
 
 
 def describe_topology_plainly(topology: Topology) -> Text:
@@ -87,22 +84,10 @@ def describe_design_plainly(design: Design) -> Text:
     return description
 
 
-def approximate_duration(minutes: Fraction | int) -> Text:
-    """Return a duration rounded to minutes, hours or days, such as “about 3 hours”."""
-    if minutes >= _MIN_DAYS_TO_ROUND * _MINUTES_PER_DAY:
-        return Text("about {n:day|days}", n=round(Fraction(minutes) / _MINUTES_PER_DAY))
-    hours = round(Fraction(minutes) / _MINUTES_PER_HOUR)
-    if hours * _MINUTES_PER_HOUR == _MINUTES_PER_DAY:
-        return Text("about a day")
-    if minutes > _MAX_EXACT_MINUTES:
-        return Text("about {n:hour|hours}", n=hours)
-    return Text("about {n:minute|minutes}", n=max(round(Fraction(minutes)), 1))
-
-
 def lost_time(minutes: Fraction | int) -> Text:
     """Return the time whose work a failure loses. It is an upper limit, so it is rounded up."""
-    if minutes > 2 * _MINUTES_PER_HOUR:
-        return Text("{n:hour|hours}", n=ceil(minutes / _MINUTES_PER_HOUR))
+    if minutes > 2 * MINUTES_PER_HOUR:
+        return Text("{n:hour|hours}", n=ceil(minutes / MINUTES_PER_HOUR))
     return Text("{n:minute|minutes}", n=ceil(minutes))
 
 

@@ -17,11 +17,6 @@ def tax_rate_label(percent: Decimal | int | None) -> Text:
     return Text("{tax:title} {percent:exact} %", tax=TAX, percent=percent)
 
 
-def net_prices_note(offer: Offer) -> Text:
-    """Return the sentence above a bill that names its currency."""
-    return Text("All prices in {currency}, excluding {tax}.", currency=offer.currency, tax=TAX)
-
-
 def vat_rows(source: DocumentSource) -> Iterator[tuple[str, Decimal]]:
     """Yield the label and the amount for each rate."""
     offer = source.offer

@@ -28,7 +28,7 @@ def missed_backup_limits(
         return
     hours = flash_restore_hours(backup, context)
     if limits.restore_hours is not None and hours > limits.restore_hours:
-        text = Text("A full restore takes {time:minutes}; the standard allows {most:number} h.")
+        text = Text("A full restore takes {time:minutes}; we recommend at most {most:number} h.")
         yield "restore", text.filled(time=ceil_exact(hours * MINUTES_PER_HOUR), most=limits.restore_hours)
 
 
@@ -54,7 +54,7 @@ def _missed_headroom(stored: int, room: int, limits: Limits) -> Iterator[tuple[S
         return
     least = limits.with_storage_headroom(stored)
     if room < least:
-        text = Text("A backup server has {room:size} for {stored:size} of backups; the standard asks for {least:size}.")
+        text = Text("A backup server has {room:size} for {stored:size} of backups; we recommend {least:size}.")
         yield "capacity", text.filled(room=room, stored=stored, least=least)
 
 
@@ -66,5 +66,5 @@ def _missed_bays(servers: NodeGroup, limits: Limits) -> Iterator[tuple[StandardR
     if limits.free_bays and servers.chassis is not None and servers.chassis.part.has_known_bays:
         free = free_bays(servers.chassis.part, servers, drive, limits.free_bays)
         if free < limits.free_bays:
-            text = Text("A backup server has {n:free bay|free bays}; the standard asks for {least}.")
+            text = Text("A backup server has {n:free bay|free bays}; we recommend {least}.")
             yield "bays", text.filled(n=free, least=limits.free_bays)

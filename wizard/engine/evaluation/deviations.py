@@ -84,7 +84,7 @@ def project_deviations(
         if backup is not None:
             yield from missed_backup_limits(configuration, backup, limits, context)
         if limits.mirrors_standby and restores_at_standby:
-            yield "restore", Text("The standby site restores backups; the standard asks for a mirror.")
+            yield "restore", Text("The standby site restores backups; we recommend a mirror.")
 
     return _with_causes(check, context)
 
@@ -140,13 +140,13 @@ def _check_memory_channels(cluster: ResolvedCluster, limits: Limits) -> Iterator
         modules = total_count(group.memory)
         if modules < least:
             text = Text(
-                "A node has {n:memory module|memory modules} on {channels} channels; the standard asks for {least}."
+                "A node uses {n} of its {channels} memory channels; with {least} or more, the memory would be faster."
             )
             yield text.filled(n=modules, channels=channels, least=least)
         most = limits.max_modules_of(group.chassis.part, group.cpus.count)
         if most is not None and modules > most:
             text = Text(
-                "A node has {n:memory module|memory modules} on {channels} channels; the standard allows {most}."
+                "A node has {n:memory module|memory modules} on {channels} channels; we recommend at most {most}."
             )
             yield text.filled(n=modules, channels=channels, most=most)
 
@@ -159,7 +159,7 @@ def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
             continue
         free = group.chassis.part.bay_count - used
         if 0 <= free < limits.free_bays:
-            text = Text("A server has {n:free bay|free bays}; the standard asks for {least}.")
+            text = Text("A server has {n:free bay|free bays}; we recommend {least}.")
             yield text.filled(n=free, least=limits.free_bays)
 
 
@@ -169,13 +169,13 @@ def _check_servers(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
             continue
         platform = group.chassis.part
         if not limits.allows_platform(platform, cluster.shape.nodes):
-            text = Text("{server} is an edge or tower server; the standard allows these for up to {n:node|nodes}.")
+            text = Text("{server} is an edge or tower server; we recommend these for up to {n:node|nodes}.")
             yield text.filled(server=part_text(platform), n=limits.max_nodes_of(platform))
 
 
 def _check_raid(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     if cluster.shape.storage is StorageKind.RAID and not limits.hardware_raid:
-        yield Text("The host uses hardware RAID; the standard asks for ZFS.")
+        yield Text("The host uses hardware RAID; we recommend ZFS.")
 
 
 def _check_capacity(cluster: ResolvedCluster, storage: Storage, limits: Limits) -> Iterator[Text]:
@@ -185,7 +185,7 @@ def _check_capacity(cluster: ResolvedCluster, storage: Storage, limits: Limits) 
     for pool in stated_pools(storage):
         fill = _highest_fill((pool.needed_bytes, pool.usable_bytes))
         if limits.storage_fill < fill <= 1:
-            text = Text("The storage fills to {fill:percent}; the standard allows {most:percent}.")
+            text = Text("The storage fills to {fill:percent}; we recommend at most {most:percent}.")
             medium = pool.medium if len(storage.pools) > 1 else ""
             yield with_pool_name(medium, text.filled(fill=fill, most=limits.storage_fill))
 
@@ -202,9 +202,9 @@ def _check_drives(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
             drives += (component.part for component in layout.drives)
         weak = next((drive for drive in drives if not limits.allows_flash(drive, is_ceph=is_ceph)), None)
         if limits.needs_nvme(is_ceph=is_ceph) and any(drive.kind != "nvme" for drive in drives):
-            yield Text("The VM drives are not NVMe, which the standard asks for with this workload.")
+            yield Text("For this workload we recommend NVMe drives, which are faster than those offered.")
         elif weak is not None:
-            text = Text("The VM drives are rated for {dwpd:number} DWPD; the standard asks for {least:number}.")
+            text = Text("The VM drives are rated for {dwpd:number} DWPD; we recommend {least:number}.")
             yield text.filled(dwpd=weak.dwpd, least=limits.min_dwpd)
         if is_ceph:
             yield from _check_osd_counts(pool, limits)
@@ -216,7 +216,7 @@ def _check_osd_counts(pool: ClusterPool, limits: Limits) -> Iterator[Text]:
         return
     for count in (min(counts), max(counts)):
         if not limits.min_osds <= count <= limits.max_osds:
-            text = Text("A node has {n:OSD|OSDs}; the standard asks for {least} to {most}.")
+            text = Text("A node has {n:drive|drives} for Ceph; we recommend {least} to {most}.")
             yield text.filled(n=count, least=limits.min_osds, most=limits.max_osds)
 
 
@@ -229,7 +229,7 @@ def _check_switches(cluster: ResolvedCluster, limits: Limits, context: Context) 
         if not grade and isinstance(listed, Switch):
             grade = listed.grade
         if stack.fabric is Fabric.PAIR and grade != "data-centre":
-            text = Text("{switch} is not listed as a data-centre switch, which the standard asks for.")
+            text = Text("We recommend data-centre switches instead of {switch}.")
             yield text.filled(switch=part_text(stack.switch))
 
 
@@ -249,10 +249,10 @@ def _check_headroom(compute: Compute, limits: Limits) -> Iterator[Text]:
     )
     # A fill above 100 % is a blocker, not a deviation.
     if limits.memory_fill < memory <= 1:
-        text = Text("Memory fills to {fill:percent}; the standard allows {most:percent}.")
+        text = Text("Memory fills to {fill:percent}; we recommend at most {most:percent}.")
         yield text.filled(fill=memory, most=limits.memory_fill)
     if limits.cpu_fill < cores <= 1:
-        text = Text("The cores fill to {fill:percent}; the standard allows {most:percent}.")
+        text = Text("The cores fill to {fill:percent}; we recommend at most {most:percent}.")
         yield text.filled(fill=cores, most=limits.cpu_fill)
 
 
@@ -267,7 +267,7 @@ def _check_cards(cluster: ResolvedCluster, runs: Sequence[CableRun], limits: Lim
         return
     names = [name for name in single_card_networks(runs) if name in spread]
     if names:
-        text = Text("Both ports are on one card ({networks}); the standard asks for two cards.")
+        text = Text("Both ports are on one card ({networks}); we recommend two cards.")
         yield text.filled(networks=join_labels(NETWORK_LABELS, *names))
 
 
@@ -281,15 +281,15 @@ def _check_nodes(cluster: ResolvedCluster, limits: Limits, context: Context) -> 
     buys_switches = any(stack.fabric is Fabric.PAIR for stack in cluster.network.stacks)
     has_fast_switches = (context.answers.switch_gbps_stated or 0) >= (limits.ceph_gbps or 0)
     if buys_switches or has_fast_switches:
-        yield Text("Ceph runs on a mesh; where there are switches anyway, the standard uses them.")
+        yield Text("Ceph uses direct cables; we recommend the switches, which are there anyway.")
 
 
 def _check_processors(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
     for group, _ in cluster.kinds:
         if group.core_share != 1 and not limits.efficiency_cores:
-            yield Text("{cpu} has efficiency cores; the standard asks for full cores.", cpu=group.cpu_name)
+            yield Text("{cpu} has efficiency cores; we recommend full cores.", cpu=group.cpu_name)
         elif group.cpus is not None and group.cpus.part.base_ghz < limits.min_ghz:
-            text = Text("{cpu} runs at {ghz:number} GHz; the standard asks for {least:number}.")
+            text = Text("{cpu} runs at {ghz:number} GHz; we recommend {least:number}.")
             yield text.filled(cpu=group.cpu_name, ghz=group.cpus.part.base_ghz, least=limits.min_ghz)
 
 
@@ -302,5 +302,5 @@ def _check_ports(cluster: ResolvedCluster, limits: Limits, context: Context) -> 
         if is_on_lan and stated is not None:
             gbps = min(gbps, cluster.network.lan_gbps)
         if gbps < required.get(need.name, 0):
-            text = Text("{network} runs at {gbps:number} Gbit/s; the standard asks for {least}.")
+            text = Text("{network} runs at {gbps:number} Gbit/s; we recommend {least}.")
             yield text.filled(network=NETWORK_LABELS[need.name], gbps=gbps, least=required[need.name])

@@ -60,6 +60,6 @@ def _describe_miss(name: str, asked: object, value: object, cluster: ResolvedClu
     parts = {**context.catalogue.parts, **Configuration.model_construct(clusters=(cluster.hardware,)).parts()}
     wanted = describe_pin(name, asked, parts)
     if not value:
-        return Text("The design does not have what is pinned: {asked}.", asked=wanted)
+        return Text("You asked for {asked}; the design does not have that.", asked=wanted)
     offered = describe_pin("nodes_per_site" if name == "max_nodes_per_site" else name, value, parts)
-    return Text("The design does not have what is pinned: {asked}. It has: {offered}.", asked=wanted, offered=offered)
+    return Text("You asked for {asked}; the design has {offered}.", asked=wanted, offered=offered)

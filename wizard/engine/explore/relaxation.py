@@ -21,6 +21,7 @@ from wizard.model.results.assessment import is_closest_match
 from wizard.model.results.design import Design
 from wizard.model.results.exploration import Relaxation
 from wizard.model.results.scenario import Scenario
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
 
@@ -121,8 +122,8 @@ def _describe_rpo(minutes: Fraction | int, required: Fraction | int) -> Text:
     )
 
 
-def _describe_rto(minutes: Fraction | int, required: Fraction | int) -> Text:
-    return Text("VM recovery time of {minutes:minutes} instead of {asked:minutes}", minutes=minutes, asked=required)
+def _describe_rto(minutes: Fraction | int) -> Text:
+    return Text("an outage of {time} after a failure", time=approximate_duration(minutes))
 
 
 def describe_side_effects(relaxed: str, baseline: Design | None, design: Design) -> Iterator[Text]:
@@ -144,7 +145,7 @@ def describe_side_effects(relaxed: str, baseline: Design | None, design: Design)
         if after.rto_minutes is None:
             yield Text("no recovery time limit instead of {asked:minutes}", asked=before.rto_minutes)
         else:
-            yield _describe_rto(after.rto_minutes, before.rto_minutes or 0)
+            yield _describe_rto(after.rto_minutes)
     if relaxed != "availability.survive_site_loss" and before.site_loss_survived > after.site_loss_survived:
         yield Text("the loss of a site is no longer tolerated")
 
@@ -189,7 +190,7 @@ def _relax_pins(baseline: Baseline) -> Iterator[Scenario]:
     if pinned:
         yield Scenario(
             "preferences",
-            Text("no longer pinned: {names}", names=join_labels(_PIN_LABELS, *pinned)),
+            Text("no longer your choice: {names}", names=join_labels(_PIN_LABELS, *pinned)),
             dict.fromkeys(released),
         )
 
@@ -223,7 +224,7 @@ def _relax_rto(baseline: Baseline) -> Iterator[Scenario]:
         return
     minutes = rules("recovery.repair_minutes")
     if minutes > required:
-        yield _set_answer("availability.rto_minutes", minutes, _describe_rto(minutes, required))
+        yield _set_answer("availability.rto_minutes", minutes, _describe_rto(minutes))
     yield _set_answer(
         "availability.rto_minutes", None, Text("no recovery time limit instead of {asked:minutes}", asked=required)
     )

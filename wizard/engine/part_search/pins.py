@@ -176,7 +176,7 @@ def pinned_parts_reason(largest: Shape, search_cache: SearchCache) -> Reason | N
     parts = search_cache.context.catalogue.parts
     if pins := describe_pinned_properties(answers.pins, parts):
         text = Text(
-            "No design with up to {n:node|nodes} meets the requirements with the pinned hardware ({pins}).",
+            "No design with up to {n:node|nodes} meets the requirements with your choice of hardware ({pins}).",
             n=largest.nodes,
             pins=pins,
         )

@@ -15,10 +15,11 @@ from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED, STANDARD_RULES, LoweredRules
 from wizard.model.inputs.workload import GuestGroup
+from wizard.model.labels.names import join_texts
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES
 from wizard.model.results.assessment import BudgetRelaxation
+from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design import Design
-from wizard.model.values.text import Text
 
 ExtensionFunction = Callable[[Proposal], Design | None]
 """Returns the extension that is offered instead of a proposal's new hardware, if there is one."""
@@ -75,8 +76,10 @@ def with_side_answers(budgeted: BudgetedProposal, proposer: Proposer) -> Budgete
 
 
 def _with_relaxation_named(proposal: Proposal, relaxation: BudgetRelaxation) -> Proposal:
-    text = Text("{relaxed} {why}", relaxed=relaxation.describe(), why=proposal.recommendation)
-    return proposal._replace(recommendation=text)
+    concessions = proposal.best_design and describe_concessions(proposal.best_design, relaxation)
+    if concessions is None:
+        return proposal
+    return proposal._replace(recommendation=join_texts((concessions, proposal.recommendation), " "))
 
 
 class _BudgetSearch:

@@ -89,15 +89,15 @@ def missed_array_limits(part: Array, drives: int, limits: Limits, context: Conte
     if part.grade != "data-centre" and not limits.entry_array:
         yield Text("The storage system is an entry-level model, which cannot be scaled out.")
     if part.ports.gbps < limits.min_array_gbps:
-        text = Text("The storage system has {gbps} Gbit/s ports; the standard asks for {least}.")
+        text = Text("The storage system has {gbps} Gbit/s ports; we recommend {least}.")
         yield text.filled(gbps=part.ports.gbps, least=limits.min_array_gbps)
     if limits.array_bay_fill < 1 and drives > part.bays * limits.array_bay_fill:
-        text = Text("The storage system uses {n} of {bays:bay|bays}; the standard allows {most:percent}.")
+        text = Text("The storage system uses {n} of {bays:bay|bays}; we recommend at most {most:percent}.")
         yield text.filled(n=drives, bays=part.bays, most=limits.array_bay_fill)
     if limits.array_iops_fill < 1:
         load = Fraction(context.demand.expected_iops, part.iops)
         if limits.array_iops_fill < load <= 1:
-            text = Text("The storage system runs at {load:percent} of its IOPS; the standard allows {most:percent}.")
+            text = Text("The storage system runs at {load:percent} of its IOPS; we recommend at most {most:percent}.")
             yield text.filled(load=load, most=limits.array_iops_fill)
 
 

@@ -103,5 +103,5 @@ def missed_drive_sizes(machine: NodeGroup, limits: Limits) -> Iterator[Text]:
         smallest = min((drives.part for drives in pool.drives), key=lambda drive: drive.bytes)
         max_drives = limits.max_drives_of(smallest)
         if max_drives is not None and pool.drive_count > max_drives:
-            text = Text("A server has {n} small drives of {size:sold}; the standard allows {most}, or larger ones.")
+            text = Text("A server has {n} small drives of {size:sold}; we recommend at most {most}, or larger ones.")
             yield text.filled(n=pool.drive_count, size=smallest.bytes, most=max_drives)

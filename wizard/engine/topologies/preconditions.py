@@ -251,7 +251,7 @@ def check_node_limit(context: Context, min_nodes: int) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "At least {fewest:node per site is|nodes per site are} required; at most {most:is|are} allowed.",
+            "This takes {fewest:node|nodes} per site, but the limit under Budget is {most}.",
             fewest=min_nodes,
             most=max_nodes,
         ),

@@ -7,9 +7,10 @@ from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from wizard.model.inputs.standard import STANDARD_LABELS
-from wizard.model.labels.names import TOPOLOGY_LABELS, describe_budget_excess
+from wizard.model.labels.names import TOPOLOGY_LABELS, describe_budget_excess, join_texts
 from wizard.model.results.assessment import JudgedTopology
-from wizard.model.results.design_names import design_headline, design_label
+from wizard.model.results.concessions import describe_concessions
+from wizard.model.results.design_names import design_headline
 from wizard.model.sales.offer import SPECIFIED_NOTICE, default_solution, solution_title
 from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.model.values.judgement import Verdict
@@ -60,27 +61,12 @@ def describe_standard(assessment: Assessment) -> Iterator[Text]:
 
 
 def describe_standard_design(assessment: Assessment) -> Text | None:
-    """Describe the design within the standard, if the budget relaxed the recommendation."""
+    """Return the price within the standard, if the budget relaxed the recommendation."""
     relaxation = assessment.budget_relaxation
     if relaxation is None or not relaxation.changes_design or relaxation.standard_total_net is None:
         return None
-    design = relaxation.standard_design
-    if design.topology is None:
-        return None
-    return Text(
-        "Without the budget, we would offer: {topology}, {total:number} {currency}",
-        topology=describe_topology_size(design),
-        total=round(relaxation.standard_total_net),
-        currency=design.price.currency,
-    )
-
-
-def describe_topology_size(design: Design) -> Text:
-    """Return a design's topology with its number of nodes, unless the topology's name says it."""
-    label = design_label(design)
-    if design.node_count <= 2 and not design.per_site:
-        return label
-    return Text("{topology}, {n:node|nodes}", topology=label, n=design.node_count)
+    text = Text("Without the budget, it would cost {total:estimate} {currency}.")
+    return text.filled(total=relaxation.standard_total_net, currency=assessment.currency)
 
 
 def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> Verdict:
@@ -94,11 +80,14 @@ def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: Pri
 
 
 def describe_budget_effect(assessment: Assessment) -> Text | None:
-    """Say what the offered design gives up to meet the budget, and which design it would be otherwise."""
-    standard = describe_standard_design(assessment)
-    if standard is None or assessment.budget_relaxation is None or not assessment.offers_recommendation:
+    """Say what the offered design gives up to meet the budget, and what it would cost otherwise."""
+    if assessment.chosen is None:
         return None
-    return Text("{relaxed} {standard}.", relaxed=assessment.budget_relaxation.describe(), standard=standard)
+    if not assessment.offers_recommendation:
+        return describe_concessions(assessment.chosen, None)
+    concessions = describe_concessions(assessment.chosen, assessment.budget_relaxation)
+    sentences = list(filter(None, (concessions, describe_standard_design(assessment))))
+    return join_texts(sentences, " ") if sentences else None
 
 
 def budget_shortfall(assessment: Assessment) -> Decimal | None:

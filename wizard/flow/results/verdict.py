@@ -8,7 +8,7 @@ from datetime import date
 
 from wizard.model.inputs.project import ExtensionKind, Project
 from wizard.model.inputs.site_settings import branch_count
-from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.bill import BillLine, DesignPrice
 from wizard.model.results.design import Design
@@ -58,19 +58,6 @@ def describe_verdict(assessment: Assessment) -> Text | None:
 def describe_conditions(existing: ExistingAssessment) -> Text | None:
     """Return what the verdict on the existing servers takes for granted."""
     return existing.conditions and Text("This assumes that {conditions}.", conditions=existing.conditions)
-
-
-def verdict_summary(assessment: Assessment) -> Text | None:
-    """Return what the offer does with the existing servers that it keeps, and why."""
-    design = assessment.chosen
-    existing = assessment.existing
-    if existing is None or not existing.tried or design is None or not design.keeps_servers:
-        return None
-    sentences = [describe_verdict(assessment), describe_conditions(existing)]
-    extension = assessment.extension
-    if extension is not None and any(line.group != "kept" for line in extension.bill):
-        sentences.append(Text("The offer extends them: {title}.", title=extension.title))
-    return join_texts(filter(None, sentences), " ")
 
 
 def describe_extension_runway(extension: Extension) -> Text:

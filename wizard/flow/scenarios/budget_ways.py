@@ -12,17 +12,18 @@ from wizard.engine.explore.relaxation import add_witness_site, describe_side_eff
 from wizard.flow.configurator.keeping import searched_again
 from wizard.flow.project.site_layout import site_names
 from wizard.flow.project.stored_hardware import release_parts
-from wizard.flow.results.outcome import budget_shortfall, describe_topology_size
+from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, is_fully_included
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, describe_outage
 from wizard.flow.scenarios.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.flow.scenarios.site_choices import layout_change
 from wizard.flow.today.hardware_ways import reusable_clusters, with_way
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import STANDARD_RULE_LABELS
-from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_labels, join_texts
+from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_texts
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
+from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design import Design
+from wizard.model.results.design_names import design_headline
 from wizard.model.results.scenario import Scenario, ScenarioRunner, design_sizer
 from wizard.model.sales.priced_servers import describe_changed_price
 from wizard.model.values.text import ENGLISH, Language, Text
@@ -172,16 +173,16 @@ def _consequences(way: PricedChange, before: Design) -> Iterator[Text]:
     """Yield what a way asks for, its design, and what else gets worse."""
     design = way.design
     assert design is not None
-    yield Text("{design}.", design=describe_topology_size(design))
+    yield Text("{design}.", design=design_headline(design))
     if way.key == "availability.ha":
         yield Text("If a server fails: {effect}", effect=describe_outage(design))
     elif losses := [*filter(None, [way.details]), *describe_side_effects(way.key, before, design)]:
-        yield Text("Trade-off: {losses}.", losses=join_texts(losses, "; "))
+        yield Text("You accept: {losses}.", losses=join_texts(losses, "; "))
     if design.keeps_servers and not before.keeps_servers and not design.storage.specified:
         yield Text("The price has no storage: today’s must suffice.")
     yield from describe_lost_price(way, before)
-    if lowered := dict.fromkeys(deviation.rule for deviation in design.deviations if deviation.cause == "budget"):
-        yield Text("Below the standard: {rules}.", rules=join_labels(STANDARD_RULE_LABELS, *lowered))
+    if concessions := describe_concessions(design, None):
+        yield concessions
 
 
 def _way_to_requirement(pricer: ChangePricer, language: Language) -> Iterator[PricedChange]:

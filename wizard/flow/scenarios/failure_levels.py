@@ -8,7 +8,6 @@ from fractions import Fraction
 from math import ceil
 from typing import Final, Literal
 
-from wizard.documents.offer.plain_language import approximate_duration
 from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
@@ -21,6 +20,7 @@ from wizard.model.parts.configuration import allows_node_count
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
 FailureLevel = Literal["basic", "takeover", "lossless"]

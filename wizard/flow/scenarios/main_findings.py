@@ -10,8 +10,7 @@ from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.pins import pin_conflicts
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.standard import STANDARD_RULE_LABELS
-from wizard.model.labels.names import join_labels, join_texts
+from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
@@ -74,9 +73,9 @@ def is_mended_on_availability(finding: Finding, design: Design) -> bool:
 
 
 def summarise_deviations(assessment: Assessment) -> Text | None:
-    """Return how the offered design deviates from the standard; for many deviations, the names of their rules."""
+    """Return the most important deviations from the standard, except those for the budget."""
     deviations = assessment.chosen.deviations if assessment.chosen else ()
-    if len(deviations) <= _MAX_DEVIATIONS:
-        return join_texts((deviation.text for deviation in deviations), " ") if deviations else None
-    rules = join_labels(STANDARD_RULE_LABELS, *dict.fromkeys(deviation.rule for deviation in deviations))
-    return Text("Outside the design standard: {rules}.", rules=rules)
+    texts = [deviation.text for deviation in reversed(deviations) if deviation.cause != "budget"]
+    if further := texts[_MAX_DEVIATIONS:]:
+        texts[_MAX_DEVIATIONS:] = [Text("The bill names {n:more deviation|more deviations}.", n=len(further))]
+    return join_texts(texts, " ") if texts else None

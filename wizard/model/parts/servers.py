@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from datetime import date
 from operator import not_
 from typing import Annotated, Literal, Protocol, TypeVar
@@ -189,9 +189,3 @@ def without_servers(servers: Iterable[Server], removed: Iterable[Server]) -> tup
 def server_model(server: Server) -> tuple[object, ...]:
     """Return what tells imported hosts apart, whichever details the user adds to them."""
     return server.name, server.cpu, server.cores, server.memory
-
-
-def capacity_after_failure(servers: Sequence[Server], resource: Literal["cores", "memory"]) -> int:
-    """Return the cores or memory that remain if the largest server fails, or all of a single server's."""
-    sizes: list[int] = [getattr(server, resource) for server in servers for _ in range(server.count)]
-    return sum(sizes) - max(sizes) if len(sizes) > 1 else sum(sizes)

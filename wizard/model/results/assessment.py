@@ -16,13 +16,10 @@ from pydantic import ConfigDict, Field, TypeAdapter, computed_field
 
 from wizard.model.inputs.design_parts import PartState
 from wizard.model.inputs.standard import (
-    STANDARD_LABELS,
-    STANDARD_RULE_LABELS,
     DesignStandard,
     LoweredRules,
     StandardRule,
 )
-from wizard.model.labels.names import join_labels, join_texts
 from wizard.model.parts.catalogue import PartsByKind
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import BillLine
@@ -117,22 +114,6 @@ class BudgetRelaxation:
     def changes_design(self) -> bool:
         """Whether a rule or the assumed RPO yielded."""
         return bool(self.rules) or self.allows_data_loss
-
-    def describe(self) -> Text:
-        """Say which rules were lowered, and how far."""
-        loss = (
-            [Text("For the budget, a little data loss is assumed to be acceptable.")] if self.allows_data_loss else []
-        )
-        if self.affordable_guests is not None or not self.changes_design:
-            return Text("Even with every rule relaxed to Economy, the budget is too small.")
-        text = Text("Relaxed to {level} for the budget: {rules}.")
-        levels = {STANDARD_LABELS["standard"]: self.to_standard, STANDARD_LABELS["economy"]: self.lowered.to_economy}
-        sentences = (
-            text.filled(level=level, rules=join_labels(STANDARD_RULE_LABELS, *rules))
-            for level, rules in levels.items()
-            if rules
-        )
-        return join_texts((*loss, *sentences), " ")
 
 
 @dataclass(frozen=True, slots=True)

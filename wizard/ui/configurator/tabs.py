@@ -124,6 +124,7 @@ class DesignTabs(QWidget):
                 assessment = self._assessment if tab.is_offered else prices[tab.key].assessment
                 amount = _format_total(assessment)
                 remark = _remark_on(assessment)
+                button.setVisible(tab.is_offered or tab.is_option or not self._repeats_offer(assessment))
             total = f"{amount} ({remark})" if remark else amount
             if tab.is_offered:
                 amount = ""
@@ -138,6 +139,13 @@ class DesignTabs(QWidget):
                 button.show_texts(priced, title)
             button.setAccessibleName(f"{localise(tab.title)}, {total}")
             button.setToolTip(escape_tooltip("\n".join(filter(None, (button.accessibleName(), localise(tab.hint))))))
+
+    def _repeats_offer(self, other: Assessment | None) -> bool:
+        """A budget can cut two standards down to the same design."""
+        offered = self._assessment
+        if offered is None or other is None or offered.chosen is None or other.chosen is None:
+            return False
+        return other.budget_relaxation is not None and other.chosen.configuration == offered.chosen.configuration
 
     def _on_toggled(self) -> None:
         button = self.sender()
@@ -246,5 +254,5 @@ def _remark_on(assessment: Assessment | None) -> str:
         return tr("over budget")
     relaxation = assessment.budget_relaxation if assessment.configured is None else None
     if any(deviation.cause == "budget" for deviation in assessment.chosen.deviations):
-        return tr("relaxed")
-    return tr("relaxed") if relaxation is not None and relaxation.changes_design else ""
+        return tr("cut to budget")
+    return tr("cut to budget") if relaxation is not None and relaxation.changes_design else ""

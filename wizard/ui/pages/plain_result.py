@@ -10,7 +10,6 @@ from wizard.documents.formatting import Formatter
 from wizard.documents.offer.plain_language import (
     ESTIMATE_NOTICE,
     INSTALLATION_NOTICE,
-    approximate_duration,
     describe_consequences,
     describe_design_plainly,
 )
@@ -21,6 +20,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.licence_notes import licence_note
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.self_assessment import SelfAssessment
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 from wizard.ui.guided.choices import ChoiceCards, ConcessionList
 from wizard.ui.pages.verdict import ResultPage

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import QObject
 
 from wizard.flow.results.changes import announce_result
-from wizard.flow.results.verdict import verdict_summary
+from wizard.flow.server_decision import describe_chosen_servers
 from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
 from wizard.model.values.money import ZERO
@@ -35,7 +35,7 @@ class ResultAnnouncer(QObject):
             return None
         earlier = None if before is None else (before, before.offer_total_net or ZERO)
         summary = announce_result(assessment, self._session.offer_total() or ZERO, earlier)
-        verdict = verdict_summary(assessment)
+        verdict = describe_chosen_servers(self._session.assessed_project or self._session.project, assessment)
         return summary if verdict is None else join_texts((summary, verdict), ". ")
 
     def _on_outdated(self) -> None:

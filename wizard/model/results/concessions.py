@@ -1,0 +1,53 @@
+"""What a design gives up to meet the budget, in the seller's words."""
+
+from __future__ import annotations
+
+from wizard.model.inputs.standard import StandardRule
+from wizard.model.labels.names import join_with_and
+from wizard.model.results.assessment import BudgetRelaxation
+from wizard.model.results.design import Design
+from wizard.model.values.text import Text
+
+_CONCESSIONS: dict[StandardRule, Text] = {
+    "subscription": Text("less support"),
+    "memory": Text("slower memory"),
+    "bays": Text("less room for more drives"),
+    "drives": Text("cheaper drives"),
+    "restore": Text("a slower restore"),
+    "switches": Text("simpler switches"),
+    "servers": Text("simpler servers"),
+    "zfs": Text("hardware RAID instead of ZFS"),
+    "array": Text("a simpler storage system"),
+    "capacity": Text("less spare storage"),
+    "headroom": Text("less headroom in the servers"),
+    "cards": Text("no second network card"),
+    "processors": Text("slower processors"),
+    "nodes": Text("a simpler cluster"),
+    "ports": Text("a slower network"),
+}
+
+
+def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) -> Text | None:
+    """Return what the budget takes from a design. Kept hardware has no ``relaxation`` to compare with."""
+    rules = {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
+    given_up = {rule: text for rule, text in _CONCESSIONS.items() if rule in rules}
+    losses = []
+    if relaxation is not None:
+        full = relaxation.standard_design
+        if "drives" in rules and _flash_kinds(full) == {"nvme"} and _flash_kinds(design) == {"sata-ssd"}:
+            given_up["drives"] = Text("SATA instead of NVMe drives")
+        if "nodes" in rules and design.node_count < full.node_count:
+            given_up["nodes"] = Text("{n:node|nodes} instead of {before}", n=design.node_count, before=full.node_count)
+        if relaxation.allows_data_loss:
+            losses.append(Text("the loss of the last minutes of work if a node fails"))
+    if not given_up and not losses:
+        return None
+    return Text("To meet the budget: {what}.", what=join_with_and([*given_up.values(), *losses]))
+
+
+def _flash_kinds(design: Design) -> set[str]:
+    kinds: set[str] = set()
+    for cluster in design.configuration.clusters[:1]:
+        for group in cluster.groups:
+            kinds.update(drives.part.kind for pool in group.pools for drives in pool.drives)
+    return kinds - {"hdd"}
