@@ -5,6 +5,7 @@ import pytest
 from tests.support import tutorial
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of
+from tests.support.engine.sites import standby
 from tests.support.paths import ROOT
 from wizard.engine.evaluation.backup_requests import items_in
 from wizard.flow.results.outcome import budget_shortfall
@@ -129,3 +130,11 @@ def test_a_copy_saves_what_it_cost_after_another_was_added():
     both = price_tick(OFFLINE_ROW, pricer_of(offsite.project))
     removal = next(price_row(OFFSITE_ROW, pricer_of(both.project)))
     assert both.total_net - removal.total_net == offsite.total_net - before.assessment.chosen.price.total_net
+
+
+@pytest.mark.slow
+def test_a_choice_that_takes_the_standby_sites_backup_server_rebuilds_the_cluster():
+    deal = Deal(standby(12))
+    changes = {change.key: change for row in BACKUP_ROWS for change in price_row(row, deal.pricer)}
+    assert changes["backup-hosted"].rebuilds_cluster
+    assert not changes["offline-removable"].rebuilds_cluster

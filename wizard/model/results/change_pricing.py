@@ -118,6 +118,16 @@ class PricedChange:
             return None
         return self.total_net - self.total_before
 
+    @property
+    def rebuilds_cluster(self) -> bool:
+        """Whether a cluster that stays gets another topology."""
+        before = None if self.basis is None else self.basis.assessment.chosen
+        if before is None or self.design is None:
+            return False
+        topologies = {cluster.key: cluster.topology for cluster in before.configuration.clusters}
+        clusters = [cluster for cluster in self.design.configuration.clusters if cluster.key in topologies]
+        return any(cluster.topology is not topologies[cluster.key] for cluster in clusters)
+
     def saves(self, share: Fraction) -> bool:
         """Return whether the change gives a design, and lowers the total by at least a share."""
         if self.design is None or self.difference_net is None or self.difference_net >= 0:

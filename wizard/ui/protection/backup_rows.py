@@ -27,7 +27,7 @@ from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_label, set_checked_silently
-from wizard.ui.widgets.priced_choices import format_difference
+from wizard.ui.widgets.priced_choices import format_extra
 
 
 class BackupRowControls:
@@ -61,7 +61,7 @@ class BackupRowControls:
         if obstacle is not None or design is None:
             self.price.setText("")
         elif chosen is None:
-            self.price.setText(format_difference(prices.get(shown)))
+            self.price.setText(format_extra(prices.get(shown)))
         else:
             copies = (chosen_kind(other, project, design) for other in BACKUP_ROWS if other is not row)
             has_copies = row.item == "backup" and any(copies)
@@ -82,7 +82,7 @@ class BackupRowControls:
             if kind.key == shown:
                 entries.append((text, kind.key))
             elif design is not None and kind.answers(project, design) is not None:
-                entries.append((f"{text} · {format_difference(prices.get(kind.key))}", kind.key))
+                entries.append((f"{text} · {format_extra(prices.get(kind.key))}", kind.key))
         if [key for _, key in entries] != [self.kinds.itemData(index) for index in range(self.kinds.count())]:
             self.kinds.clear()
             for text, key in entries:

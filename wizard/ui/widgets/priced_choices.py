@@ -26,6 +26,13 @@ def format_difference(change: PricedChange | None) -> str:
     return localise(signed_number(round(change.difference_net)))
 
 
+def format_extra(change: PricedChange | None) -> str:
+    """Return the price of a choice that is not about the nodes, and say so if it changes them all the same."""
+    if change is not None and change.rebuilds_cluster:
+        return tr("{price}, rebuilds the cluster", price=format_difference(change))
+    return format_difference(change)
+
+
 class PricedTile(TileButton):
     """A checkable tile with the price of choosing it."""
 
