@@ -28,6 +28,11 @@ HEADER_KEY = "language"
 _TRANSLATION_CALLS = ("Text", "tr")
 _NEUTRAL_CHARACTERS = frozenset(" .,:;()/+%×·–")
 """Characters common to most languages: a string of only these and placeholders needs no translation."""
+_EARLIER_PART_NAMES = (
+    "1U server, one EPYC 4004/4005 (class of Supermicro H13 mainstream, RS500A)",
+    "Battery pack for an online UPS, 650 Wh (class of Eaton 9PX EBM)",
+)
+"""Stored hardware keeps the name that a part had. Add that name here when you rename or remove a bundled part."""
 _NAME_SECTIONS = ("catalogue", "sources")
 """Sections of product names and titles, which need no translation unless they contain a lower-case word."""
 _LOWER_CASE_WORD = re.compile(r"\b[a-z]{3}")
@@ -145,7 +150,7 @@ def _data_file_strings() -> Iterator[tuple[str, Iterable[str]]]:
     statements = tomllib.loads((resources / "statements.toml").read_text(encoding="utf-8"))
     yield "statements", _nested_strings(statements, "text")
     catalogue = bundled_catalogue()
-    yield "catalogue", (catalogue.title, catalogue.label)
+    yield "catalogue", (catalogue.title, catalogue.label, *_EARLIER_PART_NAMES)
     yield (
         "catalogue",
         (name for part in catalogue.parts.values() for name in (part.name, part.full_name, part.short_name) if name),
