@@ -77,7 +77,7 @@ def test_the_vms_that_a_short_budget_covers_are_counted_only_on_request():
     shown = SIZER.size(deal.project, DAY, offered_only=True).budget_relaxation
     assert shown.affordable_guests is None
     assert 0 < deal.complete.budget_relaxation.affordable_guests < 60
-    assert shown.describe() == deal.complete.budget_relaxation.describe()
+    assert shown.lowered == deal.complete.budget_relaxation.lowered
 
 
 def test_only_some_documents_list_the_expansion():

@@ -555,7 +555,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it or "
+        "If the witness runs on the backup server, the cluster’s root user also has root access there: isolate it or "
         "remove the key after setup (TCP port 5403).",
         ("two-node-replicated", {**REPLICATED, **WITH_BACKUP}),
         ("two-node-replicated", {**REPLICATED, **NO_BACKUP}),
@@ -564,8 +564,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "The QDevice host must be reachable from every node (TCP port 5403) and must not be a node or VM of this "
-        "cluster.",
+        "The witness must be reachable from every node (TCP port 5403) and must not be a node or VM of this cluster.",
         ("two-node-replicated", {**REPLICATED, **WITH_BACKUP, "existing": {"quorum_host": False}}),
         ("two-node-replicated", {**REPLICATED, **WITH_BACKUP}),
         ("hci-ceph", with_node_count(3)),
@@ -582,14 +581,14 @@ FINDING_PAIRS = [
             ),
             (
                 ADVICE,
-                "Set up two monitors at each site and one on the tie-breaker, plus a CRUSH rule that selects both "
+                "Set up two monitors at each site and one on the witness, plus a CRUSH rule that selects both "
                 "sites and two hosts at each. Then ceph mon set election_strategy connectivity and ceph mon "
                 "enable_stretch_mode turn it into a stretch cluster: until then, writes may be stored at one site "
                 "only.",
             ),
             (
                 ADVICE,
-                "Keep VMs off the tie-breaker: HA can place them on any node, so give every HA VM a strict node "
+                "Keep VMs off the witness: HA can place them on any node, so give every HA VM a strict node "
                 "affinity rule for the 4 nodes at the two sites.",
             ),
             (
@@ -598,8 +597,8 @@ FINDING_PAIRS = [
             ),
             (
                 ADVICE,
-                "There must be a route in both directions between the tie-breaker’s monitor and the Ceph network at "
-                "both sites.",
+                "There must be a route in both directions between the witness’s monitor and the Ceph network at both "
+                "sites.",
             ),
             (
                 ADVICE,
@@ -610,7 +609,7 @@ FINDING_PAIRS = [
     ),
     (
         WARNING,
-        "The tie-breaker location is too far away for a cluster node (more than 5 ms): the machine there runs a "
+        "The third site is too far away for a cluster node (more than 5 ms): the witness runs a "
         "QDevice and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
         ("stretch-ceph", stretch_project(rtt_ms=5.1)),
         ("stretch-ceph", stretch_project(rtt_ms=5)),
@@ -980,7 +979,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "One machine serves as the QDevice for all clusters that need one (2). Every node must be able to reach it "
+        "One machine serves as the witness for all clusters that need one (2). Every node must be able to reach it "
         "on TCP port 5403, it must not be one of the nodes, and the clusters need unique names. Ideally, place it at "
         "a separate location.",
         ("fleet", fleet_project(**REPLICATED, existing={"quorum_host": False}, preferences={"max_nodes_per_site": 2})),

@@ -222,7 +222,7 @@ REASONS = {
         "Ports for: Corosync",
         "Cables for: VM network, Ceph, Switch to switch, Uplink",
         "Cables for: Corosync",
-        "Extra vote (QDevice) outside the cluster; no existing machine was specified",
+        "Witness: decides which node continues if they lose contact",
         "One key per node, for 1 socket",
     },
     "two nodes on existing storage": {

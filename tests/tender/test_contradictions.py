@@ -100,7 +100,7 @@ def test_only_the_checklist_has_reservations_and_no_file_a_default_date():
     documents = [offer_document(offer, ENGLISH, edition=edition).blocks for edition in ("offer", "annex")]
     printed = repr((documents, list(sheet.values))).replace("\\xa0", " ")
     checklist = " ".join(map(str, describe_unprinted(offer, ENGLISH)))
-    for reservation in ("Training", "the standard a", "Changes since"):
+    for reservation in ("Training", "we recommend at most", "Changes since"):
         assert reservation in checklist
         assert reservation not in printed
     assert f"{offer.valid_until.day} {offer.valid_until:%B}" not in printed

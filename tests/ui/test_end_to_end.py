@@ -26,7 +26,9 @@ from wizard.cli import main
 from wizard.documents.formatting import Formatter
 from wizard.flow.guided.steps import StepId
 from wizard.model.labels.names import TOPOLOGY_LABELS
+from wizard.model.results.loads import Load
 from wizard.model.values.text import ENGLISH
+from wizard.ui.widgets.results.load_bar import format_load
 
 FORMATTER = Formatter(ENGLISH, "EUR")
 
@@ -110,8 +112,8 @@ def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, An
     assert person.figure("cores") == cores
     memory = compute["memory_needed_after_failure_bytes"], compute["memory_after_failure_bytes"]
     rough = FORMATTER.language.rough_size
-    assert person.figure("memory") == " of ".join(rough(size) for size in memory)
-    assert person.figure("storage") == f"{rough(storage['needed_bytes'])} of {rough(storage['usable_bytes'])}"
+    assert person.figure("memory") == format_load(Load(*memory), rough)
+    assert person.figure("storage") == format_load(Load(storage["needed_bytes"], storage["usable_bytes"]), rough)
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
 
 

@@ -45,8 +45,8 @@ FACTS = {
     "recovery": """
         Cluster votes: 5, of which 3 are required
         Node failures without losing quorum: 2
-        QDevice outside the cluster: yes
-        Tie-breaker: no
+        Witness outside the cluster (QDevice): yes
+        Witness node: no
         Data loss on node failure: 0 min
         Back in service after: 3 min
         Automatic failover if a site is lost: no
@@ -140,7 +140,7 @@ TABLES = {
             "1 × AMD EPYC 8024P, 8 cores",
             64 * GIB,
         ),
-        (1, "QDevice: Small fanless computer", "Vienna", "4 cores", 8 * GIB),
+        (1, "Witness: Small fanless computer", "Vienna", "4 cores", 8 * GIB),
     ],
     "copies": COPIES,
     "relaxations": [

@@ -65,8 +65,8 @@ LOOSE = {
 @pytest.mark.slow
 def test_each_requirement_is_relaxed_by_its_smallest_step():
     assert relaxation_texts(**STRICT) == {
-        "preferences": "no longer pinned: topology, processor",
-        "availability.rto_minutes": "VM recovery time of 24 h instead of 10 min",
+        "preferences": "no longer your choice: topology, processor",
+        "availability.rto_minutes": "an outage of about a day after a failure",
         "workload.years": "growth over 2 years instead of 3",
         "backup.keep": "5 backups kept per VM instead of 9",  # 3 of 5 daily and 2 of 4 weekly ones
         "preferences.subscription": "subscription level Standard instead of Premium",
@@ -95,7 +95,7 @@ BOUNDARY_CASES = [
     (
         "availability.rto_minutes",
         with_availability(rto_minutes=1439),
-        "VM recovery time of 24 h instead of 23 h 59 min",
+        "an outage of about a day after a failure",
     ),
     (
         "availability.rto_minutes",

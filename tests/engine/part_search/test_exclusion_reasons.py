@@ -161,7 +161,7 @@ PINS = [
         {},
     ),
     (
-        "No design with up to 1 node meets the requirements with the pinned hardware (4 processors per node).",
+        "No design with up to 1 node meets the requirements with your choice of hardware (4 processors per node).",
         {"sockets": 4},
         {"sockets": 1},
         {},

@@ -328,7 +328,7 @@ CASES = [
     ),
     (
         "existing.quorum_host",
-        "No QDevice machine specified: one is included if needed.",
+        "If the cluster needs a witness, the offer includes one.",
         with_existing(),
         with_existing(quorum_host=False),
     ),

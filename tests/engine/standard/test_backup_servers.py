@@ -57,7 +57,7 @@ def test_in_economy_more_data_never_costs_less(offsite):
 def test_a_pinned_small_drive_is_a_deviation_and_adds_no_server():
     design = size(plain_project(20, topology="hci-ceph", backup_drive="ssd-sata-ri-0.96tb")).chosen
     assert (design.backup.servers, design.blockers, missed(design)["bays"]) == (1, (), None)
-    assert "the standard allows 6, or larger ones" in texts(design, "bays")
+    assert "we recommend at most 6, or larger ones" in texts(design, "bays")
 
 
 def test_given_servers_without_headroom_are_a_deviation():

@@ -45,7 +45,12 @@ def test_only_the_rules_that_do_not_fit_stay_relaxed(count, tenths):
 
 def test_the_least_important_rule_goes_first_and_is_named():
     assessment = size(plain_project(200, budget=price(200) - CENT))
-    assert str(assessment.recommendation).startswith("Relaxed to Economy for the budget: Subscription level. ")
+    assert str(assessment.recommendation).startswith("To meet the budget: less support. ")
+
+
+def test_the_parts_that_a_budget_takes_are_named():
+    sata = price(200, waived=["drives"])
+    assert "SATA instead of NVMe drives" in str(size(plain_project(200, budget=sata)).recommendation)
 
 
 def test_performance_steps_to_standard_before_economy():
@@ -60,7 +65,7 @@ def test_performance_steps_to_standard_before_economy():
     assert {(one.cause, one.lowered_to) for one in design.deviations} == {("budget", "standard")}
     assert size(plain_project(100, parts={"configuration": design.configuration})).chosen.deviations == ()
     assert price(100, standard="performance", reduced=relaxation.rules) == design.price.total_net
-    assert build_summary(project, assessment, ENGLISH).lines[1].startswith("Budget:    Relaxed to Standard for the")
+    assert build_summary(project, assessment, ENGLISH).lines[1].startswith("Budget:    To meet the budget: ")
 
 
 def test_below_standard_performance_is_relaxed_like_standard():

@@ -68,7 +68,7 @@ CASES = [
     # --- one node
     (
         "single-zfs",
-        "HA is required, which needs 3 nodes, or 2 with a QDevice; this topology has 1.",
+        "HA is required, which needs 3 nodes, or 2 with a witness; this topology has 1.",
         {},
         with_availability(ha=False),
     ),
@@ -151,14 +151,13 @@ CASES = [
     ),
     (
         "hci-ceph",
-        "The loss of a site must be tolerated: this requires 2 sites and a tie-breaker, but this topology has only 1 "
-        "site.",
+        "The loss of a site must be tolerated: this requires 2 sites and a witness, but this topology has only 1 site.",
         with_availability(**SURVIVE_SITE_LOSS),
         with_availability(survive_site_loss=False),
     ),
     (
         "hci-ceph",
-        "At least 3 nodes per site are required; at most 2 are allowed.",
+        "This takes 3 nodes per site, but the limit under Budget is 2.",
         with_preferences(max_nodes_per_site=2),
         with_preferences(max_nodes_per_site=3),
     ),
@@ -259,8 +258,8 @@ CASES = [
     ),
     (
         "stretch-ceph",
-        "A tie-breaker at a third location is required: the project specifies none, and 2 sites alone cannot form a "
-        "majority.",
+        "A witness at a third location is required: the project specifies none, and 2 sites alone cannot form "
+        "a majority.",
         {"sites": SITES[:2]},
         {"sites": SITES},
     ),
@@ -278,7 +277,7 @@ CASES = [
     ),
     (
         "stretch-ceph",
-        "The tie-breaker location is 100.1 ms away; Corosync is documented for up to 5 ms between all nodes, and even "
+        "The witness is 100.1 ms away; Corosync is documented for up to 5 ms between all nodes, and even "
         "a standalone Ceph monitor only for up to 100 ms.",
         stretch_project(witness=100.1),
         stretch_project(witness=100),
@@ -392,13 +391,13 @@ CASES = [
     ),
     (
         "two-node-replicated",
-        "The QDevice must be at a third location; on the backup server, it would be lost with 1 of the 2 sites.",
+        "The witness must be at a third location; on the backup server, it would be lost with 1 of the 2 sites.",
         stretch_project(**with_availability(**SURVIVE_SITE_LOSS, rpo_minutes=15), backup={"qdevice": True}),
         stretch_project(**with_availability(**SURVIVE_SITE_LOSS, rpo_minutes=15), backup={"wanted": True}),
     ),
     (
         "two-node-replicated",
-        "The QDevice must be at a third location; on the storage system, it would be lost with 1 of the 2 sites.",
+        "The witness must be at a third location; on the storage system, it would be lost with 1 of the 2 sites.",
         stretch_project(
             **with_availability(**SURVIVE_SITE_LOSS, rpo_minutes=15), existing={"qdevice_on_storage": True}
         ),

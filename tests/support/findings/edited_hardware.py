@@ -52,7 +52,7 @@ def workload(**guests):
 
 BLOCKER_CASES = [
     ("pair", {NODE + "pools.0.drives.0.count": 1}, {}, "*: 1 drive for a drive group of *."),
-    ("pair", {"quorum_cable": None}, {}, "The QDevice host has no network cable."),
+    ("pair", {"quorum_cable": None}, {}, "The witness has no network cable."),
     ("ceph", {NODE + "boot.count": 1}, {}, "*: 1 boot drive, although a drive failure must be tolerated."),
     ("ceph", {NODE + "memory.0.count": 3}, {}, "Short of * GiB of memory with 1 node down."),
     ("ceph", {NODE + "cpus.part": "@epyc-9124"}, {}, "Short of * cores with 1 node down."),

@@ -28,12 +28,12 @@ SITE_FINDINGS = [
         deal("rooms", availability={"site_rpo_minutes": 5}),
     ),
     (
-        "The design does not have what is pinned: 100 Gbit/s for VMs. It has: 25 Gbit/s for VMs.",
+        "You asked for 100 Gbit/s for VMs; the design has 25 Gbit/s for VMs.",
         deal("running", preferences={"vm_gbps": 100}),
         deal("running"),
     ),
     (
-        "The design does not have what is pinned: PowerSwitch S5224F-ON class, 24x 25G and 4x 100G.",
+        "You asked for PowerSwitch S5224F-ON class, 24x 25G and 4x 100G; the design does not have that.",
         deal("running", preferences={"switch": "sw-s5224f"}),
         deal("running"),
     ),
@@ -43,7 +43,7 @@ SITE_FINDINGS = [
         ONE_ROOM,
     ),
     (
-        "The QDevice host belongs at the third location. Each room must reach it on TCP port 5403 without passing "
+        "The witness belongs at the third location. Each room must reach it on TCP port 5403 without passing "
         "through the other room.",
         two_rooms(),
         three_rooms(),

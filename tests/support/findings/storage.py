@@ -139,7 +139,7 @@ STORAGE_PAIRS = [
     (
         ADVICE,
         "Mount 1 node in each of 3 racks with separate power feeds, and the two switches of a pair in different "
-        "racks. A QDevice must not be in any of these racks. Check the cable lengths.",
+        "racks. A witness must not be in any of these racks. Check the cable lengths.",
         ("hci-ceph", RACKS),
         ("hci-ceph", {}),
     ),
@@ -158,26 +158,26 @@ STORAGE_PAIRS = [
     ),
     (
         ADVICE,
-        "The QDevice runs on the backup server (TCP port 5403). Setup gives the cluster root access to it: remove "
-        "that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
+        "The witness runs on the backup server (TCP port 5403). Setup gives the cluster root access to it: remove "
+        "that key afterwards. The witness must never run on a node or in a VM of this cluster.",
         ("two-node-shared", QDEVICE_ON_BACKUP),
         ("two-node-shared", {"backup": {"wanted": False, "qdevice": True}}),
     ),
     (
         ADVICE,
-        "The backup server cannot provide the third vote here: it would be lost along with its site.",
+        "The backup server cannot be the witness here: it would be lost along with its site.",
         ("stretch-ceph", {**STRETCHED, **QDEVICE_ON_BACKUP}),
         ("stretch-ceph", STRETCHED),
     ),
     (
         ADVICE,
-        "The storage system cannot provide the third vote here: Ceph needs a monitor at the third site.",
+        "The storage system cannot be the witness here: Ceph needs a monitor at the third site.",
         ("stretch-ceph", {**STRETCHED, **QDEVICE_ON_STORAGE}),
         ("stretch-ceph", STRETCHED),
     ),
     (
         ADVICE,
-        "The QDevice runs on the existing storage system, in a Debian VM or container with its own address (TCP port "
+        "The witness runs on the existing storage system, in a Debian VM or container with its own address (TCP port "
         "5403). Ask the manufacturer whether this is supported. While the system restarts, its vote is missing: never "
         "update it and a node at the same time.",
         ("two-node-shared", QDEVICE_ON_STORAGE),
@@ -185,7 +185,7 @@ STORAGE_PAIRS = [
     ),
     (
         WARNING,
-        "The QDevice does not run on the storage system as requested: the design has another host for it.",
+        "The witness does not run on the storage system as requested: the design has another host for it.",
         ("two-node-shared", {**QDEVICE_ON_STORAGE, **QDEVICE_ON_BACKUP}),
         ("two-node-shared", QDEVICE_ON_STORAGE),
     ),

@@ -95,4 +95,4 @@ def test_notices_neither_cut_the_picture_nor_hide_the_budget(person):  # noqa: F
     assert person.session.project_before_edits is unedited
     assert page.picture.board.verticalScrollBar().maximum() == 0
     assert page.redesign.label.visibleRegion().boundingRect() == page.redesign.label.rect()
-    assert page.tabs.buttons[1].text().endswith("(relaxed)")
+    assert page.tabs.buttons[1].text().endswith("(reduced)")

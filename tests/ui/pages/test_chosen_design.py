@@ -72,7 +72,7 @@ def test_blockers_come_first_until_they_are_resolved(show: Show) -> None:
         assert len(blocker_texts(person)) == len(blockers)
         assert "price" in visible_figures(person)
         panel = person.window.view.panel
-        assert (panel.findings_box.y() < panel.figures_box.y()) == is_blocked
+        assert panel.findings[0].isHidden() != is_blocked
         assert ("cannot be ordered" in panel.price_notes.text()) == is_blocked
 
 

@@ -47,8 +47,8 @@ def test_a_relaxed_design_stands_beside_the_standard_one(person):
     show(person, plain_project(60, budget=price - 1))
     tab = person.found(QPushButton, "design-standard")
     assert tab.isChecked()
-    assert tab.text().endswith("(relaxed)")
-    remark = next(line for line in person.words().splitlines() if "Without the budget, we would offer: " in line)
+    assert tab.text().endswith("(reduced)")
+    remark = next(line for line in person.words().splitlines() if "Without the budget, it would cost " in line)
     assert f"{price:,.0f}" in remark
 
 

@@ -22,11 +22,12 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.answers import with_answers
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.loads import resource_loads
+from wizard.model.results.loads import Load, resource_loads
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 from wizard.ui.widgets.results.figure_button import FigureButton
+from wizard.ui.widgets.results.load_bar import format_load
 
 OpenWindow = Callable[..., Person]
 EXAMPLE = DEALS / "vmware-replacement.json"
@@ -78,7 +79,7 @@ def test_each_pool_has_its_own_figure(open_window: OpenWindow) -> None:
     assert not [figure for figure in summed_figures(storage, ENGLISH) if figure in text]
     for pool, name in zip(storage.pools, ("Flash", "Hard disks"), strict=True):
         figure = panel.figures[f"storage-{pool.medium}"]
-        value = f"{ENGLISH.rough_size(pool.needed_bytes)} of {ENGLISH.rough_size(pool.usable_bytes)}"
+        value = format_load(Load(pool.needed_bytes, pool.usable_bytes), ENGLISH.rough_size)
         assert figure.name.text() == name
         assert value in text
         person.click(figure)
@@ -107,8 +108,8 @@ def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     }
     assert texts == {
         "cores": "84 of 96 | 88 %",
-        "memory": "1.1 TiB of 1.5 TiB | 74 %",
-        "storage": "25 TiB of 33 TiB | 78 %",
+        "memory": "1.1 of 1.5 TiB | 74 %",
+        "storage": "25 of 33 TiB | 78 %",
         "price": "155,837 EUR | ",
     }
 
@@ -274,9 +275,7 @@ def test_a_fleet_shows_and_explains_the_fullest_site_instead_of_the_sum(open_win
     figure = person.window.view.panel.figures["memory"]
     memory = resource_loads(design)["memory"]
     assert memory.there < design.compute.memory_available_bytes
-    assert f"{ENGLISH.rough_size(memory.needed)} of {ENGLISH.rough_size(memory.there)}" in " ".join(
-        person.words(figure).split()
-    )
+    assert format_load(Load(memory.needed, memory.there), ENGLISH.rough_size) in " ".join(person.words(figure).split())
     person.click(figure)
     text = " ".join(popup_text(person).split())
     assert ENGLISH.size(memory.there) in text

@@ -309,14 +309,6 @@ def _price_cells(source: DocumentSource, line: OfferLine) -> tuple[Cell, Cell]:
     return line.unit_net, line.net
 
 
-class DiscountAmount(NamedTuple):
-    """A discount on a sum as it is printed; the amount is negative."""
-
-    label: str
-    net: Decimal
-    per: str
-
-
 def discount_label(source: DocumentSource, discount: Discount, per: str = "") -> str:
     """Return the label of a discount on a sum, with its VAT rate if the offer has several rates."""
     render = source.formatter.render

@@ -141,8 +141,8 @@ def _quorum_facts(quorum: Quorum, source: DocumentSource) -> Iterable[Fact]:
         yield Fact(render(Text("New cluster membership formed after")), value, anchor)
     if quorum.monitors is not None:
         yield Fact(render(Text("Ceph monitors")), formatter.number(quorum.monitors), link(quorum.monitors))
-    yield Fact(render(Text("QDevice outside the cluster")), formatter.yes_no(quorum.qdevice))
-    yield Fact(render(Text("Tie-breaker")), formatter.yes_no(quorum.tie_breaker))
+    yield Fact(render(Text("Witness outside the cluster (QDevice)")), formatter.yes_no(quorum.qdevice))
+    yield Fact(render(Text("Witness node")), formatter.yes_no(quorum.tie_breaker))
 
 
 def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact]:

@@ -19,14 +19,13 @@ from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import (
     BITS_PER_BYTE,
-    HOURS_PER_DAY,
     MB,
+    MINUTES_PER_DAY,
     MINUTES_PER_HOUR,
     SECONDS_PER_MINUTE,
     floor_exact,
 )
 
-MINUTES_PER_DAY = HOURS_PER_DAY * MINUTES_PER_HOUR
 SITE_RPO_KEY = "recovery.site_rpo_minutes"
 SITE_RPO_TITLE = Text("Data loss if a site is lost")
 SITE_RTO_KEY = "recovery.site_rto_minutes"

@@ -6,7 +6,6 @@ from decimal import Decimal, DefaultContext, localcontext
 from fractions import Fraction
 from functools import lru_cache
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.retention import retention_gaps_days
 from wizard.engine.calculation.formula import Formula
 from wizard.engine.calculation.ledger import Ledger
@@ -14,7 +13,7 @@ from wizard.engine.requirements.context import Context
 from wizard.model.results.backup import BackupRange
 from wizard.model.values.calculation import FormulaInputs
 from wizard.model.values.text import Text
-from wizard.model.values.units import ceil_exact
+from wizard.model.values.units import MINUTES_PER_DAY, ceil_exact
 
 _SHARE_PRECISION = Decimal("0.000001")
 STORED_BYTES_FORMULA = Formula(

@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.backup.datastore_drives import chunk_rate_rule, datastore_usable_bytes, required_special_bytes
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.backup.offsite import build_offsite_copy
@@ -24,7 +23,15 @@ from wizard.engine.topologies.site_pairs import slowest_site_gbps
 from wizard.model.labels.names import describe_retention, short_part_name
 from wizard.model.results.backup import BackupDesign, ObjectCopy, OffsiteCopy, OffsiteServers, RemovableCopy, TapeCopy
 from wizard.model.values.text import Text
-from wizard.model.values.units import BITS_PER_BYTE, GB, MB, SECONDS_PER_HOUR, SECONDS_PER_MINUTE, floor_exact
+from wizard.model.values.units import (
+    BITS_PER_BYTE,
+    GB,
+    MB,
+    MINUTES_PER_DAY,
+    SECONDS_PER_HOUR,
+    SECONDS_PER_MINUTE,
+    floor_exact,
+)
 
 BACKUP_WINDOW_FORMULA = (
     "ceil(data / servers * change / min(gbps * giga / bits * link_share, streams * ingest, drives * chunks) / minute)"

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from fractions import Fraction
 from typing import Literal
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY, sync_mbps, sync_window_hours
+from wizard.engine.availability.site_recovery import sync_mbps, sync_window_hours
 from wizard.engine.backup.datastore_drives import chunk_rate_rule
 from wizard.engine.backup.datastore_usage import guest_used_bytes
 from wizard.engine.calculation.ledger import Ledger
@@ -21,6 +21,7 @@ from wizard.model.values.units import (
     GB,
     HOURS_PER_DAY,
     MB,
+    MINUTES_PER_DAY,
     SECONDS_PER_HOUR,
     SECONDS_PER_MINUTE,
     ceil_exact,

@@ -7,10 +7,9 @@ from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from itertools import pairwise
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.model.inputs.project import Keep
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.units import ceil_div
+from wizard.model.values.units import MINUTES_PER_DAY, ceil_div
 
 _PERIODS: tuple[tuple[str, Callable[[datetime], Hashable]], ...] = (
     ("last", lambda timestamp: timestamp),

@@ -133,9 +133,9 @@ def cluster_items(cluster: ResolvedCluster, context: Context) -> list[BillItem]:
         purpose = Text("One key per node, for {n:socket|sockets}", n=nodes.model.sockets or ASSUMED_SOCKETS)
         items += nodes.items("subscriptions", ["subscription"], purpose)
     if hardware.tie_breaker is not None:
-        purpose = Text("Tie-breaker node at the third location: a vote and a monitor, no VMs")
+        purpose = Text("Witness at the third site: a node with a Ceph monitor and no VMs")
         if cluster.shape.far_tie_breaker:
-            purpose = Text("Machine at the third location, outside the cluster: QDevice and Ceph monitor, no VMs")
+            purpose = Text("Witness at the third site: outside the cluster, with a Ceph monitor and no VMs")
         places: dict[ConfigurationPath, int] = {(*_CLUSTER, "tie_breaker"): hardware.tie_breaker.count}
         witness = _machine_owner(hardware.tie_breaker, places, witness_location(context), "tie-breaker")
         items += _machine_items("quorum", witness, purpose, context)
@@ -375,7 +375,7 @@ def _machine_parts(heading: str, owner: _Owner, purpose: Text) -> Iterator[BillI
 
 
 def _qdevice_items(configuration: Configuration, context: Context) -> Iterator[BillItem]:
-    purpose = Text("Extra vote (QDevice) outside the cluster; no existing machine was specified")
+    purpose = Text("Witness: decides which node continues if they lose contact")
     host = configuration.quorum_host
     server = None
     if host is not None:

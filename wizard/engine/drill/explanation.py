@@ -19,8 +19,9 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_exact, percent_to_share
 
 _UNSETTLED_MEMBERSHIP = Text(
-    "Both sites still reach the tie-breaker node, so Corosync cannot settle which one continues. Either site may keep "
-    "running, or all nodes may reset, and again when they return. Two independent routes between the sites prevent it."
+    "Both sites still reach the witness, so Corosync cannot settle which one continues. Either site may "
+    "keep running, or all nodes may reset, and again when they return. Two independent routes between the "
+    "sites prevent it."
 )
 _DOWN_TEXTS: dict[DownReason, Text] = {
     "planned": Text("{n:VM without HA stays|VMs without HA stay} down{names:appended}."),

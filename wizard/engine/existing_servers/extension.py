@@ -145,7 +145,7 @@ _ADDITION_LABELS = (
     Text("{n:drive|drives}"),
     Text("{n:card|cards}"),
     Text("{n:switch|switches}"),
-    Text("a third vote"),
+    Text("a witness"),
 )
 
 

@@ -100,18 +100,19 @@ def _describe_step(step: Scenario, design: Design, baseline: Baseline) -> Text:
     """Describe a step using the design's actual values, which may be better than the step allows."""
     answers = baseline.answers
     achieved = design.recovery
-    minutes: Fraction | int | None
-    if step.key == "availability.rpo_minutes":
-        describe = _describe_rpo
-        minutes = achieved.rpo_minutes
-        required = answers.rpo_minutes
-    elif step.key == "availability.rto_minutes":
-        describe = _describe_rto
-        minutes = achieved.rto_minutes
-        required = answers.rto_minutes
-    else:
-        return step.title
-    return step.title if minutes is None or required is None or minutes <= required else describe(minutes, required)
+    if (
+        step.key == "availability.rpo_minutes"
+        and achieved.rpo_minutes
+        and _is_worse(achieved.rpo_minutes, answers.rpo_minutes)
+    ):
+        return _describe_rpo(achieved.rpo_minutes, answers.rpo_minutes or 0)
+    if (
+        step.key == "availability.rto_minutes"
+        and achieved.rto_minutes
+        and _is_worse(achieved.rto_minutes, answers.rto_minutes)
+    ):
+        return _describe_rto(achieved.rto_minutes)
+    return step.title
 
 
 def _describe_rpo(minutes: Fraction | int, required: Fraction | int) -> Text:
@@ -147,7 +148,7 @@ def describe_side_effects(relaxed: str, baseline: Design | None, design: Design)
         else:
             yield _describe_rto(after.rto_minutes)
     if relaxed != "availability.survive_site_loss" and before.site_loss_survived > after.site_loss_survived:
-        yield Text("the loss of a site is no longer tolerated")
+        yield Text("no takeover if a site is lost")
 
 
 def _is_worse(after: Fraction | int | None, before: Fraction | int | None) -> bool:
@@ -327,7 +328,7 @@ def _relax_node_failures(baseline: Baseline) -> Iterator[Scenario]:
 
 def _relax_site_loss(baseline: Baseline) -> Iterator[Scenario]:
     if baseline.answers.survive_site_loss:
-        yield _set_answer("availability.survive_site_loss", False, Text("the loss of a site is not tolerated"))
+        yield _set_answer("availability.survive_site_loss", False, Text("no takeover if a site is lost"))
 
 
 def _relax_ha(baseline: Baseline) -> Iterator[Scenario]:

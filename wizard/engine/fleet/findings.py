@@ -102,9 +102,9 @@ def _describe_failover(sites: Sequence[SiteDesign], context: Context) -> Finding
 
 def _check_shared_qdevice(clusters: int, context: Context) -> Finding:
     text = Text(
-        "One machine serves as the QDevice for all clusters that need one ({n}). Every node must be able to reach "
-        "it on TCP port {port}, it must not be one of the nodes, and the clusters need unique names. Ideally, place "
-        "it at a separate location.",
+        "One machine serves as the witness for all clusters that need one ({n}). Every node must be able to "
+        "reach it on TCP port {port}, it must not be one of the nodes, and the clusters need unique names. "
+        "Ideally, place it at a separate location.",
         n=clusters,
         port=str(context.rules.whole("cluster.qdevice_port")),
     )

@@ -14,7 +14,6 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.availability.site_recovery import (
-    MINUTES_PER_DAY,
     SYNC_MBPS_FORMULA,
     backup_intervals,
     backup_sync_loss,
@@ -39,6 +38,7 @@ from wizard.model.values.units import (
     BITS_PER_BYTE,
     GB,
     MB,
+    MINUTES_PER_DAY,
     SECONDS_PER_HOUR,
     SECONDS_PER_MINUTE,
 )

@@ -423,7 +423,7 @@ def _resolve_existing(existing: Existing, backup: Backup, defaults: _DefaultTrac
         defaults.record(
             "existing.quorum_host",
             "false",
-            Text("No QDevice machine specified: one is included if needed."),
+            Text("If the cluster needs a witness, the offer includes one."),
         )
     if existing.switch_gbps is None:
         text = Text("The existing switches are unknown: the ports that the design needs there are a prerequisite.")

@@ -6,7 +6,6 @@ import sys
 from dataclasses import replace
 from fractions import Fraction
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.assumptions import SUPPORTED_UPGRADES_RULE
 from wizard.engine.requirements.context import Context, build_context
@@ -15,7 +14,7 @@ from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import existing_as_sized, revision_with_kept_hardware
 from wizard.model.results.promised_figures import RACK_UNITS_PATH
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.units import parse_size
+from wizard.model.values.units import MINUTES_PER_DAY, parse_size
 
 _EARLIER_PORT_RULES = {"network.existing_port_gbps_maximum": 1}
 _WITHOUT_LATER_LIMITS = {

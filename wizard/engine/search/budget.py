@@ -76,7 +76,8 @@ def with_side_answers(budgeted: BudgetedProposal, proposer: Proposer) -> Budgete
 
 
 def _with_relaxation_named(proposal: Proposal, relaxation: BudgetRelaxation) -> Proposal:
-    concessions = proposal.best_design and describe_concessions(proposal.best_design, relaxation)
+    design = proposal.best_design
+    concessions = None if design is None else describe_concessions(design, relaxation)
     if concessions is None:
         return proposal
     return proposal._replace(recommendation=join_texts((concessions, proposal.recommendation), " "))

@@ -84,7 +84,7 @@ def _specification(part: Part) -> Text:
             text = Text("{slots} card with {n} × {gbps} Gbit/s {connector}")
             return text.filled(slots=slots, n=ports.count, gbps=ports.gbps, connector=ports.connector)
         case QuorumHost():
-            return Text("QDevice host")
+            return Text("Witness")
         case Drive() if type(part) is Drive:
             return _drive_specification(part)
     return Text("{name:part}", name=part.full_name)

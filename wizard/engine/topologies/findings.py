@@ -57,8 +57,9 @@ def check_rack_layout(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
     if shape.racks == 1:
         return
     text = Text(
-        "Mount {each:node|nodes} in each of {racks:rack|racks} with separate power feeds, and the two switches of a "
-        "pair in different racks. A QDevice must not be in any of these racks. Check the cable lengths.",
+        "Mount {each:node|nodes} in each of {racks:rack|racks} with separate power feeds, and the two "
+        "switches of a pair in different racks. A witness must not be in any of these racks. Check the cable "
+        "lengths.",
         each=shape.nodes // shape.racks,
         racks=shape.racks,
     )
@@ -98,13 +99,13 @@ def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Find
 
 def _check_qdevice_on_storage(cluster: ResolvedCluster, context: Context, port: int) -> Iterator[Finding]:
     if cluster.has_quorum_host or cluster.shape.sites > 1 or not context.answers.storage_has_qdevice:
-        text = Text("The QDevice does not run on the storage system as requested: the design has another host for it.")
+        text = Text("The witness does not run on the storage system as requested: the design has another host for it.")
         yield context.finding(Level.WARNING, "cluster.qdevice_port/not-on-storage", text)
         return
     text = Text(
-        "The QDevice runs on the existing storage system, in a Debian VM or container with its own address (TCP port "
-        "{port}). Ask the manufacturer whether this is supported. While the system restarts, its vote is missing: "
-        "never update it and a node at the same time.",
+        "The witness runs on the existing storage system, in a Debian VM or container with its own address "
+        "(TCP port {port}). Ask the manufacturer whether this is supported. While the system restarts, its "
+        "vote is missing: never update it and a node at the same time.",
         port=str(port),
     )
     yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
@@ -120,29 +121,29 @@ def check_qdevice_host(cluster: ResolvedCluster, context: Context) -> Iterator[F
         yield from _check_qdevice_on_storage(cluster, context, port)
     if context.answers.backup_wanted and context.answers.backup.qdevice:
         text = Text(
-            "The QDevice runs on the backup server (TCP port {port}). Setup gives the cluster root access to it: "
-            "remove that key afterwards. The QDevice must never run on a node or in a VM of this cluster.",
+            "The witness runs on the backup server (TCP port {port}). Setup gives the cluster root access to it: "
+            "remove that key afterwards. The witness must never run on a node or in a VM of this cluster.",
             port=str(port),
         )
         yield context.advice("instruction", "cluster.qdevice_port/on-backup-server", text)
     elif cluster.shape.sites > 1:
         text = Text(
-            "The QDevice host belongs at the third location. Each room must reach it on TCP port {port} without "
+            "The witness belongs at the third location. Each room must reach it on TCP port {port} without "
             "passing through the other room.",
             port=str(port),
         )
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
     elif context.answers.backup_wanted and not has_other_host:
         text = Text(
-            "If the QDevice runs on the backup server, the cluster’s root user also has root access there: isolate it "
-            "or remove the key after setup (TCP port {port}).",
+            "If the witness runs on the backup server, the cluster’s root user also has root access there: "
+            "isolate it or remove the key after setup (TCP port {port}).",
             port=str(port),
         )
         yield context.advice("instruction", "cluster.qdevice_port/no-host", text)
     else:
         text = Text(
-            "The QDevice host must be reachable from every node (TCP port {port}) and must not be a node or VM of "
-            "this cluster.",
+            "The witness must be reachable from every node (TCP port {port}) and must not be a node or VM of this "
+            "cluster.",
             port=str(port),
         )
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
@@ -180,9 +181,9 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
     text = Text("While a site is lost, no further node may fail: the VMs would stop until it is back.")
     yield context.advice("limit", "cluster.stretch_copies", text)
     text = Text(
-        "Set up two monitors at each site and one on the tie-breaker, plus a CRUSH rule that selects both sites and "
-        "two hosts at each. Then {election} and {stretch} turn it into a stretch cluster: until then, writes may be "
-        "stored at one site only.",
+        "Set up two monitors at each site and one on the witness, plus a CRUSH rule that selects both sites "
+        "and two hosts at each. Then {election} and {stretch} turn it into a stretch cluster: until then, "
+        "writes may be stored at one site only.",
         election="ceph mon set election_strategy connectivity",
         stretch="ceph mon enable_stretch_mode",
     )
@@ -199,15 +200,15 @@ def check_stretch_cluster(cluster: ResolvedCluster, context: Context) -> Iterato
         yield context.advice("limit", "cluster.stretch_heal_nodes_per_site/stretch", text)
     yield _tie_breaker_finding(cluster, context)
     if context.answers.qdevice_on_storage and not shape.qdevice:
-        text = Text("The storage system cannot provide the third vote here: Ceph needs a monitor at the third site.")
+        text = Text("The storage system cannot be the witness here: Ceph needs a monitor at the third site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
     if context.answers.backup.qdevice:
-        text = Text("The backup server cannot provide the third vote here: it would be lost along with its site.")
+        text = Text("The backup server cannot be the witness here: it would be lost along with its site.")
         yield context.finding(Level.ADVICE, "cluster.qdevice_port", text)
     text = Text("Corosync needs two inter-site links that share no equipment: one dedicated, one over the VM network.")
     yield context.advice("instruction", "network.corosync_links/between-sites", text)
     text = Text(
-        "There must be a route in both directions between the tie-breaker’s monitor and the Ceph network at both sites."
+        "There must be a route in both directions between the witness’s monitor and the Ceph network at both sites."
     )
     yield context.finding(Level.ADVICE, "cluster.stretch_monitors", text)
 
@@ -237,14 +238,14 @@ def check_rooms(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]
 def _tie_breaker_finding(cluster: ResolvedCluster, context: Context) -> Finding:
     if cluster.shape.far_tie_breaker:
         text = Text(
-            "The tie-breaker location is too far away for a cluster node (more than {limit} ms): the machine there "
-            "runs a QDevice and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
+            "The third site is too far away for a cluster node (more than {limit} ms): the witness runs a QDevice "
+            "and a Ceph monitor that Proxmox VE does not manage. Agree this setup with Proxmox.",
             limit=context.rules("cluster.latency_supported_ms"),
         )
         return context.finding(Level.WARNING, "cluster.tie_breaker_latency_ms", text)
     text = Text(
-        "Keep VMs off the tie-breaker: HA can place them on any node, so give every HA VM a strict node affinity rule "
-        "for the {nodes:node|nodes} at the two sites.",
+        "Keep VMs off the witness: HA can place them on any node, so give every HA VM a strict node affinity "
+        "rule for the {nodes:node|nodes} at the two sites.",
         nodes=cluster.shape.nodes,
     )
     return context.finding(Level.ADVICE, "cluster.tie_breaker_memory", text)

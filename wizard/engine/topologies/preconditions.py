@@ -30,7 +30,7 @@ def check_ha_not_required(context: Context) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "HA is required, which needs {fewest:node|nodes}, or 2 with a QDevice; this topology has 1.",
+            "HA is required, which needs {fewest:node|nodes}, or 2 with a witness; this topology has 1.",
             fewest=context.rules("cluster.nodes_minimum"),
         ),
     )
@@ -67,7 +67,7 @@ def check_single_site(context: Context) -> Reason | None:
         return context.reason(
             "cluster.stretch_nodes_per_site",
             Text(
-                "The loss of a site must be tolerated: this requires 2 sites and a tie-breaker, but this topology has "
+                "The loss of a site must be tolerated: this requires 2 sites and a witness, but this topology has "
                 "only 1 site."
             ),
         )

@@ -33,7 +33,7 @@ def check_witness_site(context: Context) -> Reason | None:
     return context.reason(
         "cluster.stretch_monitors",
         Text(
-            "A tie-breaker at a third location is required: the project specifies none, and 2 sites alone cannot form "
+            "A witness at a third location is required: the project specifies none, and 2 sites alone cannot form "
             "a majority."
         ),
     )
@@ -89,13 +89,13 @@ def _check_one_copy_per_room(context: Context) -> Reason | None:
 def _check_qdevice_location(context: Context) -> Reason | None:
     if context.answers.storage_has_qdevice:
         text = Text(
-            "The QDevice must be at a third location; on the storage system, it would be lost with 1 of the 2 sites."
+            "The witness must be at a third location; on the storage system, it would be lost with 1 of the 2 sites."
         )
         return context.reason("cluster.qdevice_port", text)
     if not (context.answers.backup_wanted and context.answers.backup.qdevice):
         return None
     text = Text(
-        "The QDevice must be at a third location; on the backup server, it would be lost with 1 of the 2 sites."
+        "The witness must be at a third location; on the backup server, it would be lost with 1 of the 2 sites."
     )
     return context.reason("cluster.qdevice_port", text)
 

@@ -35,8 +35,8 @@ def check_witness_latency(context: Context) -> Reason | None:
     if not times or max(times) <= monitor_limit:
         return None
     text = Text(
-        "The tie-breaker location is {rtt} ms away; Corosync is documented for up to {limit} ms between all nodes, "
-        "and even a standalone Ceph monitor only for up to {monitor} ms.",
+        "The witness is {rtt} ms away; Corosync is documented for up to {limit} ms between all nodes, and "
+        "even a standalone Ceph monitor only for up to {monitor} ms.",
         rtt=max(times),
         limit=context.rules("cluster.latency_supported_ms"),
         monitor=monitor_limit,

@@ -52,7 +52,7 @@ def hardware_violations(cluster: ResolvedCluster, context: Context) -> Iterator[
     yield from network_violations(cluster, context)
     if needs_third_vote(cluster) and not (shape.qdevice or shape.tie_breaker):
         text = Text(
-            "After the planned failure, only half of the votes remain: a third vote outside the cluster is required."
+            "After the planned failure, only half of the votes remain: a witness outside the cluster is required."
         )
         yield context.reason("cluster.nodes_minimum", text)
 

@@ -115,4 +115,4 @@ def quorum_cable_violations(configuration: Configuration, context: Context) -> I
     """Yield a violation if a QDevice host is bought without its cable."""
     host = configuration.quorum_host
     if host is not None and not host.owned and configuration.quorum_cable is None and qdevice_cable(context):
-        yield context.reason("network.corosync_links", Text("The QDevice host has no network cable."))
+        yield context.reason("network.corosync_links", Text("The witness has no network cable."))

@@ -87,7 +87,7 @@ class OwnDesign:
                 continue
             names = join_texts(dict.fromkeys(PART_LABELS[part.kind] for part in parts))
             title = Text("Reset: {parts}", parts=names)
-            details = Text("An alternative: the search chooses these parts again.")
+            details = Text("Rackwright then chooses these parts again.")
             change = Change.to(release_parts(self.project, parts), "release", title, details)
             yield from self._priced(change, self.design.blockers[:1])
 

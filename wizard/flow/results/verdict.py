@@ -66,7 +66,7 @@ def describe_extension_runway(extension: Extension) -> Text:
     limit = first_limit(extension.lasting)
     if extension.lasts_until is None or limit is None or not is_storage_known:
         return Text("Expanded: {title}.", title=extension.title)
-    text = Text("{title}: then the capacity lasts until {day:month}. First to run out: {resource}.")
+    text = Text("{title}: enough until {day:month} ({resource}).")
     return text.filled(title=extension.title, day=extension.lasts_until, resource=runway_label(limit))
 
 

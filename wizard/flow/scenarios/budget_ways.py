@@ -174,7 +174,9 @@ def _consequences(way: PricedChange, before: Design) -> Iterator[Text]:
     design = way.design
     assert design is not None
     yield Text("{design}.", design=design_headline(design))
-    if way.key == "availability.ha":
+    if way.key == "several":
+        yield Text("You accept: {losses}.", losses=way.details)
+    if way.key in ("availability.ha", "several"):
         yield Text("If a server fails: {effect}", effect=describe_outage(design))
     elif losses := [*filter(None, [way.details]), *describe_side_effects(way.key, before, design)]:
         yield Text("You accept: {losses}.", losses=join_texts(losses, "; "))

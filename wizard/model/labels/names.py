@@ -49,9 +49,9 @@ LEVEL_LABELS: Mapping[str, Text] = {
 }
 ROLE_LABELS: Mapping[str, Text] = {
     "compute": Text("Node"),
-    "tie-breaker": Text("Tie-breaker"),
+    "tie-breaker": Text("Witness"),
     "backup": Text("Backup server"),
-    "qdevice": Text("QDevice"),
+    "qdevice": Text("Witness"),
     "data": Text("data"),
     "witness": Text("witness"),
     "branch": Text("branch"),
@@ -133,7 +133,7 @@ NETWORK_LABELS: Mapping[str, Text] = {
     "storage": Text("Storage network"),
     "backup": Text("Backup"),
     "bmc": Text("BMC"),
-    "qdevice": Text("QDevice"),
+    "qdevice": Text("Witness"),
     "peer": Text("Switch to switch"),
     "uplink": Text("Uplink"),
 }
@@ -203,7 +203,7 @@ PART_GROUP_LABELS: Mapping[str, Text] = {
     "gpus": Text("Graphics cards"),
     "switches": Text("Switches"),
     "cables": Text("Cables"),
-    "quorum_hosts": Text("QDevice machines"),
+    "quorum_hosts": Text("Witness servers"),
     "subscriptions": Text("Subscriptions"),
     "tape_drives": Text("Tape drives"),
     "tape_media": Text("Tape cartridges"),

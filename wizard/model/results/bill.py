@@ -128,9 +128,9 @@ ServerRole = Literal["compute", "tie-breaker", "backup", "qdevice", "storage"]
 UNNAMED_SERVER = Text("Server")
 _SERVER_ROLES: dict[ServerRole, Text] = {
     "compute": Text("node"),
-    "tie-breaker": Text("witness (tie-breaker)"),
+    "tie-breaker": Text("witness server"),
     "backup": Text("backup server"),
-    "qdevice": Text("witness (QDevice host)"),
+    "qdevice": Text("witness server"),
     "storage": Text("storage system"),
 }
 SERVER_COUNTS: dict[ServerRole, Text] = {

@@ -2,9 +2,8 @@
 
 from fractions import Fraction
 
-from wizard.engine.availability.site_recovery import MINUTES_PER_DAY
 from wizard.model.values.text import Text
-from wizard.model.values.units import MINUTES_PER_HOUR
+from wizard.model.values.units import MINUTES_PER_DAY, MINUTES_PER_HOUR
 
 _MAX_EXACT_MINUTES = 90
 _MIN_DAYS_TO_ROUND = 3

@@ -254,5 +254,5 @@ def _remark_on(assessment: Assessment | None) -> str:
         return tr("over budget")
     relaxation = assessment.budget_relaxation if assessment.configured is None else None
     if any(deviation.cause == "budget" for deviation in assessment.chosen.deviations):
-        return tr("cut to budget")
-    return tr("cut to budget") if relaxation is not None and relaxation.changes_design else ""
+        return tr("reduced")
+    return tr("reduced") if relaxation is not None and relaxation.changes_design else ""

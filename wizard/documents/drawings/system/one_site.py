@@ -18,7 +18,7 @@ _BACKUP: Final = Box(598, 0, 118, 0)
 _MAX_NODES: Final = 8
 _WIDTH_OF_FEW_NODES: Final = {1: 240, 2: 530, 3: 510}
 _GAP_OF_FEW_NODES: Final = {2: 124, 3: 22}
-_QDEVICE: Final = (Text("QDevice"),)
+_WITNESS_NAMES: Final = (Text("Witness"),)
 
 
 def draw_one_site(
@@ -55,12 +55,12 @@ def draw_one_site(
         canvas.arrow((area.right + 7, node_top + 30), (column.x - 7, node_top + 30))
     right_bottom = backup.draw_copies(canvas, design, servers, first_backup, can_add=can_add)
     if cluster.design.quorum.qdevice and count == 2:
-        pill = shapes.draw_witness(canvas, area.centre, node_top + 22, "qdevice", _QDEVICE, gap)
+        pill = shapes.draw_witness(canvas, area.centre, node_top + 22, "qdevice", _WITNESS_NAMES, gap)
         if not room.vm_switches:
             canvas.line((pill.centre, network.bottom), (pill.centre, pill.y))
     elif cluster.design.quorum.qdevice:
         y = max(right_bottom + 14, area.bottom - PILL_HEIGHT)
-        right_bottom = shapes.draw_witness(canvas, column.centre, y, "qdevice", _QDEVICE, column.width).bottom
+        right_bottom = shapes.draw_witness(canvas, column.centre, y, "qdevice", _WITNESS_NAMES, column.width).bottom
     drawn = sum(len(side.keys) for side in (*room.vm_switches, *room.storage_switches))
     caption_width = 2 * min(area.centre, WIDTH - area.centre) - 8
     captions = Box(area.centre - caption_width / 2, max(bottom, right_bottom - 16) + 16, caption_width, 0)
