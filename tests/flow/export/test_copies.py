@@ -7,7 +7,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.features import FEATURES, SIZER, project_with
 from tests.support.flow.sending import TRAINING, offer_of, send
-from wizard.flow.export.copies import CopyChoice, copy_as_variant, copy_for_new_customer
+from wizard.flow.export.copies import CopyChoice, copy_for_new_customer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Existing
 from wizard.model.values.text import ENGLISH
@@ -48,12 +48,3 @@ def test_fixed_hardware_is_copied_unless_it_is_the_customers(feature):
     offer = offer_of(copy)
     assert (offer.revision, offer.design.retained_nodes) == ("A", 0)
     assert design.retained_nodes or offer.total_net == design.price.total_net
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("title", "expected"), [("", ""), ("Move", "Move (variant of AN-1)")])
-def test_a_variant_keeps_customer_and_price(title, expected):
-    sent = send(with_answers(project_with(), {"title": title, "offer.number": "AN-1", "offer.discount_percent": 3}))
-    variant = copy_as_variant(sent, ENGLISH)
-    assert (variant.title, variant.customer, variant.offer.number) == (expected, sent.customer, None)
-    assert offer_of(variant).total_net == sent.revisions[0].total_net

@@ -10,7 +10,7 @@ from tests.support.documents.reading import pdf_text
 from tests.support.flow.revisions import PROJECT, SIZER, offer_on
 from wizard import cli
 from wizard.flow.export.answer_changes import describe_project_changes
-from wizard.flow.export.copies import copy_as_variant, copy_for_new_customer
+from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.project.answers import with_answer
 from wizard.flow.quoting import file_content
@@ -63,10 +63,9 @@ def test_earlier_figures_are_named_and_old_ones_get_a_warning(project, on, named
     assert [finding.rule for finding in offer.findings].count("workload.age_months") == warned
 
 
-def test_first_revision_dates_the_figures_and_only_a_variant_keeps_the_date():
+def test_first_revision_dates_the_figures_and_a_copy_drops_the_date():
     sent = freeze_revision(PROJECT, offer_on(PROJECT, DAY), ENGLISH)
     assert offer_on(with_answer(sent, "title", "Changed"), LATER).assessment.growth_start == DAY
-    assert copy_as_variant(sent, ENGLISH).workload.as_of == DAY
     assert copy_for_new_customer(sent.with_workload_date(LATER), ENGLISH).workload_date is None
     (change,) = describe_project_changes(PROJECT, PROJECT.with_workload_date(DAY))
     assert str(change) == "Date of the workload figures: 22 November 2026, newly set"

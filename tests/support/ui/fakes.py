@@ -239,7 +239,7 @@ class Answers(Dialogs):
     def ask_project_save_path(self, parent: Any, proposal: str) -> Path | None:
         return self.saving
 
-    def ask_inventory_files(self, parent: Any) -> list[Path]:
+    def ask_inventory_files(self, parent: Any, initial: str = "") -> list[Path]:
         return self.importing
 
     def ask_file(self, parent: Any, title: str, endings: str) -> Path | None:

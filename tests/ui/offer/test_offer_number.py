@@ -31,7 +31,7 @@ def test_two_copies_of_one_offer_get_two_numbers(person):
     numbers = {person.session.make_offer().number}
     for _ in range(2):
         person.session.open(original, None)
-        person.window.files.copy_project(variant=True)
+        person.window.files.copy_project()
         person.wait()
         numbers.add(person.session.make_offer().number)
     assert len(numbers) == 3

@@ -95,7 +95,7 @@ def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) 
     assert offer.project.customer.address == "Lane 2\nNowhere"
 
 
-def test_a_declined_offer_is_copied_as_a_variant(person: Person) -> None:
+def test_a_declined_offer_is_copied_as_a_new_offer(person: Person) -> None:
     session = person.session
     session.freeze_revision(freeze_revision(session.project, session.make_offer(), ENGLISH))
     open_review(person)
@@ -106,7 +106,7 @@ def test_a_declined_offer_is_copied_as_a_variant(person: Person) -> None:
     assert open_review(person).revisions.revisions.model().index(0, 2).data().startswith("declined")
     person.press("Ctrl+S")
     number = session.project.offer.number
-    person.window.actions_["copy_variant"].trigger()
+    person.window.actions_["copy_new"].trigger()
     person.wait()
     assert (session.path, session.dirty, session.project.revisions) == (None, True, ())
-    assert number in person.line("title").text()
+    assert session.project.offer.number != number

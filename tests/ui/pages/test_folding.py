@@ -27,7 +27,7 @@ def test_steps_start_with_few_fields_and_none_is_amber(open_window):
         assert person.step(step).state == "done"
 
 
-def test_a_fold_names_its_answers_and_opens_for_find_and_for_a_problem(open_window):
+def test_a_fold_names_its_answers_and_opens_for_a_problem(open_window):
     person = open_window()
     answers = {"backup.tape_sets": 7, "backup.sync": "pull", "availability.disk_failures": 1}
     answers |= {"availability.survive_site_loss": False, "existing.quorum_host": False}
@@ -37,12 +37,6 @@ def test_a_fold_names_its_answers_and_opens_for_find_and_for_a_problem(open_wind
     person.go(StepId.AVAILABILITY)
     assert fold(person, "more-copies").summary.text() == f"Specified: {FIELDS['backup.tape_sets'].name}"
     assert fold(person, "more-failures").summary.text() == ""
-
-    person.press("Ctrl+F")
-    person.write(str(FIELDS["own_mirror_host"].label))
-    page = person.window.view.stack.currentWidget()
-    assert not page.findChild(FormField, "own_mirror_host").visibleRegion().isEmpty()
-    person.press("Esc")
 
     person.fill("backup.streams", "many")
     person.click(fold(person, "backup-server").button)

@@ -86,24 +86,6 @@ def test_the_focus_stays_after_an_export(open_window: OpenWindow, tmp_path: Path
 
 
 @pytest.mark.slow
-def test_find_reports_matches_and_escape_restores_the_focus(open_window: OpenWindow) -> None:
-    person = open_window()
-    name_edit = person.line("customer.name")
-    name_edit.setFocus()
-    person.press("Ctrl+F")
-    bar = person.window.content._find_bar
-    assert bar is not None
-    assert bar.isVisible()
-    QTest.keyClicks(bar.search_field, "contact")
-    assert bar.result_label.text().startswith("1 of")
-    QTest.keyClicks(bar.search_field, "zzz")
-    assert bar.result_label.text() == "not found"
-    QTest.keyClick(bar.search_field, Qt.Key.Key_Escape)
-    assert not bar.isVisible()
-    assert person.window.focusWidget() is name_edit
-
-
-@pytest.mark.slow
 def test_the_offer_is_printed(open_window: OpenWindow) -> None:
     person = open_window(replace(fakes.services(), write_pdf=lambda *args: b"%PDF-"))
     person.session.open(sample.project(), None)

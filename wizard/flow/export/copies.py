@@ -22,7 +22,6 @@ from wizard.model.results.line_keys import base_key
 from wizard.model.values.text import Language, Text
 
 _Model = TypeVar("_Model", bound=BaseModel)
-_MAX_TITLE_LENGTH: Final = 10_000
 _VENDOR_FIELDS: Final = ("vendor", "contact", "address", "tax_number", "tax_name", "paper_size", "vat_percent")
 _DESIGN_FIELDS: Final = (
     "sites",
@@ -93,17 +92,6 @@ class CopyChoice:
 
 
 _EVERYTHING: Final = CopyChoice()
-
-
-def copy_as_variant(project: Project, language: Language) -> Project:
-    """Return a draft variant for the same customer, which gets its own offer number."""
-    draft = project.with_workload_date(project.workload_date)
-    draft = with_answers(draft, {"next_revision": None, "offer.number": None, "revisions": None})
-    if not project.title.strip():  # The documents then derive their headline from the design.
-        return draft
-    number = project.offer.number
-    suffix = Text("variant of {number}", number=number) if number else Text("variant")
-    return validated_copy(draft, title=f"{project.title} ({suffix.render(language)})"[-_MAX_TITLE_LENGTH:])
 
 
 def copy_for_new_customer(project: Project, language: Language, choice: CopyChoice = _EVERYTHING) -> Project:

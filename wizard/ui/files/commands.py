@@ -16,6 +16,7 @@ from wizard.flow.project.examples import copy_example, sample_files
 from wizard.flow.project.house_standard import HOUSE_STANDARD_SETTING, read_house_standard, with_house_standard
 from wizard.model.inputs.answers import AnswerChanges, with_answers
 from wizard.persistence.faults import SaveFault
+from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.versions import file_version
 from wizard.ui.files.dialogs import PDF_SUFFIX, Dialogs, UnsavedChoice
 from wizard.ui.files.inventories import InventoryCommands
@@ -29,6 +30,8 @@ from wizard.ui.widgets.commit import commit_cell_editor
 
 if TYPE_CHECKING:
     from wizard.model.inputs.project import Project
+
+_IMPORT_FOLDER_SETTING = "import_folder"
 
 
 class FileCommands(QObject):
@@ -51,6 +54,8 @@ class FileCommands(QObject):
         self.inventories = InventoryCommands(session, dialogs, window, self, parent=self)
         self.inventories.project_started.connect(self._on_new_project_imported)
         self._on_success: Callable[[Any], None] | None = None
+        self._tutorial_folder: Path | None = None
+        """Where the sample files were just saved, until the next import."""
         self._error_title = ""
         self._cancellable = False
         self._worker = Worker(session.services.faults, self)
@@ -114,41 +119,39 @@ class FileCommands(QObject):
             title = tr("The sample files cannot be saved.")
             self._dialogs.show_errors(self._window, title, error_lines(fault, i18n.current_language(), title))
             return False
+        self._tutorial_folder = folder
         return True
 
-    def copy_project(self, *, variant: bool) -> None:
-        """Continue with an unsaved copy of the project, as a variant or a new offer."""
+    def copy_project(self) -> None:
+        """Continue with an unsaved copy of the project as a new offer."""
         commit_cell_editor()
         if not self.busy and self.confirm_leave():
-            self._open_copy(self._session.project, variant=variant)
+            self._open_copy(self._session.project)
 
     def copy_path(self, path: Path) -> None:
         """Start a new offer from a project file, which stays unchanged."""
         if self.confirm_leave():
             read = partial(self._session.services.read_project, path)
             error_title = tr("{name} cannot be opened.", name=path.name)
-            self.run_in_background(error_title, tr("Reading …"), read, partial(self._open_copy, variant=False))
+            self.run_in_background(error_title, tr("Reading …"), read, self._open_copy)
 
-    def _open_copy(self, project: Project, *, variant: bool) -> None:
-        from wizard.flow.export.copies import copy_as_variant, copy_for_new_customer
+    def _open_copy(self, project: Project) -> None:
+        from wizard.flow.export.copies import copy_for_new_customer
         from wizard.flow.offer.offer_number import random_offer_number, with_offer_number
 
         session = self._session
         language = session.services.language(project.customer.language)
-        if variant:
-            draft = copy_as_variant(project, language)
-        elif (choice := self._dialogs.ask_copy_choice(self._window)) is not None:
-            draft = copy_for_new_customer(project, language, choice)
-        else:
+        choice = self._dialogs.ask_copy_choice(self._window)
+        if choice is None:
             return
+        draft = copy_for_new_customer(project, language, choice)
         self.about_to_open.emit()
         vendor = draft.offer.over(session.services.vendor_details(project.customer.language))
         session.open(with_offer_number(draft, random_offer_number(vendor, session.services.today())), None, saved=False)
         session.offer_tab = "terms"
-        if not variant:
-            session.set_plain(plain=False)
+        session.set_plain(plain=False)
         # Another customer has other VMs, so the copied ones are the first thing to check.
-        self.opened.emit(StepId.OFFER if variant else StepId.WORKLOAD)
+        self.opened.emit(StepId.WORKLOAD)
 
     def handle_files(self, paths: list[Path], *, as_new_project: bool) -> None:
         """Open a project file or import an inventory, optionally into a new project."""
@@ -235,9 +238,21 @@ class FileCommands(QObject):
 
     def import_inventory(self, *, as_new_project: bool = False) -> None:
         """Ask for inventory files and import their guests as the workload."""
-        paths = self._dialogs.ask_inventory_files(self._window)
-        if paths:
-            self.handle_files(paths, as_new_project=as_new_project)
+        paths = self._dialogs.ask_inventory_files(self._window, self._import_folder())
+        if not paths:
+            return
+        self._tutorial_folder = None
+        if paths[0].name not in sample_files():
+            self._session.services.preferences.set(_IMPORT_FOLDER_SETTING, str(paths[0].absolute().parent))
+        self.handle_files(paths, as_new_project=as_new_project)
+
+    def _import_folder(self) -> str:
+        """Return the folder of the user's last own list, or else that of their projects."""
+        if self._tutorial_folder is not None:
+            return str(self._tutorial_folder)
+        services = self._session.services
+        folder = services.preferences.get(_IMPORT_FOLDER_SETTING) or services.preferences.get(PROJECT_FOLDER_SETTING)
+        return folder or next((str(path.parent) for path in services.recent.paths()), "")
 
     def read_inventory(self, paths: list[Path], *, as_new_project: bool = False) -> None:
         """Import an inventory into the open project or a new one."""
@@ -245,7 +260,7 @@ class FileCommands(QObject):
 
     def _on_new_project_imported(self, project: Project) -> None:
         self._replace_project(project, None)
-        # A user with a hypervisor inventory continues in expert mode, as the start page announces.
+        # A user with a hypervisor inventory continues in expert mode.
         self._session.set_plain(plain=False)
 
     # --- background work --------------------------------------------------------------------------------------------

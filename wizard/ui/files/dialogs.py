@@ -64,13 +64,13 @@ class Dialogs:
         )
         return Path(name) if name else None
 
-    def ask_inventory_files(self, parent: QWidget) -> list[Path]:
-        """Ask for the files of an inventory."""
+    def ask_inventory_files(self, parent: QWidget, initial: str = "") -> list[Path]:
+        """Ask for the files of an inventory, starting in ``initial``."""
         from wizard.flow.inventory.importing import inventory_file_extensions
 
         patterns = " ".join(f"*.{extension}" for extension in inventory_file_extensions())
-        filters = f"{tr('Inventories')} ({patterns});;{tr('All files')} (*)"
-        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import inventory"), "", filters)
+        filters = f"{tr('VM lists')} ({patterns});;{tr('All files')} (*)"
+        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import a VM list"), initial, filters)
         return [Path(name) for name in names]
 
     def ask_folder(self, parent: QWidget, title: str, initial: str = "") -> Path | None:
@@ -113,7 +113,7 @@ class Dialogs:
         """Ask for a figure that an inventory does not state."""
         box = QInputDialog(parent)
         apply_style_sheet(box)
-        box.setWindowTitle(tr("Import inventory"))
+        box.setWindowTitle(tr("Import a VM list"))
         box.setLabelText("\n".join(lines))
         return box.textValue() if box.exec() else None
 

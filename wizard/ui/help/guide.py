@@ -38,7 +38,7 @@ GUIDE_PARTS: Final = {
         "tutorial": Text("Tutorial"),
         "terminal": Text("Terminal"),
         "start": Text("Start page"),
-        "plain": Text("Guided mode"),
+        "plain": Text("Self-assessment"),
     },
     Text("Tasks"): {
         "workload": Text("Workload"),
@@ -323,7 +323,7 @@ _CONTEXT_SHORTCUTS: Final = (
     (Text("In the step list: move, open"), ("Up", "Down", "Return")),
     (Text("In a tool: save and use"), ("Ctrl+S",)),
     (Text("In a tool: undo, redo"), ("Ctrl+Z", "Ctrl+Y")),
-    (Text("In prices and parts: search for a part"), ("Ctrl+F",)),
+    (Text("Filter a long table, or search for a part"), ("Ctrl+F",)),
     (Text("In a tool: open its guide page, close"), ("F1", "Esc")),
     (Text("In this guide: search"), ("Ctrl+F",)),
 )

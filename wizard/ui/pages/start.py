@@ -14,7 +14,7 @@ from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import escape_tooltip, format_date, format_shortcuts, localise, tr
+from wizard.ui.text.i18n import escape_tooltip, format_date, localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import CARD_GAP, Card, clear_layout, create_button, create_label
 from wizard.ui.widgets.graphics.tile import TileButton
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from wizard.ui.state.services import Services, StartupServices
 
 _TEMPLATE_COLUMNS: Final = 5
-_MIN_TILE_WIDTH: Final = 165
 _MIN_WIDTH_FOR_ONE_ROW: Final = 1320
 """Page width from which the compact examples fit side by side."""
 _MAX_CONTENT_WIDTH: Final = 1400
@@ -69,8 +68,9 @@ class StartPage(ScrollPage):
         self._recovery_layout = QVBoxLayout()
         self._recovery_layout.setSpacing(8)
         self._column.addLayout(self._recovery_layout)
-        self._column.addWidget(self._build_new_project_card())
+        self._column.addLayout(self._build_entries())
         self._column.addWidget(self._build_projects_card())
+        self._column.addWidget(self._build_examples_card())
         self._column.addStretch(0)
         self.setWidget(inner)
         self.limit_content_width(_MAX_CONTENT_WIDTH)
@@ -79,73 +79,47 @@ class StartPage(ScrollPage):
 
     def _build_header(self) -> None:
         header = QHBoxLayout()
-        text_column = QVBoxLayout()
-        text_column.setSpacing(4)
-        text_column.addWidget(create_label(tr("What would you like to plan?"), "title"))
-        lead = tr("Start from a similar example and adapt it. Everything stays on this computer.")
-        self._lead = create_label(lead, "lead", wrap=True)
-        text_column.addWidget(self._lead)
-        header.addLayout(text_column, 1)
+        header.addWidget(create_label(tr("What would you like to plan?"), "title"), 1)
+        self.calculator_button = create_button(tr("Capacity calculator …"), "link", name="start-capacity")
+        self.calculator_button.clicked.connect(self.calculator_chosen)
+        header.addWidget(self.calculator_button)
         tutorial = create_button(tr("Tutorial with sample files …"), "link", name="start-tutorial")
         tutorial.clicked.connect(self.tutorial_chosen)
-        header.addWidget(tutorial, 0, Qt.AlignmentFlag.AlignTop)
+        header.addWidget(tutorial)
         self.back_button = create_button(tr("Back to the project"), name="back-to-project")
         self.back_button.clicked.connect(self.back_chosen)
-        header.addWidget(self.back_button, 0, Qt.AlignmentFlag.AlignTop)
+        header.addWidget(self.back_button)
         self._column.addLayout(header)
 
-    def _build_new_project_card(self) -> Card:
-        card = Card(tr("New project"))
-        card.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
-        top_row = QGridLayout()
-        top_row.setSpacing(10)
-        self.assessment_tile = TileButton(
-            tr("Self-assessment"),
-            tr(
-                "For everyone: five questions in plain language lead to priced choices. At the end, send your answers "
-                "to a partner or create the offer yourself."
-            ),
-            name="self-assessment",
+    def _build_entries(self) -> QHBoxLayout:
+        self.empty_tile = TileButton(
+            tr("New offer"),
+            tr("Type in the VMs, and get a design with its price."),
+            name="template-empty",
             role="tile-strong",
         )
         self.import_tile = TileButton(
-            tr("From an inventory"),
-            tr(
-                "For experts: drop a VM list from RVTools, another tool or Excel here, or click to browse. You can "
-                "also drop a project file."
-            ),
+            tr("Import a VM list"),
+            tr("From RVTools, another tool or Excel. Click, or drop the file here. It stays on this computer."),
             name="start-import",
             role="tile-drop",
         )
-        self.empty_tile = TileButton(
-            tr("Empty project"),
-            tr("For experts: seven steps in technical terms, ending with the offer."),
-            name="template-empty",
+        self.assessment_tile = TileButton(
+            tr("Self-assessment"),
+            tr("For customers: five plain questions lead to a first estimate."),
+            name="self-assessment",
         )
-        self.calculator_tile = TileButton(
-            tr("Capacity calculator"),
-            tr(
-                "The usable Ceph or ZFS capacity of given drives. No VMs needed ({keys}).",
-                keys=format_shortcuts("Ctrl+K"),
-            ),
-            name="start-capacity",
-        )
-        self.calculator_tile.clicked.connect(self.calculator_chosen)
-        self.assessment_tile.clicked.connect(self.assessment_chosen)
-        self.import_tile.clicked.connect(self.import_chosen)
         self.empty_tile.clicked.connect(self._on_empty_project)
-        for column, tile in enumerate((self.assessment_tile, self.import_tile, self.empty_tile, self.calculator_tile)):
-            top_row.addWidget(tile, 0, column)
-            top_row.setColumnStretch(column, 3 if column < 2 else 2)
-            top_row.setColumnMinimumWidth(column, _MIN_TILE_WIDTH)
-        card.body.addLayout(top_row)
-        caption = tr("Or, also for experts, start from an example and replace its sample figures:")
-        self._examples_caption = create_label(caption, "caption")
-        card.add(self._examples_caption)
-        card.body.addLayout(self._build_examples())
-        return card
+        self.import_tile.clicked.connect(self.import_chosen)
+        self.assessment_tile.clicked.connect(self.assessment_chosen)
+        row = QHBoxLayout()
+        for tile in (self.empty_tile, self.import_tile, self.assessment_tile):
+            row.addWidget(tile, 1)
+        return row
 
-    def _build_examples(self) -> QGridLayout:
+    def _build_examples_card(self) -> Card:
+        card = Card(tr("Examples"))
+        card.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self._examples = QGridLayout()
         self._examples.setSpacing(10)
         self.tiles: list[TileButton] = []
@@ -159,7 +133,8 @@ class StartPage(ScrollPage):
             tile.clicked.connect(self._on_template_clicked)
             self.tiles.append(tile)
         self._arrange_examples()
-        return self._examples
+        card.body.addLayout(self._examples)
+        return card
 
     def _build_projects_card(self) -> Card:
         self._projects_card = card = Card(tr("Projects"))
@@ -182,12 +157,14 @@ class StartPage(ScrollPage):
     def enable_project_list(self, services: Services) -> None:
         """Add the list of projects, which needs the domain model, in the space that was left for it."""
         from wizard.ui.pages.project_list import ProjectList
+        from wizard.ui.widgets.tab_order import set_visual_tab_order
 
         self.projects = ProjectList(services)
         self.projects.open_chosen.connect(self.project_chosen)
         self.projects.copy_chosen.connect(self.copy_chosen)
         self.projects.bug_found.connect(self.bug_found)
         self._projects_card.body.insertWidget(1, self.projects, 1)
+        set_visual_tab_order(self)
         if self.isVisible():
             self._refresh_projects()
 
@@ -238,8 +215,6 @@ class StartPage(ScrollPage):
         if self._tile_arrangement == (compact, columns):
             return
         self._tile_arrangement = compact, columns
-        for label in (self._lead, self._examples_caption):
-            label.setHidden(compact)
         for number, tile in enumerate(self.tiles):
             tile.set_compact(compact=compact)
             self._examples.removeWidget(tile)

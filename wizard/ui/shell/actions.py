@@ -23,11 +23,9 @@ _SHORTCUTS: dict[str, tuple[str, ...]] = {
     "save_as": ("Ctrl+Shift+S",),
     "nameless": (),
     "copy_new": (),
-    "copy_variant": (),
     "import": ("Ctrl+I",),
     "export": ("Ctrl+E",),
     "print": ("Ctrl+P",),
-    "find": ("Ctrl+F",),
     "fullscreen": ("F11",),
     "menu": ("F10",),
     "undo": ("Ctrl+Z",),
@@ -89,8 +87,7 @@ class WindowActions(QObject):
             "save_as": tr("Save as …"),
             "nameless": tr("Save without names …"),
             "copy_new": tr("Copy as new offer …"),
-            "copy_variant": tr("Copy as variant"),
-            "import": tr("Import inventory …"),
+            "import": tr("Import a VM list …"),
             "export": tr("Export"),
             "undo": tr("Undo"),
             "redo": tr("Redo"),
@@ -102,9 +99,9 @@ class WindowActions(QObject):
         labels |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}
         labels |= {"handover": tr("Handover …"), "capacity": tr("Capacity calculator …")}
         labels["server"] = tr("Supplier’s quote …")
-        labels |= {"print": tr("Print …"), "find": tr("Find …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
+        labels |= {"print": tr("Print …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
         labels |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
-        labels["plain"] = tr("Expert mode") if self.plain else tr("Guided mode")
+        labels["plain"] = tr("Expert mode") if self.plain else tr("Self-assessment")
         for name, text in labels.items():
             self._by_name[name].setText(text)
             self._set_tooltip(self._by_name[name], text)

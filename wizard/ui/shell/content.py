@@ -19,11 +19,9 @@ from wizard.ui.shell.topbar import TopBar
 from wizard.ui.text.i18n import tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import ThemeMode, apply_style_sheet
-from wizard.ui.widgets.base import not_none
 from wizard.ui.widgets.busy import BusyBar
 
 if TYPE_CHECKING:
-    from wizard.ui.shell.find import FindBar
     from wizard.ui.shell.project_view import ProjectView
     from wizard.ui.shell.workbench import Workbench
     from wizard.ui.state.services import StartupServices
@@ -53,7 +51,6 @@ class WindowContent(QWidget):
         self._step_index = step_index
         self._view: ProjectView | None = None
         self._start_page: StartPage | None = None
-        self._find_bar: FindBar | None = None
         self._exported_bar: SavedFilesNotice | None = None
         self.top_bar = TopBar(startup, actions, mode)
         self.stack = QStackedWidget()
@@ -142,18 +139,6 @@ class WindowContent(QWidget):
     def step_index(self) -> int:
         """The index of the current or last shown step."""
         return self._step_index if self._view is None else self._view.step_index
-
-    def start_search(self) -> None:
-        """Start a search in the current page."""
-        if self._find_bar is None:
-            # Rarely used, so created on demand.
-            from wizard.ui.shell.find import FindBar
-
-            self._find_bar = FindBar()
-            self._column.addWidget(self._find_bar)
-            apply_style_sheet(self._find_bar)
-        page = self.stack.currentWidget() if self.at_start else self.view.stack.currentWidget()
-        self._find_bar.search_in(not_none(page))
 
     def show_status(self, message: str) -> None:
         """Show a message in the status line below the pages."""

@@ -68,7 +68,7 @@ class TopBar(QWidget):
         ]
         for button in file_buttons:
             row.addWidget(button)
-        # Permanent buttons come last, so that they do not move when the others appear or disappear.
+        # These come last, so that they do not move when Export appears or disappears.
         self._plain_button = self._create_action_button(actions["plain"], "flat")
         self.language_button = self._create_menu_button(
             i18n.current_language().code.upper(), tr("Language"), self._build_language_menu()
@@ -87,7 +87,7 @@ class TopBar(QWidget):
 
     def set_project_controls_visible(self, *, visible: bool) -> None:
         """Show or hide the controls that need an open project."""
-        for widget in (*self._project_buttons, self.title):
+        for widget in (*self._project_buttons, self._plain_button, self.title):
             widget.setVisible(visible)
         # Hide Export in plain mode: a self-assessment must not look like an offer.
         self._project_buttons[-1].setVisible(visible and not self._actions.plain)
@@ -150,8 +150,7 @@ class TopBar(QWidget):
         self._recent_menu = menu.addMenu(tr("Open recent"))
         self._recent_menu.aboutToShow.connect(self.fill_recent_menu)
         menu.addSeparator()
-        menu.addActions([actions["save"], actions["save_as"], actions["nameless"]])
-        menu.addActions([actions["copy_new"], actions["copy_variant"]])
+        menu.addActions([actions["save"], actions["save_as"], actions["nameless"], actions["copy_new"]])
         menu.addSeparator()
         menu.addActions([actions["import"], actions["export"], actions["print"]])
         menu.addSeparator()
@@ -178,7 +177,7 @@ class TopBar(QWidget):
         text = self._plain_button.text()
         measure = self._plain_button.fontMetrics().horizontalAdvance
         padding = self._plain_button.sizeHint().width() - measure(text)
-        self._plain_button.setMinimumWidth(padding + max(measure(tr("Expert mode")), measure(tr("Guided mode"))))
+        self._plain_button.setMinimumWidth(padding + max(measure(tr("Expert mode")), measure(tr("Self-assessment"))))
 
     def _build_help_menu(self) -> QMenu:
         menu = QMenu(self)
@@ -212,7 +211,7 @@ class TopBar(QWidget):
             self._add_choice(menu, group, name, option.value, checked=option is mode)
         group.triggered.connect(self._on_mode)
         menu.addSeparator()
-        menu.addActions([self._actions["find"], self._actions["fullscreen"]])
+        menu.addAction(self._actions["fullscreen"])
         return menu
 
     def _add_choice(self, menu: QMenu, group: QActionGroup, name: str, value: str, *, checked: bool) -> None:

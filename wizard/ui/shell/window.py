@@ -265,12 +265,10 @@ class MainWindow(QMainWindow):
         actions["save"].triggered.connect(lambda: self.files.save())
         actions["save_as"].triggered.connect(lambda: self.files.save_as())
         actions["nameless"].triggered.connect(lambda: self.exports.save_pseudonymised())
-        actions["copy_new"].triggered.connect(lambda: self.files.copy_project(variant=False))
-        actions["copy_variant"].triggered.connect(lambda: self.files.copy_project(variant=True))
+        actions["copy_new"].triggered.connect(lambda: self.files.copy_project())
         actions["import"].triggered.connect(lambda: self.files.import_inventory(as_new_project=self.at_start))
         actions["export"].triggered.connect(lambda: self.exports.ask_and_export())
         actions["print"].triggered.connect(lambda: self.exports.print_offer())
-        actions["find"].triggered.connect(lambda _=False: self.content.start_search())
         actions["undo"].triggered.connect(lambda: self.workbench.undo())
         actions["redo"].triggered.connect(lambda: self.workbench.redo())
         actions["back"].triggered.connect(lambda _=False: self.view.go_back())
@@ -308,7 +306,7 @@ class MainWindow(QMainWindow):
             )
         self.content.stack.setCurrentWidget(self.start_page)
         self.top_bar.set_project_controls_visible(visible=False)
-        self.start_page.assessment_tile.setFocus(Qt.FocusReason.OtherFocusReason)
+        self.start_page.empty_tile.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def show_project(self, step: StepId | None = None) -> None:
         """Show the project at ``step``, or at the step where it was left."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from PySide6.QtCore import Signal
+from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QTableView, QWidget
 from shiboken6 import isValid
 
@@ -43,6 +44,9 @@ class RowFilter(QWidget):
         self.search_edit.setAccessibleName(tr("Filter"))
         self.search_edit.setClearButtonEnabled(True)
         self.search_edit.textChanged.connect(self.apply_filter)
+        shortcut = QShortcut(QKeySequence(QKeySequence.StandardKey.Find), self)
+        shortcut.activated.connect(self.search_edit.setFocus)
+        shortcut.activatedAmbiguously.connect(self.search_edit.setFocus)  # The tables of a page take turns.
         # Show all rows when another project is opened.
         model.session.replaced.connect(self.search_edit.clear)
         self.count_label = create_label("", "caption")
