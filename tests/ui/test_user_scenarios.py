@@ -15,7 +15,7 @@ from tests.support.documents.scenes import labels_of
 from tests.support.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.support.ui import fakes
 from tests.support.ui.dropping import drop_files
-from tests.support.ui.guided import choose_answer, choose_application_size
+from tests.support.ui.guided import choose_answer, enter_server_count
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
@@ -88,9 +88,7 @@ def test_self_assessment_by_a_non_technical_customer(
     person = sit_down(saving=tmp_path / "self.json")
     person.click(person.found(QPushButton, "self-assessment"))
     person.go(StepId.WORKLOAD)
-    choose_answer(person, "people", "about 25")
-    choose_application_size(person, "files", "about 2 TB")
-    choose_application_size(person, "erp", "up to 10 people")
+    enter_server_count(person, 2)
     choose_answer(person, "loss", "I don’t know")
     choose_answer(person, "downtime", "a few minutes")
     person.wait()

@@ -13,10 +13,11 @@ from tests.support.documents import sample
 from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.guided.applications import application_size, with_application, with_default_applications
+from wizard.flow.guided.applications import application_size, with_default_applications
 from wizard.flow.guided.questions import (
     SurveyQuestion,
     answer_question,
+    further_answered_questions,
     has_custom_answer,
     is_applicable,
     is_marked_unknown,
@@ -271,17 +272,18 @@ def test_licensed_cores_are_compared_with_the_cores_of_the_design() -> None:
 
 
 def test_applications_become_workload_rows() -> None:
-    files = next(application for application in load_questionnaire().applications if application.id == "files")
-    project = with_application(sample.project(), files, "medium", language("de"))
-    assert len(project.workload.groups) == len(sample.project().workload.groups) + 1
-    assert project.workload.groups[-1].name == "Dateiablage"
-    assert project.workload.groups[-1].disk == 2048 * GIB
-    # The UI language may have changed in the meantime.
-    project = with_application(project, files, "large", ENGLISH)
-    assert application_size(project, files) == "large"
-    row = len(project.workload.groups) - 1
-    assert application_size(with_answer(project, f"workload.groups.{row}.vcpus", 7), files) == "own"
-    assert with_application(project, files, None, ENGLISH).workload.groups == sample.project().workload.groups
+    files = load_questionnaire().applications[0]
+    project = with_default_applications(new_project(), language("de"))
+    assert (project.workload.groups[0].name, project.workload.groups[0].disk) == ("Dateiablage", 2048 * GIB)
+    assert application_size(project, files) == "medium"
+    assert application_size(with_answer(project, "workload.groups.0.vcpus", 7), files) == "own"
+
+
+def test_a_further_question_appears_only_with_a_stored_answer() -> None:
+    assert further_answered_questions(new_project()) == []
+    stored = new_project().model_copy(update={"survey": {"when": "half"}, "unknown": ("backup.keep.daily",)})
+    project = with_answer(stored, "backup.offsite", "hosted")
+    assert [question.id for question in further_answered_questions(project)] == ["retention", "safety", "when"]
 
 
 def test_totals_need_only_the_count() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import SIZER
-from wizard.flow.guided.applications import with_application
+from wizard.flow.guided.applications import application_group
 from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.from_totals import (
@@ -18,6 +18,7 @@ from wizard.flow.inventory.from_totals import (
     keep_totals,
     with_totals,
 )
+from wizard.model.inputs.answers import with_answer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.units import GIB
 from wizard.persistence.languages import language
@@ -52,11 +53,11 @@ def test_totals_are_read_back_as_entered(said: WorkloadTotals) -> None:
 
 def test_chosen_applications_count_towards_the_totals():
     first, second = load_questionnaire().applications[:2]
-    chosen = with_application(new_project("en"), first, "large", ENGLISH)
+    chosen = with_application(new_project("en"), first, "large")
     totals = WorkloadTotals(guests=30, disk=40 * TIB)
     project = with_totals(chosen, totals, ENGLISH)
     assert project.workload.groups[0] == chosen.workload.groups[0]
-    extended = keep_totals(project, with_application(project, second, "small", ENGLISH), ENGLISH)
+    extended = keep_totals(project, with_application(project, second, "small"), ENGLISH)
     for result in (project, extended):
         assert sum(group.count for group in result.workload.groups) == 30
         assert infer_totals(result) == totals
@@ -72,7 +73,7 @@ def test_typed_totals_equal_the_demand_before_growth(seed, tmp_path):
     project = new_project("en")
     project = project.model_copy(update={"workload": project.workload.model_copy(update={"years": 0})})
     if seed % 2:
-        project = with_application(project, load_questionnaire().applications[0], "small", ENGLISH)
+        project = with_application(project, load_questionnaire().applications[0], "small")
     for _ in range(2):  # the second totals replace the first
         guests = chance.randint(3, 90)
         step = chance.choice((1, 2**20, GIB))
@@ -115,3 +116,8 @@ def test_a_row_with_its_own_settings_survives_new_totals():
 def test_an_implausible_total_is_questioned(sizes, likelier):
     doubt = find_doubtful_total(with_totals(new_project("en"), WorkloadTotals(10, **sizes), ENGLISH))
     assert (doubt and doubt.likelier) == likelier
+
+
+def with_application(project, application, size):
+    group = application_group(application, size, str(application.text))
+    return with_answer(project, "workload.groups", (*project.workload.groups, group))

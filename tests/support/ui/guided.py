@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from tests.support.ui.person import Person
 from wizard.ui.guided.question import QuestionCard
-from wizard.ui.widgets.base import ComboBox
 
 
 def choose_answer(person: Person, question: str, prefix: str) -> None:
@@ -18,12 +17,16 @@ def choose_answer(person: Person, question: str, prefix: str) -> None:
     person.press("Space")
 
 
-def choose_application_size(person: Person, program: str, size: str) -> None:
-    combo = person.found(ComboBox, f"program-{program}")
-    combo.setFocus()
-    labels = [combo.itemText(row) for row in range(combo.count())]
-    for _ in range(labels.index(size) - combo.currentIndex()):
-        person.press("Down")
+def enter_server_count(person: Person, count: int) -> None:
+    person.found(QLineEdit, "sum-guests").setFocus()
+    person.write(str(count))
+    person.press("Tab")
+
+
+def open_with_answers(person: Person, **survey: str) -> None:
+    """Open the project with stored answers to questions that are not asked otherwise."""
+    person.session.open(person.session.project.model_copy(update={"survey": survey}), None)
+    person.wait()
 
 
 def switch_to_plain_mode(person: Person) -> None:

@@ -89,13 +89,10 @@ class Person:
         self.rest()
 
     def go(self, step: StepId) -> None:
-        """Click a step of the rail; in plain mode, also unfold the optional questions on its subject."""
+        """Click a step of the rail."""
         shown = shown_step(step, plain=self.session.plain).id
         self.click(self.found(StepButton, f"step-{shown}"))
         assert self.window.view.step is shown
-        for button in self.window.view.stack.currentWidget().findChildren(QAbstractButton, f"refine-{step}"):
-            button.setChecked(True)
-            self.rest()
 
     def open_site_details(self) -> None:
         """Go to the Sites step and expand its tables and map."""

@@ -23,7 +23,6 @@ from wizard.persistence.recovery import RecoveryCopy
 from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
-from wizard.ui.guided.refinements import RefinementSection
 from wizard.ui.help.bug_report import BugReportDialog
 from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OFFER_TABS, REVIEW, OfferPage
@@ -53,8 +52,7 @@ def show_step_views(window: MainWindow) -> Iterator[str]:
         return
     if not isinstance(page, OfferPage):
         yield ""
-        folded = (*page.findChildren(FoldedSection), *page.findChildren(RefinementSection))
-        sections = [section for section in folded if section.isVisible()]
+        sections = [section for section in page.findChildren(FoldedSection) if section.isVisible()]
         for section in sections:
             section.button.setChecked(True)
         if sections:

@@ -13,10 +13,11 @@ from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton, QWid
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
-from tests.support.ui.guided import choose_answer, choose_application_size, switch_to_plain_mode, tab_to
+from tests.support.ui.guided import choose_answer, open_with_answers, switch_to_plain_mode, tab_to
 from tests.support.ui.person import Person
 from wizard.flow.guided.questions import is_marked_unknown, selected_option, selected_options, survey_answers
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project
@@ -55,10 +56,12 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     person.go(StepId.AVAILABILITY)
     choose_answer(person, "downtime", "an hour")
     person.go(StepId.WORKLOAD)
+    person.session.open(with_answer(person.session.project, "workload.growth_percent_per_year", 10), None)
+    person.wait()
     choose_answer(person, "growth", "I don’t know")
     assert person.step(StepId.WORKLOAD).note == "1 assumed"
-    choose_application_size(person, "files", "about 2 TB")
-    assert person.window.actions_["undo"].toolTip() == "Undo: Shared files (Ctrl+Z)"
+    person.click(person.found(QPushButton, "usual-programs"))
+    assert person.window.actions_["undo"].toolTip() == "Undo: Common applications (Ctrl+Z)"
     person.press("Ctrl+M")
     person.qtbot.waitUntil(lambda: not person.session.plain)
     person.wait()
@@ -69,14 +72,15 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     assert "does not know" in person.words(person.field("workload.growth_percent_per_year"))
     assert person.step(StepId.WORKLOAD).state == "question"
     person.fill("workload.growth_percent_per_year", "15")
-    assert person.step(StepId.WORKLOAD).state == "done"
+    assert "workload.growth_percent_per_year" not in person.session.project.unknown
+    person.go(StepId.AVAILABILITY)
+    person.fill("availability.rto_minutes", "45")
     switch_to_plain_mode(person)
-    person.go(StepId.WORKLOAD)
     assert "A different answer is set in expert mode" in person.words()
-    choose_answer(person, "growth", "quickly")
-    assert person.session.project.workload.growth_percent_per_year == 40
+    choose_answer(person, "downtime", "half a day")
+    assert person.session.project.availability.rto_minutes == 720
     person.press("Ctrl+Z")
-    assert person.session.project.workload.growth_percent_per_year == 15
+    assert person.session.project.availability.rto_minutes == 45
 
 
 def test_the_partner_opens_the_customers_self_assessment(open_window: OpenWindow, tmp_path: Path) -> None:
@@ -85,9 +89,9 @@ def test_the_partner_opens_the_customers_self_assessment(open_window: OpenWindow
     customer.click(customer.found(QPushButton, "self-assessment"))
     assert customer.session.plain
     customer.go(StepId.WORKLOAD)
-    choose_answer(customer, "people", "about 25")
+    open_with_answers(customer, people="25")
     customer.click(customer.found(QPushButton, "usual-programs"))
-    for question in ("downtime", "loss", "growth"):
+    for question in ("downtime", "loss"):
         choose_answer(customer, question, "I don’t know")
     customer.wait()
     customer.go(StepId.DESIGN)
@@ -140,27 +144,23 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     person.qtbot.waitUntil(lambda: person.session.plain and not person.window.at_start)
     person.write("12")
     page = person.window.view.stack.currentWidget()
-    for section in (None, *page.sections):
-        if section is not None:
-            tab_to(person, section.button.accessibleName())
+    person.press("Tab")
+    open_with_answers(person, special="none")
+    for card in page.findChildren(QuestionCard):
+        question = card.question
+        for _ in range(120):
+            if person.focus() is card.buttons[0]:
+                break
+            person.press("Tab")
+        if question.multiple:
+            for key in ("Tab", "Space", "Tab", "Space"):
+                person.press(key)
+            assert len(selected_options(question, person.session.project)) == 2, question.id
+        else:
+            person.press("Right" if card.buttons[1].y() == card.buttons[0].y() else "Down")
             person.press("Space")
-        for card in (section or page).findChildren(QuestionCard):
-            if not card.isVisible():
-                continue
-            question = card.question
-            for _ in range(120):
-                if person.focus() is card.buttons[0]:
-                    break
-                person.press("Tab")
-            if question.multiple:
-                for key in ("Tab", "Space", "Tab", "Space"):
-                    person.press(key)
-                assert len(selected_options(question, person.session.project)) == 2, question.id
-            else:
-                person.press("Right" if card.buttons[1].y() == card.buttons[0].y() else "Down")
-                person.press("Space")
-                assert selected_option(question, person.session.project) is question.visible_options[1], question.id
-            assert not is_marked_unknown(question, person.session.project)
+            assert selected_option(question, person.session.project) is question.visible_options[1], question.id
+        assert not is_marked_unknown(question, person.session.project)
     person.press("Ctrl+2")
     person.wait()
     assert person.window.view.step is StepId.DESIGN
@@ -197,7 +197,7 @@ def test_an_empty_plain_result_links_to_the_missing_question(open_window: OpenWi
 def test_unknown_clears_the_other_answers_of_a_multiple_choice(open_window: OpenWindow) -> None:
     person = open_window()
     switch_to_plain_mode(person)
-    person.go(StepId.EXISTING)
+    open_with_answers(person, keep="none")
     card = person.found(QuestionCard, "question-keep")
     choose_answer(person, "keep", "servers")
     choose_answer(person, "keep", "a tape drive for backups")
@@ -215,7 +215,7 @@ def test_a_workload_is_created_from_totals_alone(open_window: OpenWindow) -> Non
     person = open_window()
     switch_to_plain_mode(person)
     person.go(StepId.WORKLOAD)
-    choose_answer(person, "people", "about 50")
+    open_with_answers(person, people="50")
     guests, disk = (person.found(QLineEdit, f"sum-{key}") for key in ("guests", "disk"))
     assert guests.placeholderText() == ""
     disk.setFocus()

@@ -16,7 +16,7 @@ from PySide6.QtWidgets import QLabel, QLineEdit, QPushButton, QWidget
 
 from tests.support.documents.reading import pdf_text
 from tests.support.ui import fakes
-from tests.support.ui.guided import choose_answer, choose_application_size
+from tests.support.ui.guided import choose_answer, enter_server_count
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
@@ -62,7 +62,7 @@ def global_rect(widget: QWidget) -> QRect:
 def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     assert estimate_text(customer) == ""
     customer.go(StepId.WORKLOAD)
-    choose_application_size(customer, "files", "about 2 TB")
+    enter_server_count(customer, 4)
     first = estimate_text(customer)
     next_rect = global_rect(customer.window.view.next_button)
     assert abs(global_rect(customer.found(QLabel, "so-far")).center().y() - next_rect.center().y()) < 2
@@ -73,7 +73,7 @@ def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     assert cheaper.startswith("So far: 1 new server, ")
     assert cheaper.endswith(", less than before")
     # An answer that does not affect the price is not reported as a change.
-    choose_answer(customer, "standstill", "hardly anything")
+    choose_answer(customer, "loss", "I don’t know")
     assert estimate_text(customer) == cheaper.removesuffix(", less than before")
     customer.press("Ctrl+Z")
     customer.press("Ctrl+Z")
@@ -87,13 +87,13 @@ def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
 
 def test_a_new_project_is_not_compared_with_the_previous_one(customer: Person) -> None:
     customer.go(StepId.WORKLOAD)
-    choose_application_size(customer, "files", "about 10 TB")
+    enter_server_count(customer, 30)
     assert estimate_text(customer)
     customer.press("Ctrl+N")
     customer.click(customer.found(QPushButton, "self-assessment"))
     assert estimate_text(customer) == ""
     customer.go(StepId.WORKLOAD)
-    choose_application_size(customer, "files", "up to 1 TB")
+    enter_server_count(customer, 2)
     assert estimate_text(customer).endswith("EUR")
 
 
@@ -123,7 +123,7 @@ def test_status_and_estimate_fit_without_overlap_or_clipping(customer: Person, c
     accessible = QAccessible.queryAccessibleInterface(estimate)
     assert accessible.text(QAccessible.Text.Name) == estimate.text()
     # The next answer hides the status message.
-    choose_answer(customer, "standstill", "hardly anything" if code == "en" else "kaum etwas")
+    choose_answer(customer, "loss", "15")
     assert not status.isVisible()
 
 
@@ -221,12 +221,12 @@ def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(custo
     assert customer.found(QLineEdit, "sum-guests").text() == "12"
 
 
-def test_answers_of_an_earlier_release_are_unfolded_and_shown(customer: Person) -> None:
+def test_answers_of_an_earlier_release_are_shown(customer: Person) -> None:
     stored = {"survey": {"when": "half"}, "unknown": ("backup.keep.daily",), "budget": {"net": "50000.00"}}
     customer.session.open(Project.model_validate({**dict(customer.session.project), **stored}), None)
     customer.wait()
     page = customer.window.view.pages[StepId.WORKLOAD]
-    assert [section.is_open for section in page.sections] == [False, False, False, True, True]
+    assert [card.question.id for card in page.findChildren(QuestionCard)] == ["downtime", "loss", "retention", "when"]
     assert customer.line("budget.net").text() == "50,000.00"
     cards = (customer.found(QuestionCard, f"question-{name}") for name in ("when", "retention"))
     assert [button.text() for card in cards for button in card.buttons if button.isChecked()] == [
@@ -310,7 +310,7 @@ def test_the_partner_file_contains_no_prices_of_a_sent_offer(customer: Person, t
 
 def test_a_plain_answer_survives_saving_and_reopening(customer: Person, tmp_path: Path) -> None:
     customer.go(StepId.WORKLOAD)
-    choose_application_size(customer, "files", "about 2 TB")
+    enter_server_count(customer, 4)
     customer.go(StepId.AVAILABILITY)
     choose_answer(customer, "downtime", "a few minutes")
     customer.press("Ctrl+S")

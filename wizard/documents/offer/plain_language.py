@@ -26,7 +26,7 @@ from wizard.model.values.text import Text
 from wizard.model.values.units import MINUTES_PER_HOUR
 
 ESTIMATE_NOTICE: Final = Text(
-    "This is an estimate from typical prices and from answers that nobody has checked yet. A partner’s offer can be "
+    "This is an estimate from example prices and from answers that nobody has checked yet. A partner’s offer can be "
     "higher or lower."
 )
 INSTALLATION_NOTICE: Final = Text("Installation is extra.")
@@ -133,16 +133,10 @@ def _describe_site_loss(design: Design) -> Text:
 
 
 def _describe_power(design: Design) -> Text:
-    text = Text(
-        "In total, the equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm "
-        "each) in a server rack."
-    )
+    text = Text("In total, the equipment uses about {watts:watt|watts}.")
     if design.keeps_servers:
-        text = Text(
-            "The new equipment uses about {watts:watt|watts} and takes up {units:rack unit|rack units} (4.45 cm each) "
-            "in a server rack."
-        )
-    return text.filled(watts=design.power.typical_watts, units=design.power.rack_units)
+        text = Text("The new equipment uses about {watts:watt|watts}.")
+    return text.filled(watts=design.power.typical_watts)
 
 
 def _describe_server_failure(design: Design) -> list[Text]:

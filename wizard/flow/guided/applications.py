@@ -1,4 +1,4 @@
-"""Map the applications a non-expert selects to guest groups; each application comes in three sizes."""
+"""Map typical applications to guest groups; each application comes in three sizes."""
 
 from __future__ import annotations
 
@@ -43,18 +43,6 @@ def application_group(app: Application, size: str, name: str) -> GuestGroup:
     (memory,) = parse_size_input(values["memory"], binary=True)
     (disk,) = parse_size_input(values["disk"], binary=True)
     return GuestGroup.model_validate({"name": name, **values, "memory": memory, "disk": disk})
-
-
-def with_application(project: Project, app: Application, size: str | None, locale: Language) -> Project:
-    """Return the project with an application resized, or removed if ``size`` is None; other groups are kept."""
-    groups = project.workload.groups
-    names = application_names(app)
-    name = app.text.render(locale)
-    row = next((index for index, group in enumerate(groups) if group.name in names), len(groups))
-    replacement = (application_group(app, size, name),) if size is not None else ()
-    workload = validated_copy(project.workload, groups=(*groups[:row], *replacement, *groups[row + 1 :]))
-    unknown = tuple(path for path in project.unknown if path != "workload.groups")
-    return validated_copy(project, workload=workload, unknown=unknown)
 
 
 def with_default_applications(project: Project, locale: Language) -> Project:

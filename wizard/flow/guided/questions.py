@@ -52,14 +52,14 @@ class SurveyQuestion:
     id: str
     step: StepId
     text: Text
-    rationale: Text
+    rationale: Text | None
     options: tuple[AnswerOption, ...]
     assumed_id: str
     depends_on: str | None = None
     multiple: bool = False
     """Whether several options may be selected; such answers are stored only in the survey."""
     is_main: bool = False
-    """Whether it is one of the questions that give a result, rather than an optional refinement."""
+    """Whether it is always asked. The others appear only in a project that has an answer to them."""
 
     @property
     def key(self) -> str:
@@ -106,10 +106,6 @@ class Questionnaire:
     def question_by_id(self, question_id: str) -> SurveyQuestion:
         return next(question for question in self.questions if question.id == question_id)
 
-    def refinements_for(self, step: StepId) -> tuple[SurveyQuestion, ...]:
-        """Return the optional questions on the subject of a wizard step."""
-        return tuple(question for question in self.questions if question.step is step and not question.is_main)
-
 
 @cache
 def load_questionnaire() -> Questionnaire:
@@ -120,7 +116,7 @@ def load_questionnaire() -> Questionnaire:
             id=entry["id"],
             step=StepId(entry["step"]),
             text=Text.of(entry["text"]),
-            rationale=Text.of(entry["why"]),
+            rationale=Text.of(entry["why"]) if "why" in entry else None,
             options=tuple(_parse_option(option) for option in entry["option"]),
             assumed_id=entry["unknown"],
             depends_on=entry.get("needs"),
@@ -211,12 +207,12 @@ def has_custom_answer(question: SurveyQuestion, project: Project) -> bool:
     return is_answered(project, question.key)
 
 
-def is_answered_question(question: SurveyQuestion, project: Project) -> bool:
-    """Return whether an applicable question has any answer, even "I don't know"."""
-    if not is_applicable(question, project):
-        return False
-    is_selected = selected_option(question, project) is not None
-    return is_selected or is_marked_unknown(question, project) or has_custom_answer(question, project)
+def further_answered_questions(project: Project) -> list[SurveyQuestion]:
+    """Return the questions besides the main ones that have an answer, even "I don't know"."""
+    further = (question for question in load_questionnaire().questions if not question.is_main)
+    return [
+        question for question in further if selected_option(question, project) or is_marked_unknown(question, project)
+    ]
 
 
 def answer_question(project: Project, question: SurveyQuestion, option: AnswerOption, *, known: bool = True) -> Project:

@@ -61,7 +61,7 @@ class BranchFields(QWidget):
             grid.add(field)
         self._column.addWidget(grid)
         if not is_short:
-            note = tr("Your branches are listed below, under “Locations, lines and power”.")
+            note = tr("Your branches are listed in expert mode, under “Sites”.")
             self._column.addWidget(create_label(note, "caption", wrap=True))
         self.rebuilt.emit()
 
@@ -83,5 +83,5 @@ class BranchFields(QWidget):
 
 def _with_guest_count(row: int, project: Project, count: int | None) -> Project:
     if not count and site_guest_count(project, project.sites[row].name):
-        raise InputFault(Text("Enter at least 1, or click “Branches” again to remove them."))
+        raise InputFault(Text("Enter at least 1, or untick the branches."))
     return with_site_guest_count(project, row, count or 0, i18n.current_language())

@@ -10,14 +10,10 @@ from PySide6.QtWidgets import (
     QCheckBox,
     QGridLayout,
     QRadioButton,
-    QVBoxLayout,
-    QWidget,
 )
 
-from wizard.flow.guided.applications import application_size, with_application
 from wizard.flow.guided.questions import (
     AnswerOption,
-    Application,
     SurveyQuestion,
     answer_question,
     has_custom_answer,
@@ -27,14 +23,11 @@ from wizard.flow.guided.questions import (
     selected_options,
     toggle_option,
 )
-from wizard.flow.inventory.from_totals import keep_totals
 from wizard.model.inputs.answers import get_answer
-from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card, ComboBox, create_label, set_checked_silently
+from wizard.ui.widgets.base import Card, create_label, set_checked_silently
 
 _MAX_TWO_COLUMN_WIDTH = 250
 """Half a card's width in the smallest window; wider answers are laid out in a single column."""
@@ -49,11 +42,7 @@ class QuestionCard(Card):
     """
 
     def __init__(self, session: Session, question: SurveyQuestion) -> None:
-        hint = (
-            tr("{why} Select all that apply.", why=question.rationale)
-            if question.multiple
-            else localise(question.rationale)
-        )
+        hint = tr("Select all that apply.") if question.multiple else localise(question.rationale)
         super().__init__(localise(question.text), hint)
         self._session = session
         self.question = question
@@ -155,44 +144,3 @@ def _build_answer_grid(buttons: Sequence[QAbstractButton], *, is_narrow: bool) -
     for column in range(columns):
         grid.setColumnStretch(column, 1)
     return grid
-
-
-class ProgramRow(QWidget):
-    """Selector for the size of one application that the customer may use."""
-
-    def __init__(self, session: Session, program: Application) -> None:
-        super().__init__()
-        self._session = session
-        self.program = program
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(4)
-        name_label = create_label(localise(program.text), "label")
-        self.combo = ComboBox()
-        self.combo.setObjectName(f"program-{program.id}")
-        self.combo.setAccessibleName(localise(program.text))
-        self._sizes: list[str | None] = [None, *program.sizes]
-        self.combo.addItem(tr("not used"))
-        for text, _ in program.sizes.values():
-            self.combo.addItem(localise(text))
-        self.combo.activated.connect(self._on_activated)
-        name_label.setBuddy(self.combo)
-        for widget in (name_label, self.combo):
-            column.addWidget(widget)
-
-    def refresh(self) -> None:
-        """Show the project's size for the program; custom figures from expert mode appear as an extra item."""
-        size = application_size(self._session.project, self.program)
-        has_custom_item = self.combo.count() > len(self._sizes)
-        if (size == "own") != has_custom_item:
-            if has_custom_item:
-                self.combo.removeItem(len(self._sizes))
-            else:
-                self.combo.addItem(tr("as entered in expert mode"))
-        self.combo.setCurrentIndex(len(self._sizes) if size == "own" else self._sizes.index(size))
-
-    def _on_activated(self, index: int) -> None:
-        if index < len(self._sizes):
-            project = with_application(self._session.project, self.program, self._sizes[index], i18n.current_language())
-            project = keep_totals(self._session.project, project, i18n.current_language())
-            self._session.apply_change(project, Text("{name}", name=self.program.text))

@@ -41,7 +41,7 @@ class HandOverPage(Page):
         super().__init__(
             session,
             Text("How do you get an offer?"),
-            Text("There are two ways: an IT partner prepares it from your answers, or you create it yourself now."),
+            Text("An IT partner prepares it from your answers, or you create it yourself now."),
         )
         self._is_writing = False
         self._saved_answers: tuple[tuple[Project, Path], ...] = ()
@@ -76,9 +76,8 @@ class HandOverPage(Page):
     def _build_partner_card(self) -> Card:
         card = Card(tr("A partner prepares the offer"))
         description = tr(
-            "Save your answers to a file and send it to your partner, who takes it from there. It contains your "
-            "answers, the assumptions made where you did not know, your company name and your contact person, but no "
-            "prices, passwords or data from your servers."
+            "Save your answers and send the file to your partner. It contains no prices, passwords or data from your "
+            "servers."
         )
         card.add(create_label(description, wrap=True))
         save_button = create_button(tr("Save answers …"), "primary", name="hand-over")
@@ -93,7 +92,7 @@ class HandOverPage(Page):
         card = Card(tr("You create the offer yourself"))
         description = tr(
             "For those who sell or plan servers: lists every part, its price and your terms, ready to print. Your "
-            "answers are kept, and “Guided mode” at the top brings you back here."
+            "answers are kept, and “Self-assessment” at the top brings you back here."
         )
         card.add(create_label(description, wrap=True))
         offer_button = create_button(tr("Create the offer now"), name="make-offer")
@@ -104,10 +103,7 @@ class HandOverPage(Page):
 
     def _build_report_card(self) -> Card:
         card = Card(tr("A report for you"))
-        description = tr(
-            "Your choices, what they cost and whether your budget is enough: a PDF to keep, print or show to your "
-            "manager. It is not an offer and is not binding."
-        )
+        description = tr("Your choices and what they cost, as a PDF. It is not an offer.")
         card.add(create_label(description, wrap=True))
         self.report_button = create_button(tr("Create report …"), "primary", name="report")
         self.report_button.clicked.connect(self.report_requested)

@@ -1,4 +1,4 @@
-"""First page of plain mode: the five questions that give a result, and below them the optional ones."""
+"""First page of plain mode: the five questions that give a result."""
 
 from __future__ import annotations
 
@@ -7,25 +7,29 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import Qt, QTimer, Signal
-from PySide6.QtWidgets import QCheckBox, QWidget
+from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
 
 from wizard.flow.guided.applications import with_default_applications
-from wizard.flow.guided.questions import SurveyQuestion, answer_question, is_marked_unknown, load_questionnaire
+from wizard.flow.guided.questions import (
+    SurveyQuestion,
+    answer_question,
+    further_answered_questions,
+    is_marked_unknown,
+    load_questionnaire,
+)
 from wizard.flow.inventory.from_totals import keep_totals
 from wizard.flow.project.site_layout import site_layout
 from wizard.model.values.text import Language, Text
 from wizard.ui.guided.branches import BranchFields
 from wizard.ui.guided.question import QuestionCard
-from wizard.ui.guided.refinements import TOPICS, RefinementSection
 from wizard.ui.inventory.totals import TotalsEditor
 from wizard.ui.pages.page import Page
-from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.runtime.scheduler import WorkSteps, discard_widget
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import MoneyCodec, SizeCodec
-from wizard.ui.widgets.base import CARD_GAP, Card, create_button, create_label, set_checked_silently
-from wizard.ui.widgets.collapsible import unfold
+from wizard.ui.widgets.base import CARD_GAP, Card, create_button, create_label, set_checked_silently, show_immediately
 from wizard.ui.widgets.fields.budget import budget_accessor, budget_currency
 from wizard.ui.widgets.fields.form import LineField
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
@@ -52,11 +56,12 @@ class QuestionsPage(Page):
         lead = Text("Only the first needs an answer. Nothing is sent from this computer automatically.")
         super().__init__(session, Text("Five questions about your servers"), lead)
         self._site_question = load_questionnaire().question_by_id("site-loss")
-        self.sections: list[RefinementSection] = []
+        self._further_cards: dict[str, QuestionCard] = {}
+        session.replaced.connect(self._remove_further_cards)
         self.limit_to_readable_width()
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield two rows of questions and the folded refinements."""
+        """Yield two rows of questions and the place for further answers."""
         first = ResponsiveColumns(2, _MIN_CARD_WIDTH, gaps=(CARD_GAP, CARD_GAP), weights=(5, 9))
         first.add(self._build_workload_card())
         first.add(self._build_site_card())
@@ -68,11 +73,11 @@ class QuestionsPage(Page):
             second.add(card)
         second.add(self._build_budget_card())
         yield second
-        yield create_label(tr("Optional: these answers make the estimate more accurate"), "heading", wrap=True)
-        for topic in TOPICS:
-            self.sections.append(RefinementSection(self.session, topic))
-            self.sections[-1].built.connect(self._update_tab_order)
-            yield self.sections[-1]
+        self._further = QWidget()
+        self._further_column = QVBoxLayout(self._further)
+        self._further_column.setContentsMargins(0, 0, 0, 0)
+        self._further_column.addWidget(create_label(tr("Your other answers"), "heading"))
+        yield self._further
 
     def _build_workload_card(self) -> Card:
         hint = tr(
@@ -129,21 +134,35 @@ class QuestionsPage(Page):
         return card
 
     def refresh_in_steps(self) -> WorkSteps:
-        """Refresh the answers, and unfold the refinements that have some."""
+        """Refresh the answers."""
         yield from super().refresh_in_steps()
         project = self.session.project
         self._budget.set_unit(budget_currency(self.session))
         self.layout_unknown.setVisible(site_layout(project) == "single")
         set_checked_silently(self.layout_unknown, is_marked_unknown(self._site_question, project))
-        for section in self.sections:
-            yield from section.refresh_in_steps()
+        self._show_further_answers()
+
+    def _show_further_answers(self) -> None:
+        """A card stays when its answer is cleared, so that another one can be chosen."""
+        for question in further_answered_questions(self.session.project):
+            if question.id not in self._further_cards:
+                card = QuestionCard(self.session, question)
+                self._further_cards[question.id] = card
+                self._further_column.addWidget(card)
+                show_immediately(card)
+                self._update_tab_order()
+        for card in self._further_cards.values():
+            card.refresh()
+        self._further.setHidden(all(card.isHidden() for card in self._further_cards.values()))
+
+    def _remove_further_cards(self) -> None:
+        for card in self._further_cards.values():
+            discard_widget(card)
+        self._further_cards.clear()
 
     def show_question(self, question: SurveyQuestion) -> None:
         """Scroll to a question and focus its selected answer."""
-        for section in self.sections:
-            section.scheduler.run_remaining()
         for card in self.findChildren(QuestionCard, f"question-{question.id}"):
-            unfold(card)
             next((button for button in card.buttons if button.isChecked()), card.buttons[0]).setFocus()
             QTimer.singleShot(0, card, partial(self.ensureWidgetVisible, card))
 
