@@ -111,22 +111,11 @@ def test_removing_an_optional_item_withdraws_its_request(answer, heading, field)
     deal = deal_of(30).answer(answer)
     servers = deal.servers
     line = deal.line(heading, field) if field else next(one for one in deal.offer.lines if one.group == heading)
-    deal.apply(change_quantity(deal.project, line, Decimal(0), SIZER, DAY).project)
+    deal.apply(change_quantity(deal.project, line, Decimal(0), SIZER, DAY))
     assert items_in(deal.hardware.backup) == {"backup"}
     assert not deal.project.preferences.ups
     assert not any(found.omits_request for found in deal.design.findings)
     assert deal.servers == servers
-
-
-@slow
-@pytest.mark.parametrize(("guests", "answers"), [(8, {}), (5, {"availability__ha": False}), (100, {})])
-def test_plus_and_the_quantity_in_the_bill_buy_the_same_node(guests, answers):
-    by_plus = deal_of(guests, **answers).plus("nodes_per_site")
-    by_bill = deal_of(guests, **answers)
-    line = by_bill.line("nodes", "chassis")
-    by_bill.apply(change_quantity(by_bill.project, line, line.quantity + 1, SIZER, DAY).project)
-    assert (by_bill.parts(), by_bill.total) == (by_plus.parts(), by_plus.total)
-    assert not by_plus.design.blockers
 
 
 @slow

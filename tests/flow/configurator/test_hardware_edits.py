@@ -15,7 +15,6 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.configurator.hardware_edits import (
     buy_part_again,
     change_quantity,
-    install_spares,
     is_hardware_line,
     mark_line_owned,
     parts_marked_owned,
@@ -26,9 +25,19 @@ from wizard.flow.results.options import select_standard
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
-from wizard.model.parts.catalogue import Cpu, Drive, HostedBackup, MemoryModule, Platform, QuorumHost, Subscription
+from wizard.model.parts.catalogue import (
+    Cable,
+    Cpu,
+    Drive,
+    HostedBackup,
+    MemoryModule,
+    Platform,
+    QuorumHost,
+    Subscription,
+)
 from wizard.model.parts.node_group import Component, NodeGroup
 from wizard.model.parts.topology import Topology
+from wizard.model.values.faults import InputFault
 from wizard.persistence.projects import project_text, read_project
 
 SIZER = bundled_sizer()
@@ -74,6 +83,10 @@ def typed(project, kind, quantity):
     return change_quantity(project, line_of(offer_of(project), kind), Decimal(quantity), SIZER, DAY)
 
 
+def with_owned_drives(project):
+    return mark_line_owned(project, line_of(offer_of(project), Drive), SIZER, DAY)
+
+
 def blockers(offer):
     return " ".join(str(remark.text) for remark in offer.remarks if remark.level == "blocker")
 
@@ -99,7 +112,7 @@ def test_offer_of_another_topology_is_reduced_too():
     assert not reduced.sendable
 
 
-def test_stored_surplus_is_a_position_for_spares_until_it_is_installed():
+def test_stored_surplus_is_a_position_for_spares():
     before = offer_of(four_nodes())
     project = edited(four_nodes(), Cpu, quantity=Decimal(8), unit_net=Decimal(1000))
     offer = offer_of(project)
@@ -110,42 +123,32 @@ def test_stored_surplus_is_a_position_for_spares_until_it_is_installed():
     assert not spares_of(offer_of(remove_position(project, spares)))
     assert spares_of(offer_of(change_position(project, spares, quantity=Decimal(1)))) == {cpu.part: 1}
 
-    offer = offer_of(install_spares(project, spares, SIZER, DAY))
-    assert (offer.design.nodes[0].sockets, line_of(offer, Cpu).net, spares_of(offer)) == (2, 8000, {})
-    assert SIZER.catalogue.parts[line_of(offer, Subscription).part].sockets == 2
+
+@pytest.mark.parametrize("kind", [Platform, MemoryModule])
+def test_quantity_of_a_server_or_its_parts_refers_to_the_design(kind):
+    with pytest.raises(InputFault, match="Design step"):
+        typed(four_nodes(), kind, 5)
 
 
-def test_too_many_modules_are_reported_and_not_refused():
-    offer = offer_of(typed(four_nodes(), MemoryModule, 128).project)
-    assert "32 memory modules for 12 slots" in blockers(offer).replace("\xa0", " ")
-
-
-def test_remainder_is_a_choice_between_installing_and_spares():
-    modules = line_of(offer_of(four_nodes()), MemoryModule)
-    change = typed(four_nodes(), MemoryModule, modules.quantity + 5)
-    assert (change.per_server, change.spares) == (modules.quantity / 4 + 1, 1)
-    assert spares_of(offer_of(change.project)) == {modules.part: 1}
-    assert spares_of(offer_of(change.all_as_spares)) == {modules.part: 5}
-    assert change.all_as_spares.configuration == offer_of(four_nodes()).design.configuration
-    spares = next(line for line in offer_of(change.project).lines if line.key.endswith("#spares"))
-    assert install_spares(change.project, spares, SIZER, DAY) is None
+def test_further_cables_are_spares_and_fix_nothing():
+    before = offer_of(four_nodes())
+    cables = line_of(before, Cable)
+    project = typed(four_nodes(), Cable, cables.quantity + 5)
+    offer = offer_of(project)
+    assert (spares_of(offer), offer.total_net) == ({cables.part: 5}, before.total_net + 5 * cables.unit_net)
+    assert (project.configuration, project.offer.edits[0].quantity) == (None, None)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("topology", "nodes", "result", "has_qdevice"),
     [
-        ("two-node-replicated", 3, "cluster-replicated", False),
         ("cluster-replicated", 2, "two-node-replicated", True),
-        ("two-node-shared", 3, "cluster-shared", False),
         ("two-node-replicated", 1, "single-zfs", False),
-        ("single-raid", 2, "two-node-replicated", True),
-        ("hci-ceph-mesh", 4, "hci-ceph-mesh", True),
-        ("hci-ceph-mesh", 7, "hci-ceph", False),
     ],
 )
 def test_topology_and_network_follow_the_number_of_servers(topology, nodes, result, has_qdevice):
-    offer = offer_of(typed(pinned(topology, platform="sr665-v3"), Platform, nodes).project)
+    offer = offer_of(edited(pinned(topology, platform="sr665-v3"), Platform, quantity=Decimal(nodes)))
     parts = [SIZER.catalogue.parts[line.part] for line in offer.lines if not line.is_estimate]
     assert (offer.topology, line_of(offer, Cpu).quantity, line_of(offer, Subscription).quantity) == (
         result,
@@ -156,13 +159,6 @@ def test_topology_and_network_follow_the_number_of_servers(topology, nodes, resu
     assert nodes == 1 or not blockers(offer) or blockers(offer).endswith("of usable storage.")
 
 
-def test_raid_set_is_widened_by_further_drives():
-    before = offer_of(pinned("single-raid"))
-    offer = offer_of(typed(pinned("single-raid"), Drive, line_of(before, Drive).quantity + 2).project)
-    assert offer.design.storage.usable_bytes > before.design.storage.usable_bytes
-    assert not spares_of(offer)
-
-
 def test_optional_and_removed_lines_stay_restorable_when_other_hardware_changes():
     before = offer_of(four_nodes())
     server = next(line for line in before.lines if line.group == "backup")
@@ -170,15 +166,15 @@ def test_optional_and_removed_lines_stay_restorable_when_other_hardware_changes(
     option = next(line for line in offer_of(project).lines if line.key == server.key)
     assert (option.position, option.quantity, option.net) == (server.position, server.quantity, server.net)
     assert offer_of(project).design.backup is None
-    project = typed(remove_position(project, server), Platform, 5).project
+    project = with_owned_drives(remove_position(project, server))
     assert server.key not in {line.key for line in offer_of(project).lines}
     assert offer_of(reset_position(project, server.key)).design.backup is not None
 
 
-def test_stored_reduction_follows_a_later_change_of_the_servers():
-    offer = offer_of(typed(edited(four_nodes(), MemoryModule, quantity=Decimal(9)), Platform, 5).project)
+def test_stored_reduction_survives_a_later_change_of_the_servers():
+    offer = offer_of(with_owned_drives(edited(four_nodes(), MemoryModule, quantity=Decimal(9))))
     modules = line_of(offer, MemoryModule)
-    assert (modules.quantity, spares_of(offer)) == (10, {modules.part: 1})
+    assert (modules.quantity, spares_of(offer)) == (8, {modules.part: 1})
 
 
 @pytest.mark.parametrize("edit", [{"quantity": Decimal(1)}, {"removed": True}])
@@ -201,12 +197,12 @@ def test_owned_parts_leave_the_bill_but_not_the_design():
 
 
 def test_fixed_hardware_follows_the_subscription_level():
-    project = with_answer(typed(four_nodes(), Platform, 5).project, "preferences.subscription", "premium")
+    project = with_answer(with_owned_drives(four_nodes()), "preferences.subscription", "premium")
     assert SIZER.catalogue.parts[line_of(offer_of(project), Subscription).part].level == "premium"
 
 
 def test_another_standard_releases_fixed_hardware():
-    project = typed(four_nodes(), Platform, 5).project
+    project = with_owned_drives(four_nodes())
     assert project.configuration is not None
     changed = select_standard(project, "economy")
     assert (changed.configuration, changed.preferences.standard) == (None, "economy")
@@ -232,20 +228,15 @@ EXAMPLES = {"stretch-ceph": "two-sites", "fleet": "fleet", "extension": "server-
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("stored", [True, False])
 @pytest.mark.parametrize("name", dict.fromkeys((*map(str, Topology), *EXAMPLES)))
-def test_counted_positions_are_the_bought_parts_and_the_spares(name, stored):
-    draw = random.Random(f"{name}{stored}")
+def test_counted_positions_are_the_bought_parts_and_the_spares(name):
+    draw = random.Random(name)
     project = example(EXAMPLES[name]) if name in EXAMPLES else pinned(name)
     offer = offer_of(project)
     for _ in range(5):
         line = draw.choice([line for line in offer.lines if is_hardware_line(line)])
         quantity = Decimal(draw.randint(1, int(line.quantity) * 2 + 1))
-        spares = 0 if stored else sum(other.quantity for other in offer.lines if other.key == f"{line.key}#spares")
-        if stored:
-            project = change_position(project, line, quantity=quantity)
-        else:
-            project = change_quantity(project, line, quantity, SIZER, DAY).project
+        project = change_position(project, line, quantity=quantity)
         offer = offer_of(Project.model_validate_json(project_text(project)))
         counted = Counter()
         for position in filter(is_hardware_line, offer.lines):
@@ -256,10 +247,8 @@ def test_counted_positions_are_the_bought_parts_and_the_spares(name, stored):
             # A room that no longer equals the other gets a line with a key of its own.
             place = line.group, line.part, line.location
             same = same or [other for other in offer.lines if (other.group, other.part, other.location) == place]
-            if not same:  # a single server has become a cluster, for which its model lacks the slots
-                same = [next(other for other in offer.lines if other.group == line.group)]
             sold = sum(other.quantity for other in same)
-            assert sold == quantity + spares
+            assert sold == quantity
 
 
 @pytest.mark.slow

@@ -72,7 +72,6 @@ def test_the_stored_configuration_gives_the_same_design():
     ("location", "quantity", "expected"),
     [
         ("off-site", 0, {"Works": 2}),
-        ("off-site", 2, {"Works": 2, "off-site": 2}),
         ("Works", 1, {"Works": 1, "off-site": 1}),
     ],
 )

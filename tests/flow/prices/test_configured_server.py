@@ -14,7 +14,6 @@ from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.pipeline.inputs import evaluation_context
-from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offer.position_edits import change_terms
@@ -133,12 +132,6 @@ def test_chip_density_is_not_the_size_of_a_module():
 @pytest.mark.parametrize("text", ["No BOSS Card", "BOSS blank", "6400MT/s RDIMMs", "Front PERC mechanical parts"])
 def test_settings_of_a_configurator_are_only_listed(text):
     assert draft_content(text, NAME, SIZER.catalogue) is None
-
-
-def test_quantity_in_the_bill_changes_the_number_of_servers():
-    changed = change_quantity(project(), node_lines(offer_of(project()))[0], Decimal(3), SIZER, DAY).project
-    assert [line.quantity for line in node_lines(offer_of(changed))] == [3]
-    assert changed.configuration.clusters[0].nodes == 3
 
 
 def test_stored_and_sent_project_keeps_the_server():

@@ -27,13 +27,11 @@ from wizard.model.parts.configuration import (
     Configuration,
     map_components,
 )
-from wizard.model.parts.node_group import MAX_POOL_DRIVES, Component, NodeGroup, PoolLayout, total_count
+from wizard.model.parts.node_group import Component, NodeGroup, PoolLayout, total_count
 from wizard.model.results.bill import BillLine, ConfigurationPath, PartSource
 
 _Servers = TypeVar("_Servers", bound=BackupServers)
 _Hardware = TypeVar("_Hardware", bound=BaseModel)
-_SINGLE_FIELDS = ("chassis", "device", "quorum_host", "quorum_cable", "mirror_host", "subscription")
-"""Fields that hold at most one part; any further one is a spare."""
 _DEFINING_FIELDS = ("chassis", "device", "switches")
 """Fields without which their owner does not exist."""
 
@@ -41,8 +39,8 @@ _DEFINING_FIELDS = ("chassis", "device", "switches")
 def set_quantity(configuration: Configuration, line: BillLine, quantity: int, context: Context) -> Configuration:
     """Return a configuration that has as many of a line's parts as can be installed out of ``quantity``.
 
-    Every machine of the line gains or loses the same number, and drives form complete groups; the rest is left out.
-    Too few or too many parts are not refused, because the evaluation reports them. The configuration stays as it is
+    Every machine of the line loses the same number, and drives form complete groups; the rest is left out.
+    Too few parts are not refused, because the evaluation reports them. The configuration stays as it is
     only if the result cannot be described, such as a backup server without any drive.
 
     The rooms of a cluster have equally many nodes, and two backup locations of one build have equally many servers.
@@ -55,11 +53,11 @@ def set_quantity(configuration: Configuration, line: BillLine, quantity: int, co
     line
         A line of its bill.
     quantity
-        The number of parts that are bought for this line.
+        The number of parts that are bought for this line. More than the line has change nothing.
     context
         The project's context, with the catalogue from which cards, switches, cables and subscriptions follow.
     """
-    if not line.sources or quantity == line.quantity:
+    if not line.sources or quantity >= line.quantity:
         return configuration
     with suppress(ValidationError):
         if is_server_line(line):
@@ -90,7 +88,7 @@ def _bought_elsewhere(configuration: Configuration, line: BillLine, path: Config
 
 
 def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[ConfigurationPath, int]:
-    """Return the count per machine at each path, changed equally so that the total is at most ``quantity``.
+    """Return the count per machine at each path, reduced equally so that the total is at most ``quantity``.
 
     Hot spares keep their number as long as data drives can give way.
     """
@@ -99,13 +97,11 @@ def _distribute(sources: Sequence[PartSource], quantity: int) -> dict[Configurat
     for source in sources:
         counts[source.path] = counts.get(source.path, 0) + source.count
         machines[source.path] = source.machines
-    while missing := quantity - sum(counts[path] * machines[path] for path in counts):
-        paths = [path for path in counts if missing > 0 or counts[path]]
+    while (missing := quantity - sum(counts[path] * machines[path] for path in counts)) < 0:
+        paths = [path for path in counts if counts[path]]
         paths = [path for path in paths if path[-1] != "spares"] or paths
         step = missing // sum(machines[path] for path in paths)
         counts |= {path: max(0, counts[path] + step) for path in paths}
-        if missing > 0 or quantity >= sum(counts[path] * machines[path] for path in counts):
-            break
     return counts
 
 
@@ -216,9 +212,9 @@ def _set_count(
     listed = value if isinstance(value, tuple) else (value,)
     if field == "drives":
         bought = total_count(drives for drives in listed if _is_bought(drives, part))
-        total = min(owner.drive_count - bought + count, MAX_POOL_DRIVES)
+        total = owner.drive_count - bought + count
         return with_value(configuration, owner_path, resize_pool(owner, total, context.rules))
-    components = _with_count(listed, part, min(count, 1) if field in _SINGLE_FIELDS else count)
+    components = _with_count(listed, part, count)
     if not components and field in _DEFINING_FIELDS:
         configuration = with_value(configuration, owner_path, None)
     else:

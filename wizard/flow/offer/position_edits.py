@@ -218,12 +218,12 @@ def _set_spares(project: Project, spares: OfferLine, quantity: Decimal | None) -
     return change_edit(project, key, quantity=installed, spares=quantity or None)
 
 
-def add_spare(project: Project, line: OfferLine) -> Project:
-    """Add one spare part for a hardware position."""
+def add_spare(project: Project, line: OfferLine, count: Decimal = Decimal(1)) -> Project:
+    """Add spare parts for a hardware position."""
     key = line.key.removesuffix(SPARES_SUFFIX)
     project = _detach_share(project, line)
     spares = _stored_edit(project, key).spares or 0
-    return change_edit(project, key, spares=spares + Decimal(1))
+    return change_edit(project, key, spares=spares + count)
 
 
 def _sized_quantity(line: OfferLine, edit: SizedEdit) -> int | None:

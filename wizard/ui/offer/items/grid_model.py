@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from decimal import Decimal
+from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from PySide6.QtCore import Qt
@@ -11,6 +10,7 @@ from PySide6.QtCore import Qt
 from wizard.documents.formatting import Formatter
 from wizard.documents.locations import location_name
 from wizard.documents.offer.bill_titles import BillTitles
+from wizard.flow.configurator.hardware_edits import change_quantity
 from wizard.flow.offer.grid import GridRow, enter_in_row, grid_rows
 from wizard.flow.prices.typed_prices import with_list_markup
 from wizard.model.inputs.offer_terms import KEPT_HEADING
@@ -45,16 +45,13 @@ GRID_COLUMNS: Final = (
 COLUMN_NUMBERS: Final = {column.key: number for number, column in enumerate(GRID_COLUMNS)}
 COST_COLUMNS: Final = (COLUMN_NUMBERS["purchase_net"], COLUMN_NUMBERS["margin_percent"])
 _SHOWS_EXAMPLE: Final = ("unit_net", "total")
-QuantityEditor = Callable[[OfferLine, Decimal | None, Text], Project]
-"""Returns the project with another quantity for an item; the text names the undo step."""
 
 
 class OfferGridModel(EditableRecordsModel[GridRow]):
     """The rows that are shown: every top row, and the parts of the open servers."""
 
-    def __init__(self, session: Session, edit_quantity: QuantityEditor) -> None:
+    def __init__(self, session: Session) -> None:
         super().__init__(session, "offer.position", GRID_COLUMNS)
-        self._edit_quantity = edit_quantity
         self._formatter = Formatter(i18n.current_language(), "EUR")
         self._parts: dict[str, Part] = {}
         self.top_rows: Sequence[GridRow] = ()
@@ -83,9 +80,9 @@ class OfferGridModel(EditableRecordsModel[GridRow]):
 
     def apply_edit(self, record: GridRow, column: EditableColumn, value: Any) -> Project:
         """Apply an edit to an item or a whole server."""
-        if column.key == "quantity":
-            return self._edit_quantity(record.line, value, self.undo_label(record, column))
         today = self.session.services.today()
+        if column.key == "quantity":
+            return change_quantity(self.session.project, record.line, value, self.session.services.sizer(), today)
         project = enter_in_row(self.session.project, record, self.top_rows, column.key, value, today)
         if column.key == "purchase_net" and value is not None:
             return with_list_markup(project, self.session.services.sizer().catalogue)

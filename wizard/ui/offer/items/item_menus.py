@@ -9,6 +9,13 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QWidget
 
+from wizard.flow.configurator.hardware_edits import (
+    buy_part_again,
+    is_hardware_line,
+    is_spares_line,
+    mark_line_owned,
+    parts_marked_owned,
+)
 from wizard.flow.configurator.optional_items import without_optional_item
 from wizard.flow.offer.grid import GridRow
 from wizard.flow.offer.position_edits import (
@@ -16,6 +23,7 @@ from wizard.flow.offer.position_edits import (
     add_accessory,
     add_position_after,
     add_service,
+    add_spare,
     edit_to_reset,
     remove_position,
     reset_position,
@@ -24,7 +32,6 @@ from wizard.model.labels.names import POSITION_KIND_LABELS
 from wizard.model.parts.article import ACCESSORIES
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
-from wizard.ui.offer.items.hardware import HardwareActions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 
@@ -85,7 +92,6 @@ class EditItemMenu(QMenu):
         super().__init__(parent)
         self._session = session
         self._current_row = current_row
-        self.hardware = HardwareActions(session, parent)
         self.aboutToShow.connect(self._add_actions)
 
     def _add_actions(self) -> None:
@@ -98,7 +104,26 @@ class EditItemMenu(QMenu):
             self.addAction(tr("Remove"), partial(self._remove, row.line)).setEnabled(can_remove)
             self.addAction(tr("Reset"), partial(self._reset, row.line, keys)).setEnabled(bool(keys))
             self.addSeparator()
-        self.hardware.add_to(self, None if row is None else row.line)
+            is_hardware = is_hardware_line(row.line)
+            can_add_spare = is_hardware or is_spares_line(row.line)
+            self.addAction(tr("Add a spare"), partial(self._add_spare, row.line)).setEnabled(can_add_spare)
+            self.addAction(tr("Customer already has these"), partial(self._mark_owned, row.line)).setEnabled(
+                is_hardware
+            )
+        for part in parts_marked_owned(self._session.project):
+            text = tr("Buy after all: {name:part}", name=part.full_name).replace("&", "&&")
+            menu.addAction(text, partial(self._buy_again, part.id))
+
+    def _add_spare(self, line: OfferLine) -> None:
+        self._session.apply_change(add_spare(self._session.project, line), Text("Spare added"))
+
+    def _mark_owned(self, line: OfferLine) -> None:
+        session = self._session
+        project = mark_line_owned(session.project, line, session.services.sizer(), session.services.today())
+        session.apply_change(project, Text("Customer already has these"))
+
+    def _buy_again(self, part: str) -> None:
+        self._session.apply_change(buy_part_again(self._session.project, part), Text("Item added"))
 
     def _remove(self, line: OfferLine) -> None:
         session = self._session

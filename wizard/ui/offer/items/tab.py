@@ -60,7 +60,7 @@ class ItemsTab(OfferTab):
             yield notice
         self.add_menu = AddItemMenu(session, self.current_row, self)
         self.edit_menu = EditItemMenu(session, self.current_row, self)
-        self.model = OfferGridModel(session, self.edit_menu.hardware.edit_quantity)
+        self.model = OfferGridModel(session)
         yield RejectedInputNotice(session, self.model.path)
         self.grid = OfferGrid(session, self.model)
         self.grid.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
