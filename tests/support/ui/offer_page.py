@@ -40,6 +40,8 @@ def cell_text(person: Person, row: int, key: str) -> str:
 
 def select_item(person: Person, row: int, key: str = "text") -> None:
     index = item_cells(person, key)[row]
+    if items_tab(person).grid.isColumnHidden(index.column()):
+        items_tab(person).columns_switch.setChecked(True)
     items_tab(person).grid.setCurrentIndex(index)
     items_tab(person).grid.setFocus()
 

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from functools import lru_cache
+from html import escape
 from typing import Final
 
 from PySide6.QtCore import QItemSelectionModel, QModelIndex, QRect, Qt
-from PySide6.QtGui import QFont, QFontMetrics, QKeyEvent, QKeySequence, QMouseEvent, QPainter
+from PySide6.QtGui import QFont, QKeyEvent, QKeySequence, QMouseEvent, QPainter, QStaticText
 from PySide6.QtWidgets import QAbstractItemDelegate, QApplication, QWidget
 
 from wizard.documents.formatting import Formatter
@@ -22,6 +24,7 @@ from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, COST_COLUMNS, Offer
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import not_none
 from wizard.ui.widgets.tables.cells import CellEditDelegate
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, RowHeading
@@ -30,6 +33,9 @@ _ITEM: Final = COLUMN_NUMBERS["text"]
 _PRICE: Final = COLUMN_NUMBERS["unit_net"]
 _PADDING: Final = 9
 _INDENT: Final = 16
+_OPTIONAL_COLUMNS: Final = (COLUMN_NUMBERS["number"], *COST_COLUMNS, COLUMN_NUMBERS["selling_discount_percent"])
+_COLUMNS_SETTING: Final = "offer_columns"
+_MAX_TEXT_LENGTH: Final = 300
 _MIN_ROWS: Final = 4
 _PASTED: Final = Text("{table}: pasted", table=Text("Items"))
 
@@ -45,7 +51,7 @@ class _GridDelegate(CellEditDelegate):
         inner = rect.adjusted(_PADDING, 0, -_PADDING, 0)
         painter.setFont(self._view.font())
         if index.column() == _ITEM and model.draft_key(row, model.columns[_ITEM]) not in self._session.drafts:
-            self._paint_item(painter, inner.adjusted(_INDENT if row.is_part else 0, 0, 0, 0), row, model)
+            self._paint_item(painter, inner.adjusted(_INDENT if row.is_part else 0, 0, 0, 0), index)
         elif index.column() == 0 and row.parts:
             painter.setPen(theme.colour("accent"))
             painter.drawText(inner, Qt.AlignmentFlag.AlignCenter, "▼" if row.key in model.open_keys else "▶")
@@ -58,19 +64,45 @@ class _GridDelegate(CellEditDelegate):
         if following is None or not following.is_part:
             painter.fillRect(rect.left(), rect.bottom(), rect.width(), 1, theme.colour("hairline"))
 
-    def _paint_item(self, painter: QPainter, rect: QRect, row: GridRow, model: OfferGridModel) -> None:
-        plain = self._view.font()
-        title_font = QFont(plain)
-        if row.parts:
-            title_font.setWeight(QFont.Weight.DemiBold)
-        title_colour = model.text_colour_role(row, model.columns[_ITEM]) or "ink"
-        for text, font, colour in ((model.title(row), title_font, title_colour), (model.detail(row), plain, "quiet")):
-            metrics = QFontMetrics(font)
-            shown = metrics.elidedText(" ".join(text[:300].split()), Qt.TextElideMode.ElideRight, max(rect.width(), 0))
-            painter.setFont(font)
-            painter.setPen(theme.colour(colour))
-            painter.drawText(rect, Qt.AlignmentFlag.AlignVCenter, shown)
-            rect = rect.adjusted(metrics.horizontalAdvance(shown) + _PADDING, 0, 0, 0)
+    def content_height(self, index: QModelIndex) -> int:
+        """Only the item wraps."""
+        return round(self._shaped_item(index).size().height()) if index.column() == _ITEM else 0
+
+    def _paint_item(self, painter: QPainter, rect: QRect, index: AnyModelIndex) -> None:
+        text = self._shaped_item(index)
+        spare_height = max(0, rect.height() - round(text.size().height()))
+        painter.save()
+        painter.setClipRect(rect, Qt.ClipOperation.IntersectClip)  # The rows of a very long bill are not measured.
+        painter.drawStaticText(rect.left(), rect.top() + spare_height // 2, text)
+        painter.restore()
+
+    def _shaped_item(self, index: AnyModelIndex) -> QStaticText:
+        model = index.model()
+        assert isinstance(model, OfferGridModel)
+        row = not_none(model.record(index.row()))
+        weight = QFont.Weight.DemiBold if row.parts else QFont.Weight.Normal
+        title = _html_span(model.title(row), model.text_colour_role(row, model.columns[_ITEM]) or "ink", weight)
+        detail = _html_span(model.detail(row), "quiet", QFont.Weight.Normal)
+        indent = _INDENT if row.is_part else 0
+        return _shape_html(
+            f"{title} {detail}", self._view.columnWidth(_ITEM) - 2 * _PADDING - indent, self._view.font()
+        )
+
+
+def _html_span(text: str, colour_role: str, weight: QFont.Weight) -> str:
+    style = f"color: {theme.colour(colour_role).name()}; font-weight: {weight.value}"
+    if len(text) > _MAX_TEXT_LENGTH:
+        text = f"{text[:_MAX_TEXT_LENGTH]}…"
+    return f'<span style="{style}">{escape(text)}</span>'
+
+
+@lru_cache(maxsize=1_000)
+def _shape_html(html: str, width: int, font: QFont) -> QStaticText:
+    text = QStaticText(html)
+    text.setTextFormat(Qt.TextFormat.RichText)
+    text.setTextWidth(width)
+    text.prepare(font=font)
+    return text
 
 
 class OfferGrid(EditableRecordsView):
@@ -87,6 +119,7 @@ class OfferGrid(EditableRecordsView):
         self._session = session
         self._model = model
         self._location_titles: dict[str, str] = {}
+        self.shows_empty_columns = session.services.preferences.get(_COLUMNS_SETTING) == "all"
 
     def show_offer(self, internal: Offer, formatter: Formatter) -> None:
         """Show an offer's rows, with or without its costs. The first time, start at the first example price."""
@@ -96,14 +129,30 @@ class OfferGrid(EditableRecordsView):
         has_locations = any(section.heading is None for section in sections)
         self._location_titles = {section.number: titles.section(section) for section in sections if has_locations}
         self._model.load_offer(internal, formatter)
-        for number in COST_COLUMNS:
-            self.setColumnHidden(number, not self._session.shows_costs)
         self._show_rows()
         if is_first:
             self.select_first_example()
 
+    def set_shows_empty_columns(self, is_shown: bool) -> None:
+        """Show or hide the columns without values, in later offers too."""
+        self.shows_empty_columns = is_shown
+        self._session.services.preferences.set(_COLUMNS_SETTING, "all" if is_shown else "used")
+        self._select(self.currentIndex().row(), _PRICE)
+        self._show_rows()
+
+    def _is_column_shown(self, number: int, rows: Sequence[GridRow]) -> bool:
+        if number in COST_COLUMNS and not self._session.shows_costs:
+            return False
+        # Deleting the last value must not take the column from under the cursor.
+        if self.shows_empty_columns or number == self.currentIndex().column():
+            return True
+        column = self._model.columns[number]
+        return any(self._model.display_text(row, column) not in ("", "–") for row in rows)
+
     def _show_rows(self) -> None:
         rows = self._model.shown_rows()
+        for number in _OPTIONAL_COLUMNS:
+            self.setColumnHidden(number, not self._is_column_shown(number, rows))
         first_rows = {row.line.section: number for number, row in reversed(list(enumerate(rows)))}
         headings = {
             first_rows[section]: [RowHeading(title, is_major=True)]

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final
 
 from PySide6.QtCore import QPoint, Qt
-from PySide6.QtWidgets import QHBoxLayout, QPushButton, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
 from wizard.flow.offer.grid import GridRow
 from wizard.flow.prices.typed_prices import has_prices_to_keep, with_typed_fields
@@ -101,6 +101,12 @@ class ItemsTab(OfferTab):
         for button in (self.add_button, self.edit_button, load_button, self.examples_button, self.keep_button):
             row.addWidget(button)
         row.addStretch(1)
+        self.columns_switch = QCheckBox(tr("All columns"))
+        self.columns_switch.setAccessibleName(self.columns_switch.text())
+        self.columns_switch.setToolTip(tr("To enter part numbers, costs, margins and discounts"))
+        self.columns_switch.setChecked(self.grid.shows_empty_columns)
+        self.columns_switch.toggled.connect(self.grid.set_shows_empty_columns)
+        row.addWidget(self.columns_switch)
         self._drawer_buttons: dict[QWidget, QPushButton] = {
             self.services: create_button(tr("Day rate"), "link", name="offer-services"),
             self.details: create_button(tr("Details"), "link", name="position-details"),

@@ -39,7 +39,7 @@ class PricingCard(Card):
         self._fields = ProjectFields(session, markup, "offer.margin_floor_percent", "offer.margin_reason", columns=3)
         self.add(self._fields)
         title = tr("By section: markup or margin")
-        self.section_terms = SectionTermsPanel(session, title, "internal", name="headings-internal")
+        self.section_terms = SectionTermsPanel(session, title, "internal")
         self.add(self.section_terms)
 
     def refresh(self) -> None:

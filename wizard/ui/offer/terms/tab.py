@@ -12,7 +12,6 @@ from wizard.flow.offer.validity import describe_expired_prices
 from wizard.model.values.text import Text
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.offer.terms.currency import CurrencyField
-from wizard.ui.offer.terms.customer import CustomerCard
 from wizard.ui.offer.terms.pricing import PricingCard
 from wizard.ui.offer.terms.section_terms import SectionTermsPanel
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -25,21 +24,42 @@ from wizard.ui.text.screen_reader import announce
 from wizard.ui.text.vendor_labels import CONDITION_LABELS, CONTACT_LABELS
 from wizard.ui.widgets.base import Card, create_button, create_label, set_style_property
 from wizard.ui.widgets.fields.address import AddressField
-from wizard.ui.widgets.fields.form import FieldGrid, LineField
-from wizard.ui.widgets.fields.project_fields import create_field, create_line_field
+from wizard.ui.widgets.fields.form import FieldGrid, LineField, create_language_field
+from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields, create_field, create_line_field
+from wizard.ui.widgets.fields.search import create_country_field
 
 
 class TermsTab(OfferTab):
-    """A card for each subject."""
+    """Customer, title and type, and a fold with a card for each further subject."""
 
     title = Text("Customer and terms")
     usable_without_offer = True
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the cards for the customer, cover, conditions, validity, discounts, pricing and tax."""
-        customer = CustomerCard(self.session)
-        self.register_refreshable(customer)
-        yield customer
+        """Yield the main fields and the empty fold."""
+        card = Card(tr("Who is it for?"))
+        fields = ProjectFields(self.session, "customer.name", "title", "offer.mode", columns=3)
+        self.register_refreshable(fields)
+        card.add(fields)
+        yield card
+        title = tr("Addresses, terms, tax and language")
+        self.fold = FoldedSection(title, "more-terms", other_answers=self._section_answers)
+        yield self.fold
+
+    def build_in_steps(self) -> WorkSteps:
+        """Fill the fold too, one card per event-loop step."""
+        yield from super().build_in_steps()
+        for card in self._create_folded_cards():
+            self.fold.body.addWidget(card)
+            yield
+        self.register_refreshable(self.fold)
+
+    def _section_answers(self) -> Iterator[Text]:
+        if self.session.project.offer.groups:
+            yield Text("Offer sections")
+
+    def _create_folded_cards(self) -> Iterator[QWidget]:
+        yield self._build_customer_card()
         yield self._build_cover_card()
         yield self._build_vendor_details_card()
         yield self._build_validity_card()
@@ -50,11 +70,30 @@ class TermsTab(OfferTab):
         yield self.pricing
         yield self._build_tax_card()
 
+    def _build_customer_card(self) -> Card:
+        session = self.session
+        fields = ProjectFields(
+            session,
+            "customer.contact",
+            create_country_field(session),
+            create_language_field(session),
+            "customer.number",
+            "customer.reference",
+            "customer.tax_number",
+            AddressField(session, "customer.address"),
+            AddressField(session, "customer.delivery_address"),
+            columns=3,
+        )
+        self.register_refreshable(fields)
+        card = Card(tr("Customer"))
+        card.add(fields)
+        return card
+
     def _build_cover_card(self) -> Card:
         card = Card(tr("Cover"))
         grid = FieldGrid()
         session = self.session
-        for path in ("offer.mode", "offer.number"):
+        for path in ("offer.goal", "offer.number"):
             self.add_field(grid, create_field(session, path))
         self.self_assessment = create_field(session, "offer.self_assessment")
         self.add_field(grid, self.self_assessment, span=2)
@@ -65,7 +104,7 @@ class TermsTab(OfferTab):
 
     def _build_vendor_details_card(self) -> Card:
         hint = tr("Entries here apply to this offer. Grey text comes from “Branding” in the Tools menu.")
-        card = Card(tr("Address and terms"), hint)
+        card = Card(tr("Your company and terms"), hint)
         grid = FieldGrid()
         session = self.session
         self._remember_button = create_button(tr("Remember for next projects"), name="remember-vendor")
@@ -115,7 +154,7 @@ class TermsTab(OfferTab):
         grid = FieldGrid()
         session = self.session
         valid_days = create_line_field(session, "offer.valid_days")
-        valid_days.set_placeholder(tr("default: {answer}", answer=offer_defaults()["valid_days"]))
+        valid_days.set_placeholder(str(offer_defaults()["valid_days"]))
         self.add_field(grid, valid_days)
         self.binding_field = create_line_field(session, "offer.binding_until")
         self.add_field(grid, self.binding_field)
@@ -133,9 +172,7 @@ class TermsTab(OfferTab):
         for path in ("offer.show_discounts", "offer.package_price"):
             self.add_field(grid, create_field(session, path), span=2)
         card.add(grid)
-        self.section_terms = SectionTermsPanel(
-            session, tr("By section: title, support, tax and discount"), "customer", name="headings"
-        )
+        self.section_terms = SectionTermsPanel(session, tr("By section: title, support, tax and discount"), "customer")
         card.add(self.section_terms)
         return card
 
@@ -151,8 +188,6 @@ class TermsTab(OfferTab):
         self.add_field(grid, create_field(session, "offer.reverse_charge"), span=2)
         self.add_field(grid, CurrencyField(session), span=2)
         card.add(grid)
-        rounding = tr("Prices, line totals, discounts and tax per rate are each rounded half up to the nearest cent.")
-        card.add(create_label(rounding, "caption", wrap=True))
         return card
 
     def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
@@ -166,7 +201,7 @@ class TermsTab(OfferTab):
         self._update_remember_button()
         self.binding_field.setVisible(terms.mode == "tender" or terms.binding_until is not None)
         self.self_assessment.setVisible(terms.self_assessment)
-        self.section_terms.table.setVisible(displayed is not None)
+        self.section_terms.setVisible(displayed is not None)
         self.valid_until_label.setVisible(displayed is not None)
 
     def figures_widget(self) -> QWidget:

@@ -138,6 +138,15 @@ class CellPainter(QStyledItemDelegate):
                 painter.drawStaticText(QPointF(x, rect.top() + top), static_text)
                 painter.restore()
 
+    def content_height(self, index: QModelIndex) -> int:
+        """Return the height of a cell's text at the width of its column."""
+        text = index.model().data(index)
+        if not text:
+            return 0
+        column = index.column()
+        shaped = self.shaped_text(text, self._view.columnWidth(column), numeric=self.numeric[column])
+        return round(shaped.size().height())
+
     def updateEditorGeometry(
         self, editor: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
@@ -397,8 +406,6 @@ class TableView(QTableView):
         assert isinstance(painter, CellPainter)
         height = ROW_HEIGHT
         for column in range(model.columnCount()):
-            text = model.data(model.index(row, column))
-            if text and not self.isColumnHidden(column):
-                static_text = painter.shaped_text(text, self.columnWidth(column), numeric=painter.numeric[column])
-                height = max(height, round(static_text.size().height()) + _PADDING)
+            if not self.isColumnHidden(column):
+                height = max(height, painter.content_height(model.index(row, column)) + _PADDING)
         return height + HEADING_HEIGHT * len(painter.row_headings.get(row, ()))
