@@ -7,10 +7,12 @@ import pytest
 from tests.support.days import DAY
 from tests.support.prices.configured_servers import configured, offer_of
 from wizard.flow.offer.confirmation import confirm_prices
-from wizard.flow.offer.order_checks import is_at_list_price, is_cable
+from wizard.flow.offer.order_checks import UNCONFIRMED_SCOPE, is_at_list_price, is_cable
 from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.flow.offer.send_checks import group_remarks_by_reason
 from wizard.flow.offer.server_prices import has_example_prices
+from wizard.model.sales.offer import Remark
+from wizard.model.values.text import Text
 
 
 @pytest.fixture(scope="module")
@@ -23,12 +25,13 @@ def priced():
     return project
 
 
-def test_one_sentence_blocks_until_it_is_confirmed(priced):
+def test_one_confirmation_settles_all_that_is_named(priced):
     offer = offer_of(priced)
     (server,) = (line for line in offer.lines if line.group == "nodes")
-    (blocker,) = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
+    blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
     assert server.needs_warranty
-    assert str(server.text) in str(blocker)
+    assert f"the promised warranty, or add items for that: {server.text}" in str(blockers[0])
+    assert "at list price" in str(blockers[-1])
     assert has_example_prices(offer.assessment, priced.offer)
     project = confirm_prices(priced, offer, DAY)
     confirmed = offer_of(project)
@@ -42,3 +45,9 @@ def test_cables_do_not_block_a_bid(priced):
     cables = {line.key for line in offer.lines if is_cable(line, offer)}
     assert cables
     assert cables.isdisjoint(remark.key for remark in offer.remarks if remark.level == "blocker")
+
+
+def test_a_confirmation_names_every_item():
+    texts = [UNCONFIRMED_SCOPE.filled(things="rails", item=Text.of(name)) for name in "ABCD"]
+    (request,) = group_remarks_by_reason(Remark("blocker", text) for text in texts)
+    assert str(request).endswith("A; B; C; D.")

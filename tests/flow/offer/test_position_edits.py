@@ -110,7 +110,7 @@ def test_resizing_keeps_the_edit_and_reports_the_mismatch(tmp_path):
         assert line_by_key(resized_offer, MEMORY_LINE.key).quantity == 99
         assert any(f"The sizing required {MEMORY_LINE.quantity} at the time" in text for text in texts)
     else:
-        assert any("have left the design" in text for text in texts)
+        assert any("are no longer offered" in text for text in texts)
 
 
 def test_position_kind_determines_whether_it_counts_towards_the_total():

@@ -173,7 +173,7 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     # --- manual edits that differ from the sizing
     (
         "note",
-        "Your changes to items that have left the design apply again if these return.",
+        "Items that you priced or edited are no longer offered. Check what replaced them.",
         case_with_terms(edits=({"key": "nodes/gone", "note": "x"},)),
         case_with_edit(note="x"),
     ),

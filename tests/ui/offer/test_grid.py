@@ -24,6 +24,7 @@ def tab(person):
 
 
 def select(tab, row, key):
+    tab.columns_switch.setChecked(True)
     tab.grid.setCurrentIndex(tab.model.index(row, COLUMN_NUMBERS[key]))
     tab.grid.setFocus()
 
@@ -173,3 +174,19 @@ def test_a_product_and_a_missing_accessory_are_entered(person, tab):
     machine, added, *_ = person.session.make_offer().lines
     assert (str(machine.text), machine.article.number, str(added.text)) == ("Exempla One", "EX-1", "Rails")
     assert "rails" not in machine.article.lacks
+
+
+def test_empty_columns_are_hidden_and_long_names_wrap(person, tab):
+    def hidden():
+        return {key for key, number in COLUMN_NUMBERS.items() if tab.grid.isColumnHidden(number)}
+
+    assert hidden() == {"number", "purchase_net", "margin_percent", "selling_discount_percent"}
+    select(tab, 1, "selling_discount_percent")
+    assert not hidden()
+    type_values(person, "5")
+    tab.columns_switch.setChecked(False)
+    assert hidden() == {"number", "purchase_net", "margin_percent"}
+    height = tab.grid.rowHeight(1)
+    select(tab, 1, "text")
+    paste(person, "A long name " * 20)
+    assert tab.grid.rowHeight(1) > height

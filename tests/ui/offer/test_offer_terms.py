@@ -47,7 +47,7 @@ def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None
     click_tab(person, "terms")
     person.choose("offer.mode", "Binding offer")
     person.fill("customer.country", "GB")
-    person.click(person.found(QPushButton, "headings"))
+    person.click(person.found(QPushButton, "more-terms"))
     view = next(table for table in current_offer_page(person).findChildren(QTableView) if table.isVisible())
     edit_cell(person, view, 0, 4, "3")
     edit_cell(person, view, 0, 1, "Server <b>& =cmd</b>")

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 
 from tests.support.engine import sites
 from tests.support.ui.fakes import Answers
-from tests.support.ui.guided import choose_answer, switch_to_plain_mode, tab_to
+from tests.support.ui.guided import switch_to_plain_mode, tab_to
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.site_layout import site_layout
@@ -89,10 +89,8 @@ def test_plain_mode_asks_for_a_standby_site_and_states_both_losses(open_window):
     person.press("Space")
     assert "availability.survive_site_loss" in person.session.project.unknown
     person.click(person.found(QPushButton, "layout-standby"))
-    choose_answer(person, "site-line", "100 Mbit/s")
-    choose_answer(person, "site-data-loss", "four hours")
     project = person.session.project
-    assert (site_layout(project), project.unknown, project.availability.site_rpo_minutes) == ("standby", (), 240)
+    assert (site_layout(project), project.unknown) == ("standby", ())
     person.wait()
     person.go(StepId.DESIGN)
     assert "If a server fails" in person.words()

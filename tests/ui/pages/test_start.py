@@ -218,3 +218,24 @@ def test_the_start_page_changes_its_language(open_window: OpenWindow) -> None:
     person.rest()
     assert person.window.at_start
     assert "Was möchten Sie planen?" in person.words(person.window.start_page)
+
+
+def test_the_import_starts_at_the_samples_only_for_the_tutorial(open_window, tmp_path, monkeypatch):
+    person = open_window()
+    files = person.window.files
+    own = tmp_path / "own"
+    chosen = [own / "vms.csv", tmp_path / "sample-rvtools.xlsx", own / "vms.csv"]
+    folders = []
+
+    def ask(parent, initial):
+        folders.append(initial)
+        return [chosen.pop(0)]
+
+    monkeypatch.setattr(person.answers, "ask_inventory_files", ask)
+    monkeypatch.setattr(files, "handle_files", lambda *args, **options: None)
+    files.import_inventory()
+    person.answers.directory = tmp_path
+    files.save_sample_files()
+    files.import_inventory()
+    files.import_inventory()
+    assert folders == ["", str(tmp_path), str(own)]

@@ -16,10 +16,7 @@ from wizard.model.values.text import Text
 
 _PARTS_CACHE = EqualityCache[tuple[Configuration], dict[str, Part]](maxsize=1)
 """Each position of an offer asks for the same parts."""
-_UNCONFIRMED = Text(
-    "Confirm that the prices include accessories and the promised warranty, and that subscriptions and cables are at "
-    "list price, or add items for: {item}."
-)
+UNCONFIRMED_SCOPE = Text("Confirm that the price includes {things}, or add items for that: {item}.")
 
 
 def item_remark(level: RemarkLevel, text: Text, line: OfferLine) -> Remark:
@@ -75,12 +72,19 @@ def check_orderability(offer: Offer) -> Iterator[Remark]:
             promises_warranty = line.needs_warranty and not has_no_warranty
             is_about_price = promises_warranty or line.is_estimate or is_at_list_price(line, offer)
             level: RemarkLevel = "note" if is_bid and not is_about_price else "blocker"
-            yield Remark(level, _UNCONFIRMED.filled(item=_with_open_accessories(line)), line.key)
+            yield Remark(level, _confirmation_request(line), line.key)
 
 
-def _with_open_accessories(line: OfferLine) -> Text:
-    names = [ACCESSORIES[accessory] for accessory in line.article.lacks]
-    return Text("{text} ({names})", text=line.text, names=join_texts(names)) if names else line.text
+def _confirmation_request(line: OfferLine) -> Text:
+    """Say what the vendor confirms for a position."""
+    things = [ACCESSORIES[accessory] for accessory in line.article.lacks]
+    if line.needs_warranty:
+        things.append(Text("the promised warranty"))
+    if things:
+        return UNCONFIRMED_SCOPE.filled(things=join_texts(things), item=line.text)
+    if line.is_estimate:
+        return Text("Confirm that the servers’ prices include accessories and warranty. That removes their estimate.")
+    return Text("Confirm that you sell subscriptions and cables at list price, or type your own prices.")
 
 
 def check_warranties(offer: Offer) -> Iterator[Remark]:

@@ -8,6 +8,7 @@ from functools import cache
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.offer.lines import PricedLine
 from wizard.flow.offer.order_checks import (
+    UNCONFIRMED_SCOPE,
     check_configured_servers,
     check_orderability,
     check_repeated_accessories,
@@ -152,7 +153,7 @@ def _check_unused_and_removed(terms: OfferTerms, bill: Sequence[BillLine]) -> It
             lines_by_edit_key[edit_key] = line
     unused = [edit for edit in terms.edits if edit.key.removesuffix(SPARES_SUFFIX) not in lines_by_edit_key]
     if unused:
-        yield Remark("note", Text("Your changes to items that have left the design apply again if these return."))
+        yield Remark("note", Text("Items that you priced or edited are no longer offered. Check what replaced them."))
     for edit in terms.edits:
         if edit.removed and edit not in unused:
             name = lines_by_edit_key[edit.key.removesuffix(SPARES_SUFFIX)].text
@@ -286,11 +287,12 @@ def group_remarks_by_reason(remarks: Iterable[Remark]) -> tuple[Text, ...]:
         names = items.setdefault(Text.of(remark.text.template, **values), [])
         if isinstance(item, Text) and item not in names:
             names.append(item)
-    return tuple(text.filled(item=_list_items(names)) if names else text for text, names in items.items())
+    return tuple(text.filled(item=_list_items(text, names)) if names else text for text, names in items.items())
 
 
-def _list_items(names: Sequence[Text]) -> Text:
+def _list_items(remark: Text, names: Sequence[Text]) -> Text:
+    # Whoever confirms something must see all of it.
+    if len(names) <= _MAX_LISTED_ITEMS or remark.template == UNCONFIRMED_SCOPE.template:
+        return join_texts(names, "; ")
     listed = join_texts(names[:_MAX_LISTED_ITEMS], "; ")
-    if len(names) <= _MAX_LISTED_ITEMS:
-        return listed
     return Text("{text} and {n} more", text=listed, n=len(names) - _MAX_LISTED_ITEMS)

@@ -37,7 +37,6 @@ _RTO_PATH: Final = "availability.rto_minutes"
 _DOWNTIME_ANSWERS: Final = ("minutes", "hour", "half-day")
 _RESERVE_NOTES: Final = {
     "economy": Text("Small reserves and entry-level parts"),
-    "standard": Text("The usual reserves"),
     "performance": Text("Large reserves and fast parts"),
 }
 
@@ -109,11 +108,11 @@ def as_alternative(change: PricedChange) -> Alternative | None:
 
 
 def describe_reserves(alternative: Alternative) -> Text | None:
-    """Say to which standard a design is sized."""
+    """Say how the reserves differ from the usual ones."""
     if _is_relaxed(alternative):
         return Text("Smaller reserves, because of your budget")
     standard = alternative.assessment.standard
-    return _RESERVE_NOTES[standard] if standard is not None and alternative.design.has_nodes else None
+    return _RESERVE_NOTES.get(standard) if standard is not None and alternative.design.has_nodes else None
 
 
 def _is_relaxed(alternative: Alternative) -> bool:

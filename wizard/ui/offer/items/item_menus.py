@@ -112,7 +112,7 @@ class EditItemMenu(QMenu):
             )
         for part in parts_marked_owned(self._session.project):
             text = tr("Buy after all: {name:part}", name=part.full_name).replace("&", "&&")
-            menu.addAction(text, partial(self._buy_again, part.id))
+            self.addAction(text, partial(self._buy_again, part.id))
 
     def _add_spare(self, line: OfferLine) -> None:
         self._session.apply_change(add_spare(self._session.project, line), Text("Spare added"))

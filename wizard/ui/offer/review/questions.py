@@ -30,7 +30,7 @@ from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.offer.catalogue_change import save_catalogue_change
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import localise
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label
 from wizard.ui.widgets.fields.project_fields import create_field
 
@@ -64,12 +64,19 @@ class MissingFields(QWidget):
             is_secret = path == "offer.margin_reason" and offer.costing is None
             field.setVisible(path in self._asked and not is_secret)
             field.refresh()
+        for path in self.missing_names(offer):
+            if path not in self._session.drafts:
+                self._fields[path].show_error(tr("Needed for the offer."))
 
-    def _missing_paths(self, offer: Offer) -> Iterator[str]:
-        if not self._session.project.customer.name.strip():
+    def missing_names(self, offer: Offer) -> Iterator[str]:
+        """Yield the paths of the names without which the offer cannot be sent."""
+        if offer.draft and not self._session.project.customer.name.strip():
             yield "customer.name"
         if not offer.vendor.strip() and not offer.self_assessment:
             yield "offer.vendor"
+
+    def _missing_paths(self, offer: Offer) -> Iterator[str]:
+        yield from self.missing_names(offer)
         if offer.mode == "indication":
             return
         if any(lacks_warranty_terms(line, offer) for line in offer.lines):

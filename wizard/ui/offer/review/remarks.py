@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.offer.send_checks import group_remarks_by_reason
+from wizard.flow.offer.send_checks import VENDOR_MISSING, group_remarks_by_reason
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
@@ -29,13 +29,14 @@ class RemarkList(QWidget):
             return
         self._cache_key = cache_key
         clear_layout(self._rows)
+        remarks = [remark for remark in offer.remarks if remark.text != VENDOR_MISSING]  # Its field is marked.
         blockers = (
             *blocking,
-            *group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker"),
+            *group_remarks_by_reason(remark for remark in remarks if remark.level == "blocker"),
         )
-        notes = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "note")
+        notes = group_remarks_by_reason(remark for remark in remarks if remark.level == "note")
         if blockers:
-            self._add_line(tr("Blocks sending:"), "label")
+            self._add_line(tr("Before you can send:"), "label")
         for text in blockers:
             self._add_line(f"✕ {localise(text)}", level="blocker")
         if notes:

@@ -133,7 +133,7 @@ class SendCard(Card):
         self._show_changes(with_changes_since_revision(self._offer, project))
 
     def _show_state(self, offer: Offer, renewal: Offer | None) -> None:
-        action = tr("Send as revision {label}", label=offer.revision)
+        action = tr("Finalise and save files")
         if renewal is not None:
             action = tr("Renew as revision {label}", label=renewal.revision)
             state = tr("Revision {label} was valid until {day}.", label=offer.revision, day=offer.valid_until)
@@ -141,10 +141,10 @@ class SendCard(Card):
             state = tr("Revision {label} has been sent; nothing has changed since.", label=offer.revision)
         elif (sent := revision_with_kept_hardware(self._session.project)) is not None:
             state = tr(
-                "Revision {label} is in progress, with the hardware of {sent}.", label=offer.revision, sent=sent.label
+                "Revision {label} is a draft, with the hardware of {sent}.", label=offer.revision, sent=sent.label
             )
         else:
-            state = tr("Revision {label} is in progress.", label=offer.revision)
+            state = tr("Revision {label} is a draft.", label=offer.revision)
         self.send_button.setText(action)
         self.send_button.setAccessibleName(action)
         self.state_label.setText(state)
@@ -157,7 +157,7 @@ class SendCard(Card):
         ]
         if offer.draft:
             sentences.append(
-                tr("Sending saves the project and makes content, number and date final. You email the files yourself.")
+                tr("Finalising fixes content, number and date, and marks the offer as sent. You then email the PDF.")
             )
         bid = self._session.bid
         if offer.mode == "tender" and bid is not None and bid.opened.requirement_list is not None:
@@ -174,8 +174,8 @@ class SendCard(Card):
         project = self._session.project
         blocking = step_status.blocking_problems(self._session)
         blocking += tuple(check_binding_date(offer))
-        if offer.draft and not project.customer.name.strip():
-            blocking += (Text("The customer’s name is missing."),)
+        if any(self.fields.missing_names(offer)):
+            blocking += (Text("Fill in the marked fields above."),)
         if offer.draft and offer.mode == "tender" and project.tender and self._session.bid is None:
             blocking += (
                 Text("Open the buyer’s list in the tender tool and continue there, to send your answers too."),
