@@ -238,6 +238,8 @@ def test_counted_positions_are_the_bought_parts_and_the_spares(name):
         quantity = Decimal(draw.randint(1, int(line.quantity) * 2 + 1))
         project = change_position(project, line, quantity=quantity)
         offer = offer_of(Project.model_validate_json(project_text(project)))
+        if "too few to build this hardware" in blockers(offer):  # no configuration has these quantities
+            return
         counted = Counter()
         for position in filter(is_hardware_line, offer.lines):
             counted[position.part] += position.quantity

@@ -50,15 +50,19 @@ def parse_amount(text: str) -> Decimal:
     return Decimal(text.replace(",", "").split("\xa0")[0])
 
 
+SUBSCRIPTION = -1
+"""The row of an item whose quantity can be typed."""
+
+
 @pytest.mark.slow
 def test_quantity_text_price_and_discount_are_edited_in_their_cells(person: Person) -> None:
     before = parse_amount(total_text(person))
-    unit_price = parse_amount(cell_text(person, 0, "unit_net"))
-    quantity = int(cell_text(person, 0, "quantity"))
+    unit_price = parse_amount(cell_text(person, SUBSCRIPTION, "unit_net"))
+    quantity = int(cell_text(person, SUBSCRIPTION, "quantity"))
     assessment = person.session.assessment
-    edit_cell(person, 0, "quantity", str(quantity + 1))
-    assert cell_text(person, 0, "quantity") == str(quantity + 1)
-    assert parse_amount(total_text(person)) > before + unit_price  # the server's parts follow
+    edit_cell(person, SUBSCRIPTION, "quantity", str(quantity + 1))
+    assert cell_text(person, SUBSCRIPTION, "quantity") == str(quantity + 1)
+    assert parse_amount(total_text(person)) > before + unit_price  # for several years
     edit_cell(person, 0, "selling_discount_percent", "10 %")
     assert cell_text(person, 0, "selling_discount_percent") == "10\xa0%"
     edit_cell(person, 0, "text", "Server <b>& =cmd</b> 😀")
@@ -123,27 +127,27 @@ def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
 
 @pytest.mark.slow
 def test_a_rejected_value_stays_in_its_cell_with_the_reason(person: Person) -> None:
-    before = cell_text(person, 0, "quantity")
-    edit_cell(person, 0, "quantity", "many")
+    before = cell_text(person, SUBSCRIPTION, "quantity")
+    edit_cell(person, SUBSCRIPTION, "quantity", "many")
     notice = person.found(QWidget, "refused")
     assert "“many” is not a number" in notice.accessibleName()
-    assert cell_text(person, 0, "quantity") == "many"
+    assert cell_text(person, SUBSCRIPTION, "quantity") == "many"
     edit_cell(person, 0, "selling_discount_percent", "120")
     assert "“120”: at most 100" in notice.accessibleName()
     assert cell_text(person, 0, "selling_discount_percent") == "120"
     # Correcting, discarding or undoing the invalid text each clears it completely.
-    edit_cell(person, 0, "quantity", "7")
-    assert cell_text(person, 0, "quantity") == "7"
+    edit_cell(person, SUBSCRIPTION, "quantity", "7")
+    assert cell_text(person, SUBSCRIPTION, "quantity") == "7"
     person.click(person.found(QPushButton, "give-up"))
     assert not notice.isVisible()
     assert cell_text(person, 0, "selling_discount_percent") == "–"
-    edit_cell(person, 0, "quantity", "1e9")
-    assert cell_text(person, 0, "quantity") == "1e9"
+    edit_cell(person, SUBSCRIPTION, "quantity", "1e9")
+    assert cell_text(person, SUBSCRIPTION, "quantity") == "1e9"
     person.press("Ctrl+Z")
-    assert cell_text(person, 0, "quantity") == "7"
+    assert cell_text(person, SUBSCRIPTION, "quantity") == "7"
     person.press("Ctrl+Z")
     person.wait()
-    assert cell_text(person, 0, "quantity") == before
+    assert cell_text(person, SUBSCRIPTION, "quantity") == before
 
 
 @pytest.mark.slow

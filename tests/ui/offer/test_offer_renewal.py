@@ -63,11 +63,11 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.click(person.found(QPushButton, "reprice"))
     person.wait()
     repriced = person.session.make_offer()
-    assert "Revision B is in progress, with the hardware of A." in person.words()
+    assert "Revision B is a draft, with the hardware of A." in person.words()
     assert repriced.design.configuration == sent.configuration
     assert repriced.total_net > sent.total_net
 
     person.click(person.found(QPushButton, "size-again"))
     person.wait()
     assert person.session.make_offer().total_net < repriced.total_net
-    assert "Revision B is in progress." in person.words()
+    assert "Revision B is a draft." in person.words()

@@ -33,6 +33,7 @@ from wizard.model.sales.running_costs import YearlyCosts
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
+from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.tables.sums import TotalsList
 
 pytestmark = pytest.mark.slow
@@ -47,7 +48,6 @@ def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None
     click_tab(person, "terms")
     person.choose("offer.mode", "Binding offer")
     person.fill("customer.country", "GB")
-    person.click(person.found(QPushButton, "more-terms"))
     view = next(table for table in current_offer_page(person).findChildren(QTableView) if table.isVisible())
     edit_cell(person, view, 0, 4, "3")
     edit_cell(person, view, 0, 1, "Server <b>& =cmd</b>")
@@ -189,7 +189,7 @@ def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) ->
 
 def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person) -> None:
     open_review(person)
-    assert label_text(person, "revision-state") == "Revision A is in progress."
+    assert label_text(person, "revision-state") == "Revision A is a draft."
     person.click(person.found(QPushButton, "send"))
     person.wait()
     assert not person.answers.shown_faults
@@ -223,7 +223,7 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     person.wait()
     open_review(person)
     person.wait()
-    assert label_text(person, "revision-state") == "Revision B is in progress."
+    assert label_text(person, "revision-state") == "Revision B is a draft."
     assert "The files have been created." not in person.words(), "they are those of revision A"
     offer = with_changes_since_revision(person.session.make_offer(), person.session.project)
     expected = offer.changes
@@ -251,7 +251,7 @@ def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
     person.wait()
     open_review(person)
     text = person.words()
-    assert "Blocks sending:" in text
+    assert "Before you can send:" in text
     assert "the price is an example" in text
     assert not person.found(QPushButton, "send").isEnabled()
 
@@ -338,3 +338,25 @@ def test_yearly_costs_match_the_documents(person: Person) -> None:
     person.click(person.found(QWidget, "offer.costs.confirmed").checkbox)
     assert wait_for_costs(person).case is None
     assert "EUR in 3 years." in person.words(), "the seller still sees the comparison"
+
+
+def test_the_terms_open_with_three_fields_and_name_what_is_folded(person: Person) -> None:
+    person.session.open(change_terms(person.session.project, valid_days=10), None)
+    person.wait()
+    click_tab(person, "terms")
+    tab = current_offer_page(person).tabs["terms"]
+    shown = [field.path for field in tab.findChildren(FormField) if field.isVisible()]
+    assert shown == ["customer.name", "title", "offer.mode"]
+    assert "Valid for" in tab.fold.summary.text()
+
+
+def test_the_review_marks_a_missing_company_name(person: Person) -> None:
+    person.session.open(change_terms(person.session.project, vendor=""), None)
+    person.wait()
+    sending = open_review(person).sending
+    assert "Needed for the offer." in person.words(person.field("offer.vendor"))
+    assert not sending.send_button.isEnabled()
+    person.fill("offer.vendor", "Example Ltd")
+    person.wait()
+    assert "Needed for the offer." not in person.words()
+    assert sending.send_button.isEnabled()

@@ -94,11 +94,10 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
 
     prices = [_describe_price(source, choice.estimate) for choice in choices]
     notes = [render(choice.note) if choice.note else UNKNOWN_MARK for choice in choices]
-    rows = [
-        Row((render(Text("Price")), *prices)),
-        Row((render(Text("Sizing")), *notes)),
-        *_failure_rows(source, choices),
-    ]
+    rows = [Row((render(Text("Price")), *prices))]
+    if any(choice.note for choice in choices):
+        rows.append(Row((render(Text("Note")), *notes)))
+    rows += _failure_rows(source, choices)
     columns = (Column("", weight=0.6, strong=True), *(Column(title(choice)) for choice in choices))
     return Table(columns, tuple(rows), keep_together=True, heading_column=0)
 

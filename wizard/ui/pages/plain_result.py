@@ -12,6 +12,7 @@ from wizard.documents.offer.plain_language import (
     INSTALLATION_NOTICE,
     describe_consequences,
     describe_design_plainly,
+    lost_time,
 )
 from wizard.flow.self_assessment.result import SelectableResult, assess_choices, summarise_offer
 from wizard.model.inputs.project import Project
@@ -20,7 +21,6 @@ from wizard.model.results.design import Design
 from wizard.model.results.licence_notes import licence_note
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.self_assessment import SelfAssessment
-from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 from wizard.ui.guided.choices import ChoiceCards, ConcessionList
 from wizard.ui.pages.verdict import ResultPage
@@ -195,4 +195,4 @@ def _describe_site_data_loss(design: Design) -> Iterator[Text]:
         text = Text("If a site is lost, at most {time} of work is lost.")
         if recovery.site_rto_minutes is None:
             text = Text("If a site is lost, at most {time} of work is lost, and new servers must be bought first.")
-        yield text.filled(time=approximate_duration(recovery.site_rpo_minutes))
+        yield text.filled(time=lost_time(recovery.site_rpo_minutes))

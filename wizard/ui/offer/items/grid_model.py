@@ -142,7 +142,7 @@ class OfferGridModel(EditableRecordsModel[GridRow]):
         yield self._titles.item(server.line).description if self._has_chassis(server) else ""
 
     def _item_details(self, line: OfferLine) -> Iterator[str]:
-        yield tr("per year") if line.per == "year" and line.priced else ""
+        yield tr("per year") if line.per == "year" and line.on_request else ""  # Otherwise the total says so.
         yield tr("{n:number} per server", n=line.per_server) if line.per_server not in (None, 1, line.quantity) else ""
         yield tr("price of the whole server") if line.is_whole_server else ""
         yield localise(line.because) if line.is_upgrade or line.dropped else ""

@@ -81,12 +81,11 @@ class _GridDelegate(CellEditDelegate):
         assert isinstance(model, OfferGridModel)
         row = not_none(model.record(index.row()))
         weight = QFont.Weight.DemiBold if row.parts else QFont.Weight.Normal
-        title = _html_span(model.title(row), model.text_colour_role(row, model.columns[_ITEM]) or "ink", weight)
-        detail = _html_span(model.detail(row), "quiet", QFont.Weight.Normal)
+        html = _html_span(model.title(row), model.text_colour_role(row, model.columns[_ITEM]) or "ink", weight)
+        if detail := model.detail(row):
+            html += _html_span(f" · {detail}", "quiet", QFont.Weight.Normal)
         indent = _INDENT if row.is_part else 0
-        return _shape_html(
-            f"{title} {detail}", self._view.columnWidth(_ITEM) - 2 * _PADDING - indent, self._view.font()
-        )
+        return _shape_html(html, self._view.columnWidth(_ITEM) - 2 * _PADDING - indent, self._view.font())
 
 
 def _html_span(text: str, colour_role: str, weight: QFont.Weight) -> str:
