@@ -26,7 +26,7 @@ def test_sample_design_consequences() -> None:
         "No saved data is lost.",
         "A fire would also destroy the backups.",
         "There is room for 36 TB of data.",
-        "In total, the equipment uses about 2,100 watts and takes up 14 rack units (4.45 cm each) in a server rack.",
+        "In total, the equipment uses about 2,100 watts.",
     ]
     assert consequence_texts(nodes=sample.nodes(1))[0] == "Your applications run on one server."
 

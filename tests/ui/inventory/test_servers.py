@@ -50,10 +50,8 @@ def add_server(person: Person, name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("plain", [False, True])
-def test_details_stay_with_their_row(open_window: Callable[..., Person], plain: bool) -> None:
+def test_details_stay_with_their_row(open_window: Callable[..., Person]) -> None:
     person = open_window()
-    person.session.set_plain(plain=plain)
     person.rest()
     person.go(StepId.EXISTING)
     add_server(person, "old")

@@ -119,7 +119,7 @@ def test_the_drop_overlay_describes_the_action_for_each_file_type(
     assert drop_hint_text(person, project).startswith("Open this project one.json")
     assert drop_hint_text(person, offer).startswith("Open the project in this PDF")
     assert drop_hint_text(person, prices).startswith("Import this price list or quote prices.csv")
-    assert drop_hint_text(person, listing).startswith("Import this price list list.xlsx")
+    assert drop_hint_text(person, listing).startswith("Import this price list or quote list.xlsx")
     inventories = drop_hint_text(person, book), drop_hint_text(person, inventory)
     assert inventories[0].startswith("Import this inventory")
     assert ("Starts a new project" in inventories[0]) == at_start

@@ -15,6 +15,7 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
+from wizard.model.inputs.answers import with_answer
 from wizard.persistence.projects import write_project
 from wizard.ui.shell import window_behaviour
 from wizard.ui.theme import ThemeMode, monochrome_icon
@@ -156,3 +157,13 @@ def test_a_project_with_offer_terms_opens_in_expert_mode(open_window: OpenWindow
         person.rest()
         assert person.session.plain is plain
     person.go(StepId.OFFER)
+
+
+@pytest.mark.slow
+def test_ctrl_f_goes_to_the_filter_of_a_long_table(open_window: OpenWindow) -> None:
+    person = open_window()
+    project = sample.project()
+    person.session.open(with_answer(project, "workload.groups", project.workload.groups * 6), None)
+    person.wait()
+    person.press("Ctrl+F")
+    assert person.focus() is person.table("workload.groups").row_filter.search_edit

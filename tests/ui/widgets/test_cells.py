@@ -14,7 +14,6 @@ from tests.support.ui.person import Person
 from wizard.documents.formatting import Formatter
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.grid import all_rows, grid_rows
-from wizard.flow.offer.position_edits import change_position
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
@@ -186,7 +185,7 @@ def sample_rows():
 def bill(theme: Theme, quiet: Services) -> EditableRecordsView:
     session = Session(quiet)
     session.open(sample.project(), None)
-    model = OfferGridModel(session, lambda line, quantity, _: change_position(session.project, line, quantity=quantity))
+    model = OfferGridModel(session)
     model.load_offer(sample.offer(), Formatter(language("en"), "EUR"))
     view = EditableRecordsView(session, "Bill", model, stretch=1)
     view.show_records(sample_rows())
@@ -208,7 +207,7 @@ def quiet() -> Services:
 
 def test_a_half_typed_price_survives_a_recalculation(bill: EditableRecordsView) -> None:
     session = bill.records_model.session
-    row = next(number for number, row in enumerate(sample_rows()) if row.line.priced)
+    row = next(number for number, row in enumerate(sample_rows()) if row.line.priced and row.line.per == "year")
     quantity = bill.records_model.index(row, COLUMN_NUMBERS["quantity"])
     click_cell(bill, quantity)
     type_keys("3")
