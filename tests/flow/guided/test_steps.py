@@ -48,7 +48,7 @@ def test_subtitles_show_the_key_figure_of_each_step() -> None:
     assert subtitles[StepId.WORKLOAD] == "255 VMs"
     assert subtitles[StepId.SITES] == "3 sites"
     assert subtitles[StepId.EXISTING] == "40 TiB existing"
-    assert subtitles[StepId.AVAILABILITY] == "HA, tolerates 1 node failure"
+    assert subtitles[StepId.AVAILABILITY] == "1 server may fail"
     assert subtitles[StepId.BUDGET] == "150,000.00 EUR"
     assert subtitles[StepId.DESIGN] == "4 nodes with Ceph"
     subtitle = _STEPS_BY_ID[StepId.BUDGET].subtitle(project, assessment)
@@ -68,8 +68,6 @@ def test_only_missing_guests_block_a_new_project() -> None:
     ("step", "path", "value", "good", "words"),
     [
         (StepId.OFFER, "customer.name", " ", "x", "Customer name: missing"),
-        (StepId.SITES, "site_links.0.rtt_ms", None, 0, "Round-trip time Vienna – Graz: unknown"),
-        (StepId.SITES, "site_links", (), sample.project().site_links, "Links: none between the sites"),
         (StepId.AVAILABILITY, "backup.keep", Keep(), Keep(daily=1), "Retention: no backups would be kept"),
         (StepId.OFFER, "offer.vendor", " ", "x", "Your company: missing"),
     ],
@@ -98,14 +96,14 @@ def test_a_witness_site_cannot_host_guests() -> None:
         (StepId.WORKLOAD, {"workload.groups": ()}, "0 VMs"),
         (StepId.WORKLOAD, {"workload.groups": (GuestGroup(vcpus=1, memory=1, disk=1),)}, "1 VM"),
         (StepId.SITES, {"site_links": (), "sites": ()}, "1 site"),
-        (StepId.AVAILABILITY, {"availability": None}, "HA, tolerates 1 node failure"),
-        (StepId.AVAILABILITY, {"availability.node_failures": None}, "HA, tolerates 1 node failure"),
-        (StepId.AVAILABILITY, {"availability.node_failures": 2}, "HA, tolerates 2 node failures"),
+        (StepId.AVAILABILITY, {"availability": None}, "1 server may fail"),
+        (StepId.AVAILABILITY, {"availability.node_failures": None}, "1 server may fail"),
+        (StepId.AVAILABILITY, {"availability.node_failures": 2}, "2 servers may fail"),
         (StepId.AVAILABILITY, {"availability.ha": False}, "no high availability"),
         (StepId.AVAILABILITY, {"availability.ha": False, "workload.groups.1.ha": True}, "HA for some VMs"),
         (StepId.EXISTING, {"existing.storage": ()}, "none entered"),
-        (StepId.AVAILABILITY, {"backup.product": "Veeam"}, "HA, tolerates 1 node failure, Veeam"),
-        (StepId.AVAILABILITY, {"backup.wanted": False}, "HA, tolerates 1 node failure, no backup"),
+        (StepId.AVAILABILITY, {"backup.product": "Veeam"}, "1 server may fail, Veeam"),
+        (StepId.AVAILABILITY, {"backup.wanted": False}, "1 server may fail, no backup"),
         (StepId.BUDGET, {"budget.net": None}, "no limit"),
     ],
 )
@@ -121,9 +119,9 @@ def test_surviving_site_loss_needs_rooms_or_a_standby_site() -> None:
     project = with_answer(sample.project(), "availability.survive_site_loss", True)
     assert problem_texts(StepId.AVAILABILITY, project) == []
     without_witness = remove_sites(project, {2})
-    assert problem_texts(StepId.AVAILABILITY, without_witness) == ["Site failure: no witness site"]
+    assert problem_texts(StepId.AVAILABILITY, without_witness) == ["Site failure: no witness"]
     single_site = remove_sites(project, {1})
-    assert problem_texts(StepId.AVAILABILITY, single_site) == ["Site failure: needs a second room or a standby site"]
+    assert problem_texts(StepId.AVAILABILITY, single_site) == ["Site failure: needs a second site"]
     assert single_site.site_links == ()
 
 
@@ -136,7 +134,7 @@ def test_recommendation_step_reports_the_budget_shortfall() -> None:
     ]
     no_recommendation = replace(assessment, recommended=None)
     assert [str(problem.text) for problem in step.problems(sample.project(), no_recommendation)] == [
-        "Topology: none meets every requirement"
+        "No design meets every requirement"
     ]
 
 

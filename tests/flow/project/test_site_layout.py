@@ -21,6 +21,7 @@ from wizard.flow.project.site_layout import (
     site_layouts,
     site_names,
     with_link_value,
+    with_main_layout,
     with_site_guest_count,
     with_site_ha,
     with_site_layout,
@@ -171,3 +172,22 @@ def test_nodes_are_stepped_per_room():
     assert design_values(design)["nodes_per_site"] == 1
     (cluster,) = HardwareEditor(project, design, PinScope(), sizer, DAY).step("nodes_per_site", 1).hardware.clusters
     assert [group.count for group in cluster.groups] == [2, 2, 2]
+
+
+@pytest.mark.parametrize(("first", "second"), list(product(("single", "rooms", "standby"), repeat=2)))
+def test_a_main_layout_replaces_the_other_and_keeps_branches(first, second):
+    for project, kept in ((sites.two_rooms(), set()), (sites.shops({}), {"branches"})):
+        changed = with_main_layout(with_main_layout(project, first, ENGLISH), second, ENGLISH)
+        assert site_layouts(changed) - {"single"} == ({second} | kept) - {"single"}
+
+
+def test_comparing_the_two_site_layouts_keeps_the_second_site_and_its_line():
+    project = sites.two_rooms()
+    back = with_main_layout(with_main_layout(project, "standby", ENGLISH), "rooms", ENGLISH)
+    assert back.sites[:2] == project.sites[:2]
+    assert link_value(back, "rooms", "gbps") == link_value(project, "rooms", "gbps") is not None
+
+
+def test_choosing_the_layout_of_a_stored_combination_changes_nothing():
+    project = with_site_layout(sites.three_rooms(), "standby", ENGLISH)
+    assert with_main_layout(project, "rooms", ENGLISH) == project

@@ -7,7 +7,7 @@ from typing import TypeVar, cast
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence, QTextDocumentFragment
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QLabel, QLineEdit, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QComboBox, QLabel, QLineEdit, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 from shiboken6 import isValid
 
@@ -18,6 +18,9 @@ from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.offer.review.sending import SendCard
 from wizard.ui.prices.tool import PricesTool
+from wizard.ui.rules.standard import RuleWaivers
+from wizard.ui.rules.table import RulesCard
+from wizard.ui.rules.tool import RulesTool
 from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
@@ -26,8 +29,6 @@ from wizard.ui.today.equipment import EquipmentQuestion
 from wizard.ui.widgets.collapsible import closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection
-from wizard.ui.widgets.fields.rules import RulesCard
-from wizard.ui.widgets.fields.standard import RuleWaivers
 from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
@@ -50,7 +51,7 @@ def displayed_text(widget: QLabel | QAbstractButton) -> str:
     return QTextDocumentFragment.fromHtml(widget.text()).toPlainText() if is_rich else widget.text()
 
 
-_Tool = TypeVar("_Tool", BrandingTool, PricesTool)
+_Tool = TypeVar("_Tool", BrandingTool, PricesTool, RulesTool)
 
 
 class Person:
@@ -95,9 +96,9 @@ class Person:
         assert self.window.view.step is shown
 
     def open_site_details(self) -> None:
-        """Go to the Sites step and expand its tables and map."""
+        """Go to the Sites step and expand its tables."""
         self.go(StepId.SITES)
-        self.click(self.found(QAbstractButton, "site-details"))
+        self.click(self.found(QAbstractButton, "more-answers"))
 
     def fill(self, path: str, text: str) -> None:
         """Replace a field's text by typing."""
@@ -136,6 +137,19 @@ class Person:
         self.press("Del")
         self.write(text)
         self.press("Return")
+
+    def use_table_menu(self, table: RowsTable, text: str) -> None:
+        """Choose an entry of a table's context menu."""
+        table.view.setFocus()
+        self.press("Shift+F10")
+        [menu] = [menu for menu in table.findChildren(QMenu) if menu.isVisible()]
+        menu.setActiveAction(next(action for action in menu.actions() if action.text() == text))
+        QTest.keyClick(menu, Qt.Key.Key_Return)
+        self.rest()
+
+    def open_rules(self) -> RulesTool:
+        """Open the planning rules."""
+        return self.open_tool(RulesTool, "Ctrl+Shift+R")
 
     def select_row(self, path: str, row: int) -> None:
         """Click the first cell of a row."""
@@ -184,7 +198,7 @@ class Person:
         self.settle(tool)
         return tool
 
-    def settle(self, tool: BrandingTool | PricesTool) -> None:
+    def settle(self, tool: BrandingTool | PricesTool | RulesTool) -> None:
         """Wait until a tool has finished loading, rendering and saving."""
         assert wait_while(lambda: tool.busy or getattr(tool, "waiting", False))
         self.rest()
@@ -247,7 +261,7 @@ class Person:
 
     def paths(self) -> set[str]:
         """Return the project paths that the page edits through form fields, table columns and rule lists."""
-        page = self.window.view.stack.currentWidget()
+        page = self.window.tools.current or self.window.view.stack.currentWidget()
         field_paths = {field.path for field in page.findChildren(FormField)}
         for table in page.findChildren(RowsTable):
             field_paths |= {f"{table.path}.{field}" for column in table.model.columns for field in column.fields}

@@ -166,7 +166,7 @@ def test_unwritable_export_folder_shows_an_error_not_a_bug_report(open_window: O
 def test_save_commits_the_open_cell_editor(open_window: OpenWindow, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(saving=tmp_path / "one.json"))
     person.go(StepId.WORKLOAD)
-    person.click(person.table("workload.groups").add_button)
+    person.use_table_menu(person.table("workload.groups"), "Add")
     person.write("web")
     person.press("Ctrl+S")
     assert read_project(tmp_path / "one.json").workload.groups[0].name == "web"

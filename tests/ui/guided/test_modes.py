@@ -68,7 +68,7 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     person.go(StepId.AVAILABILITY)
     assert person.line("availability.rto_minutes").text() == "60"
     person.go(StepId.WORKLOAD)
-    assert person.line("workload.growth_percent_per_year").placeholderText() == "default: 0"
+    assert person.line("workload.growth_percent_per_year").placeholderText() == "0"
     assert "does not know" in person.words(person.field("workload.growth_percent_per_year"))
     assert person.step(StepId.WORKLOAD).state == "question"
     person.fill("workload.growth_percent_per_year", "15")
@@ -293,6 +293,8 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         person.go(step.id)
         reachable |= person.paths()
     person.open_customer()
+    reachable |= person.paths()
+    person.open_rules()
     reachable |= person.paths()
     imported = (
         "inventory.",

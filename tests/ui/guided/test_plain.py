@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QAccessible
-from PySide6.QtWidgets import QLabel, QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QPushButton, QWidget
 
 from tests.support.documents.reading import pdf_text
 from tests.support.ui import fakes
@@ -205,7 +205,7 @@ def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(custo
     assert placeholders() == {"Amount": "no limit"}
     assert {button.state for button in customer.window.view.rail.buttons} <= {"open", "done"}
     customer.write("12")
-    customer.click(customer.found(QPushButton, "layout-branches"))
+    customer.click(customer.found(QCheckBox, "layout-branches"))
     for step in list(StepId)[:5]:
         customer.go(step)
     shown = placeholders()

@@ -53,7 +53,7 @@ def test_the_list_follows_the_selected_row_and_a_duplicate_is_anonymous(person, 
     click(person, "show-vms")
     person.select_row("workload.groups", 0)
     assert listed(page) == ["kiwi-erp"]
-    person.click(page.table.duplicate_button)
+    person.use_table_menu(page.table, "Duplicate")
     assert [len(group.members) for group in person.session.project.workload.groups] == [1, 1, 5, 0]
 
 

@@ -70,7 +70,7 @@ def test_details_stay_with_their_row(open_window: Callable[..., Person]) -> None
     while person.session.project.existing.servers:
         person.session.undo()
         person.rest()
-    assert "Details of" not in person.words()
+    assert "Details of row" not in person.words()
 
 
 def test_servers_follow_their_site() -> None:

@@ -26,20 +26,22 @@ def show(person, project):
     person.wait()
 
 
-def test_a_rule_is_waived_on_the_budget_step(person):
+def test_a_rule_is_waived_in_the_tool_and_named_on_the_budget_step(person):
     show(person, plain_project(60, topology="hci-ceph"))
-    person.go(StepId.BUDGET)
-    person.click(person.found(QAbstractButton, "planning-rules"))
+    person.open_rules()
     box = person.found(QCheckBox, "keep-subscription")
-    person.click(box)
+    box.setFocus()
+    person.press("Space")
+    person.press("Esc")
     person.wait()
     assert person.session.project.preferences.waived == ("subscription",)
     person.go(StepId.DESIGN)
     assert "The design has Basic subscriptions; we recommend Standard subscriptions." in person.words()
     person.go(StepId.BUDGET)
+    person.click(person.found(QAbstractButton, "changed-rules"))
     person.press("Ctrl+Z")
     person.wait()
-    assert box.isChecked()
+    assert person.found(QCheckBox, "keep-subscription").isChecked()
 
 
 def test_a_relaxed_design_stands_beside_the_standard_one(person):
@@ -56,8 +58,9 @@ def test_new_projects_copy_the_house_standard(person, open_window):
     rules = {"standard.memory_fill_today.performance": 0.7}
     parts = {"rules": {**rules, "zfs.fill_limit": 0.7}}
     person.session.open(plain_project(5, standard="performance", waived=["ports"], parts=parts), None)
-    person.go(StepId.BUDGET)
+    person.open_rules()
     person.click(person.found(QPushButton, "save-house-standard"))
+    person.press("Esc")
     person = open_window(replace(build_services(), today=lambda: DAY))
     person.window.show_start()
     person.click(person.window.findChild(StartPage).empty_tile)
@@ -70,7 +73,7 @@ def test_new_projects_copy_the_house_standard(person, open_window):
     )
 
     person.session.open(plain_project(5), None)
-    person.go(StepId.BUDGET)
+    person.open_rules()
     person.click(person.found(QPushButton, "use-house-standard"))
     person.wait()
     assert person.session.project.rules == rules

@@ -12,19 +12,24 @@ from wizard.ui.widgets.fields.form import FormField
 pytestmark = pytest.mark.slow
 
 
-def fold(person, name):
-    return person.found(QAbstractButton, name).parent()
+def fold(person):
+    return person.found(QAbstractButton, "more-answers").parent()
 
 
 def test_steps_start_with_few_fields_and_none_is_amber(open_window):
     person = open_window()
     person.session.open(with_answers(new_project(), {"workload": sample.project().workload}), None)
+    person.go(StepId.WORKLOAD)
+    person.wait()
+    assert [person.step(step).state for step in StepId] == ["done"] + ["open"] * 6
     for step, most in ((StepId.EXISTING, 1), (StepId.AVAILABILITY, 6), (StepId.BUDGET, 4)):
         person.go(step)
         fields = person.window.view.stack.currentWidget().findChildren(FormField)
         assert sum(field.isVisible() for field in fields) <= most
-        assert "Set:" not in person.words()
+        assert "Specified:" not in person.words()
         assert person.step(step).state == "done"
+    person.go(StepId.OFFER)
+    assert person.step(StepId.OFFER).state == "question"
 
 
 def test_a_fold_names_its_answers_and_opens_for_a_problem(open_window):
@@ -33,16 +38,15 @@ def test_a_fold_names_its_answers_and_opens_for_a_problem(open_window):
     answers |= {"availability.survive_site_loss": False, "existing.quorum_host": False}
     person.session.open(with_answers(new_project(), answers), None)
     person.go(StepId.EXISTING)
-    assert fold(person, "network").summary.text() == "Specified: Machine for a QDevice: no"
+    assert fold(person).summary.text() == "Specified: Machine for the witness: no"
     person.go(StepId.AVAILABILITY)
-    assert fold(person, "more-copies").summary.text() == f"Specified: {FIELDS['backup.tape_sets'].name}"
-    assert fold(person, "more-failures").summary.text() == ""
+    assert fold(person).summary.text() == f"Specified: {FIELDS['backup.tape_sets'].name}"
 
     person.fill("backup.streams", "many")
-    person.click(fold(person, "backup-server").button)
+    person.click(fold(person).button)
     person.go(StepId.BUDGET)
     person.go(StepId.AVAILABILITY)
-    assert fold(person, "backup-server").is_open
+    assert fold(person).is_open
     assert person.focus() is person.line("backup.streams")
 
 

@@ -1,4 +1,4 @@
-"""The Sites step: layouts that combine, each with only the controls that it needs."""
+"""The Sites step: one choice of a layout, each with only the controls that it needs."""
 
 from fractions import Fraction
 
@@ -29,35 +29,38 @@ def open_sites(open_window, project):
 def test_a_standby_site_is_chosen_by_keyboard_and_undone_in_one_step(open_window):
     project = sites.project_with_sites({}, [sites.servers(8), sites.servers(2, name="Test")], {})
     person = open_sites(open_window, project)
-    tab_to(person, "A standby site")
+    tab_to(person, "Two sites, one on standby")
     person.press("Space")
     chosen = person.session.project
     assert [site.role for site in chosen.sites] == ["data", "standby"]
     assert (chosen.site_links[0].rtt_ms, chosen.site_links[0].gbps) == (None, None)
-    assert "Failover is manual" in person.words()
-    assert "between the rooms" not in person.words()
+    assert "between the sites" not in person.words()
     person.press("Ctrl+Z")
     assert person.session.project == project
     person.click(person.found(QPushButton, "layout-standby"))
     person.fill("site_links.standby.gbps", "0.5")
     person.fill("availability.site_rpo_minutes", "60")
+    tab_to(person, "More")
+    person.press("Space")
     tab_to(person, "Test (2)")
     person.press("Space")
     person.wait()
     assert person.session.project.site_links[0].gbps == Fraction(1, 2)
     assert person.session.assessment.chosen.standby.unprotected_guests == 2
-    assert "the first copy takes" in person.words()
+    assert "The standby site needs" in person.words()
+    reopened = open_sites(open_window, person.session.project)
+    assert "Specified: Test (2): no" in reopened.words()
 
 
 def test_rooms_say_what_a_change_removes(open_window):
     person = open_sites(open_window, sites.two_rooms())
     person.choose("sites.rooms", "three")
     assert [site.role for site in person.session.project.sites] == ["data"] * 3
-    person.click(person.found(QPushButton, "layout-standby"))
-    person.click(person.found(QPushButton, "layout-branches"))
+    person.click(person.field("sites.standby").checkbox)
+    person.click(person.found(QCheckBox, "layout-branches"))
     tiles = person.window.view.stack.currentWidget().choice.tiles
-    assert [layout for layout, tile in tiles.items() if tile.isChecked()] == ["rooms", "standby", "branches"]
-    person.click(tiles["rooms"])
+    assert [layout for layout, tile in tiles.items() if tile.isChecked()] == ["rooms"]
+    person.click(tiles["standby"])
     assert [site.role for site in person.session.project.sites] == ["data", "standby", "branch"]
     assert "Sites removed, with their links: South" in person.words()
     person.press("Ctrl+Z")
@@ -129,7 +132,7 @@ def test_a_head_office_with_ha_and_six_shops_takes_few_inputs(open_window):
     click(QLineEdit, "sum-guests")
     type_value("30")
     click(StepButton, "step-sites")
-    click(QPushButton, "layout-branches")
+    click(QCheckBox, "layout-branches")
     type_in_cell("sites", 1, 0, "Shop")
     type_in_cell("sites", 1, 2, "6")
     type_in_cell("sites", 1, 3, "2")

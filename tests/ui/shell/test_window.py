@@ -35,7 +35,7 @@ def test_fields_change_the_project_and_the_panel(open_window: OpenWindow) -> Non
     assert person.session.project.customer.name == "Musterwerk GmbH"
     assert "Musterwerk GmbH" in person.window.top_bar.title.text()
     person.go(StepId.WORKLOAD)
-    person.click(person.table("workload.groups").add_button)
+    person.use_table_menu(person.table("workload.groups"), "Add")
     person.wait()
     assert person.session.assessment is not None
     assert person.window.view.panel.picture.accessibleDescription().startswith("4 nodes")
@@ -46,7 +46,7 @@ def test_fields_change_the_project_and_the_panel(open_window: OpenWindow) -> Non
 def test_cells_are_typed_like_a_spreadsheet(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("Ctrl+1")
-    person.click(person.table("workload.groups").add_button)
+    person.use_table_menu(person.table("workload.groups"), "Add")
     person.write("web")
     person.press("Return")
     person.cell("workload.groups", 0, 1, "12")
@@ -59,7 +59,7 @@ def test_cells_are_typed_like_a_spreadsheet(open_window: OpenWindow) -> None:
     assert person.found(QLabel, "total-iops").text() == "1,800"
     person.cell("workload.groups", 0, 5, "")
     assert person.session.project.workload.groups[0].iops is None
-    assert person.found(QLabel, "total-iops").text() == "–"
+    assert not person.window.findChild(QLabel, "total-iops").isVisible()
 
 
 @pytest.mark.slow
@@ -74,7 +74,7 @@ def test_rows_are_pasted_duplicated_and_deleted(open_window: OpenWindow) -> None
     assert "Memory / VM, row 2: “plenty” is not a valid size" in table.messages.text()
     assert table.model.index(1, 3).data() == "plenty"
     person.select_row("workload.groups", 0)
-    person.click(table.duplicate_button)
+    person.use_table_menu(table, "Duplicate")
     assert [group.name for group in person.session.project.workload.groups] == ["web", "db", "web"]
     person.select_row("workload.groups", 0)
     QTest.keyClick(table.view, Qt.Key.Key_Delete)
@@ -218,7 +218,7 @@ def test_a_step_reports_its_missing_input(open_window: OpenWindow) -> None:
     assert person.step(StepId.SITES).state == "open"
     person.go(StepId.AVAILABILITY)
     person.choose("availability.survive_site_loss", "yes")
-    assert person.step(StepId.AVAILABILITY).note == "Site failure: needs a second room or a standby site"
+    assert person.step(StepId.AVAILABILITY).note == "Site failure: needs a second site"
 
 
 @pytest.mark.slow
@@ -373,7 +373,7 @@ def test_an_empty_result_links_to_the_incomplete_step(open_window: OpenWindow) -
         assert button.text() == "Go to “Workload”"
         person.click(button)
         assert person.window.view.step is StepId.WORKLOAD
-    person.click(person.table("workload.groups").add_button)
+    person.use_table_menu(person.table("workload.groups"), "Add")
     person.wait()
     person.go(StepId.DESIGN)
     assert not [link for link in person.window.findChildren(QPushButton, "to-missing") if link.isVisible()]

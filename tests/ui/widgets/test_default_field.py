@@ -45,9 +45,7 @@ def test_every_field_shows_its_default(open_window: OpenWindow) -> None:
     person = open_window()
     for step, fields in DEFAULTS_BY_STEP.items():
         person.go(step)
-        assert {path: placeholder_text(person, path) for path in fields} == {
-            path: f"default: {value}" for path, value in fields.items()
-        }
+        assert {path: placeholder_text(person, path) for path in fields} == fields
 
 
 @pytest.mark.slow
@@ -56,11 +54,11 @@ def test_defaults_follow_other_answers_and_project_rules(open_window: OpenWindow
     project = with_answer(with_answer(person.session.project, "availability.ha", False), "backup.keep.daily", 14)
     person.session.apply_change(with_answer(project, "rules", {"default.growth_percent": 12.5}), None)
     person.go(StepId.WORKLOAD)
-    assert placeholder_text(person, "workload.growth_percent_per_year") == "default: 12.5"
+    assert placeholder_text(person, "workload.growth_percent_per_year") == "12.5"
     person.go(StepId.AVAILABILITY)
-    assert placeholder_text(person, "availability.rpo_minutes") == "default: a restore from backup"
+    assert placeholder_text(person, "availability.rpo_minutes") == "a restore from backup"
     person.go(StepId.AVAILABILITY)
-    assert placeholder_text(person, "backup.keep.weekly") == "default: 0"
+    assert placeholder_text(person, "backup.keep.weekly") == "0"
 
 
 @pytest.mark.slow
@@ -70,7 +68,7 @@ def test_a_budget_is_reformatted_and_an_ambiguous_number_is_rejected(open_window
     person.fill("budget.net", "30.000")
     assert person.session.project.budget.net == Decimal(30_000)
     person.press("Tab")
-    assert person.line("budget.net").text() == "30,000.00"
+    assert person.line("budget.net").text() == "30,000"
     person.go(StepId.AVAILABILITY)
     person.fill("backup.offsite_mbps", "1.000")
     assert "“1.000” could mean 1000 or 1: enter one of them" in person.words()

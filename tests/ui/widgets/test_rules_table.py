@@ -8,8 +8,6 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.project.answers import with_answer
 from wizard.flow.project.planning_rules import planning_rules, rule_area
 from wizard.flow.sizing import bundled_sizer
-from wizard.ui.widgets.collapsible import unfold
-from wizard.ui.widgets.fields.rules import RulesCard
 
 pytestmark = pytest.mark.slow
 
@@ -22,13 +20,7 @@ def person(open_window):
 
 
 def search(person, words):
-    person.go(StepId.BUDGET)
-    page = person.window.view.stack.currentWidget()
-    card = page.findChild(RulesCard)
-    unfold(card)
-    page.ensureWidgetVisible(card.search_edit)
-    person.click(card.search_edit)
-    person.press("Ctrl+A")
+    card = person.open_rules().rules
     person.write(words)
     return card
 

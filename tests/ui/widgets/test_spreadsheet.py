@@ -59,11 +59,11 @@ def test_rows_are_sorted_with_unknown_values_last(person: Person) -> None:
     person.cell(GROUPS_PATH, 4, iops, "100")
     person.cell(GROUPS_PATH, 0, memory, "plenty")
     select_cells(person, 0, 0, 0, 0)
-    person.click(table.sort_button)
+    person.use_table_menu(table, "Sort")
     assert guest_names(person) == sorted(["delta", "alpha", "echo", "bravo", "charlie", "alphabet", "golf"])
     # The invalid text moved with its row.
     assert table.model.index(guest_names(person).index("delta"), memory).data() == "plenty"
-    person.click(table.sort_button)
+    person.use_table_menu(table, "Sort")
     assert guest_names(person)[0] == "golf"
     header = table.view.horizontalHeader()
     middle = QPoint(header.sectionViewportPosition(iops) + 10, header.height() // 2)
@@ -198,7 +198,7 @@ def test_totals_can_be_entered_when_there_is_no_guest_list(open_window: OpenWind
     assert sum(group.count for group in groups) == 40
     assert sum(group.count * group.disk for group in groups) == 4096 * GIB
     assert edits["sum-guests"].isVisible()
-    person.click(person.table(GROUPS_PATH).add_button)
+    person.use_table_menu(person.table(GROUPS_PATH), "Add")
     person.click(person.found(QPushButton, "workload-totals"))
     assert not edits["sum-guests"].isVisible()
     assert "These totals follow from the list" in person.words()

@@ -8,7 +8,7 @@ from wizard.documents.drawings.scene import ColourRole, Line, Rect, Scene, Shape
 
 
 def site_layout_scene(layout: str) -> Scene:
-    """Draw the pictogram of a layout: ``single``, ``rooms``, ``standby`` or ``branches``."""
+    """Draw the pictogram of a layout: ``single``, ``rooms`` or ``standby``."""
     shapes: list[Shape]
     if layout == "rooms":
         shapes = [Line(((11, 14), (11, 4), (51, 4), (51, 14)), "slate", 0.8, (2, 1.5))]
@@ -20,9 +20,6 @@ def site_layout_scene(layout: str) -> Scene:
             Line(((41, 17), (44.5, 20), (41, 23)), "slate", 1.1),
         ]
         shapes += [*_draw_building(0.5, 6, 22, 3), *_draw_building(47.5, 6, 22, 3, is_standby=True)]
-    elif layout == "branches":
-        shapes = [Line(((22, 11), (x + 8, 11), (x + 8, 19)), "slate", 0.8, (2, 1.5)) for x in (52, 31)]
-        shapes += [*_draw_building(0.5, 6, 22, 3), *_draw_building(31, 18, 16, 1), *_draw_building(52, 18, 16, 1)]
     else:
         shapes = list(_draw_building(0.5, 6, 22, 3))
     return Scene(70, 33, tuple(shapes))

@@ -21,7 +21,7 @@ from wizard.flow.project.site_layout import (
 )
 from wizard.flow.results.outcome import budget_shortfall, estimate_price, offered_headline, offered_solution
 from wizard.model.imported.vm_proposals import open_proposal_count
-from wizard.model.inputs.project import Keep, Project
+from wizard.model.inputs.project import Availability, Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.workload import Workload
 from wizard.model.labels.names import join_texts
@@ -103,11 +103,10 @@ def _sites_summary(project: Project, assessment: Assessment | None) -> Text | No
     branches = sum(site.count for site in project.sites if site.role == "branch")
     if site_layout(project) not in ("rooms", "standby"):
         return Text("{n:site|sites}", n=max(sum(site.count for site in project.sites), 1))
-    rooms = len(site_names(project, "data"))
     parts = (
-        Text("{n:room|rooms}", n=rooms) if site_layout(project) == "rooms" else None,
+        Text("{n:site|sites}", n=len(site_names(project, "data", "standby"))),
+        Text("one on standby") if site_names(project, "standby") else None,
         Text("{n:branch|branches}", n=branches) if branches else None,
-        Text("with a standby site") if site_names(project, "standby") else None,
     )
     return join_texts(filter(None, parts))
 
@@ -117,19 +116,13 @@ def _availability_summary(project: Project, assessment: Assessment | None) -> Te
 
 
 def _failures_summary(project: Project) -> Text:
-    availability = project.availability
-    if availability is None:
-        return Text("HA, tolerates 1 node failure")
+    availability = project.availability or Availability()
     if availability.ha is False:
         if any(group.ha for group in project.workload.groups):
             return Text("HA for some VMs")
         return Text("no high availability")
     failures = 1 if availability.node_failures is None else availability.node_failures
-    return (
-        Text("HA, tolerates 1 node failure")
-        if failures == 1
-        else Text("HA, tolerates {n:node failure|node failures}", n=failures)
-    )
+    return Text("{n:server may|servers may} fail", n=failures)
 
 
 def _existing_summary(project: Project, assessment: Assessment | None) -> Text | None:
@@ -160,7 +153,7 @@ def _backup_summary(project: Project, assessment: Assessment | None) -> Text | N
 def _budget_summary(project: Project, assessment: Assessment | None) -> Text | None:
     if project.budget.net is None:
         return Text("no limit")
-    return Text("{net:money} {currency}", net=project.budget.net, currency=project.budget.currency)
+    return Text("{amount:estimate} {currency}", amount=project.budget.net, currency=project.budget.currency)
 
 
 def _design_summary(project: Project, assessment: Assessment | None) -> Text | None:
@@ -208,25 +201,12 @@ def _site_problems(project: Project, assessment: Assessment | None) -> list[Step
     standby = set(site_names(project, "standby"))
     problems = [
         StepProblem(
-            f"site_links.{row}.rtt_ms",
-            Text("Round-trip time {a} – {b}: unknown", a=link.between[0], b=link.between[1]),
-        )
-        for row, link in enumerate(project.site_links)
-        if link.rtt_ms is None and standby.isdisjoint(link.between)
-    ]
-    if standby and not any(link.gbps for link in project.site_links if standby.intersection(link.between)):
-        problems.append(StepProblem("site_links", Text("Line to the standby site: unknown")))
-    problems += [
-        StepProblem(
             "sites", Text("{site}: no VMs yet", site=name), plain_text=Text("{site}: no servers yet", site=name)
         )
         for name in branches_without_guests(project)
     ]
     if len(standby) > 1:
         problems.append(StepProblem("sites", Text("Sites: only one can be the standby site")))
-    data_sites = [site for site in project.sites if site.role == "data"]
-    if len(data_sites) > 1 and not project.site_links:
-        problems.append(StepProblem("site_links", Text("Links: none between the sites")))
     if project.sites and not site_names(project, "data", "branch"):
         problems.append(StepProblem("sites", Text("Sites: none can run VMs"), blocking=True))
     return problems
@@ -241,9 +221,9 @@ def _site_loss_problems(project: Project) -> list[StepProblem]:
     if availability is None or not availability.survive_site_loss or site_layout(project) == "standby":
         return []
     if site_layout(project) != "rooms":
-        return [StepProblem(SITE_LOSS_PATH, Text("Site failure: needs a second room or a standby site"))]
+        return [StepProblem(SITE_LOSS_PATH, Text("Site failure: needs a second site"))]
     if len(project.sites) < 3:
-        return [StepProblem(SITE_LOSS_PATH, Text("Site failure: no witness site"))]
+        return [StepProblem(SITE_LOSS_PATH, Text("Site failure: no witness"))]
     return []
 
 
@@ -260,7 +240,7 @@ def _design_problems(project: Project, assessment: Assessment | None) -> list[St
     if assessment.configured is not None and (blockers := assessment.configured.blockers):
         return [StepProblem("recommendation", Text("Hardware: {n:blocker|blockers}", n=len(blockers)))]
     if (design := offered_solution(assessment)) is None:
-        return [StepProblem("recommendation", Text("Topology: none meets every requirement"))]
+        return [StepProblem("recommendation", Text("No design meets every requirement"))]
     if design.missed_requirements:
         return [StepProblem("recommendation", Text("Site failure: requirement not met"))]
     if (missing := budget_shortfall(assessment)) is not None:
@@ -347,12 +327,12 @@ _INPUT_STEPS = WIZARD_STEPS[: list(StepId).index(StepId.DESIGN)]
 
 
 def _question_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
-    """Return the problems of all input steps, except the optional links between sites and the import's proposals."""
+    """Return the problems of all input steps, except the import's proposals."""
     problems = (problem for step in _INPUT_STEPS for problem in step.problems(project, assessment))
     return [
         replace(problem, text=problem.plain_text or problem.text)
         for problem in problems
-        if not problem.field.startswith(("site_links", "inventory"))
+        if not problem.field.startswith("inventory")
     ]
 
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from wizard.engine.evaluation.deviations import subscription_level
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.model.inputs.project import Availability, Backup, Keep, Project
 from wizard.model.inputs.workload import GuestGroup, Measured, Workload
+from wizard.model.results.design import Design
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import GIB
@@ -42,6 +44,13 @@ def default_answers(project: Project, rules: Rulebook) -> Mapping[str, str]:
     return _DEFAULTS_CACHE.get_or_compute(
         (blank_project, project_rules), lambda: _collect_assumptions(blank_project, project_rules)
     )
+
+
+def default_subscription(project: Project, design: Design | None) -> str | None:
+    """Return the subscription level that a project's design got without an answer."""
+    if design is None or project.preferences.subscription is not None:
+        return None
+    return subscription_level(design.configuration)
 
 
 def _collect_assumptions(project: Project, rules: Rulebook) -> Mapping[str, str]:

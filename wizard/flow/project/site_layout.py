@@ -7,7 +7,7 @@ from fractions import Fraction
 from itertools import combinations, count
 from typing import Final, Literal
 
-from wizard.flow.project.answers import remove_sites, with_hardware_at_named_site
+from wizard.flow.project.answers import remove_sites, rename_site, with_hardware_at_named_site
 from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
 from wizard.model.inputs.pins import NO_PINS
 from wizard.model.inputs.project import Project, Site, SiteLink
@@ -18,11 +18,14 @@ from wizard.model.values.text import Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
 
 SiteLayout = Literal["single", "rooms", "standby", "branches"]
+MainLayout = Literal["single", "rooms", "standby"]
+"""The layouts of which a user chooses one; each can have branches."""
 LinkKind = Literal["rooms", "witness", "standby"]
 """The links between the data sites, from them to the witness, or from the main site to the standby site."""
 LinkField = Literal["rtt_ms", "gbps"]
 
 _HEAD_OFFICE: Final = Text("Headquarters")
+_STANDBY_SITE: Final = Text("Standby site")
 SITE_LOSS_PATH: Final = "availability.survive_site_loss"
 SITE_TARGET_PATHS: Final = ("availability.site_rpo_minutes", "availability.site_rto_minutes")
 
@@ -39,6 +42,12 @@ def site_layout(project: Project) -> SiteLayout:
     if site_names(project, "standby"):
         return "standby"
     return "branches" if len(site_names(project, "data", "branch")) > 1 else "single"
+
+
+def main_layout(project: Project) -> MainLayout:
+    """Return the layout of a project without its branches."""
+    layout = site_layout(project)
+    return "single" if layout == "branches" else layout
 
 
 def site_layouts(project: Project) -> set[SiteLayout]:
@@ -83,6 +92,48 @@ def with_site_layout(
         result = _with_links(result, link_pairs(result, layout))
     result = validated_copy(result, unknown=tuple(path for path in result.unknown if not path.startswith("site_links")))
     return with_answer(result, SITE_LOSS_PATH, len(site_names(result, "data", "standby")) > 1)
+
+
+def with_main_layout(project: Project, layout: MainLayout, language: Language) -> Project:
+    """Return the project with this layout instead of its present one. Branches stay."""
+    current = main_layout(project)
+    layouts = site_layouts(project)
+    if layout == "single" and "branches" not in layouts:
+        return with_site_layout(project, "single", language)
+    if layout == current:
+        return project
+    result = project
+    for other in ("rooms", "standby"):
+        if other != layout and other in layouts:
+            result = with_site_layout(result, other, language, wanted=False)
+    if layout == "single" or layout in layouts:
+        return result
+    result = with_site_layout(result, layout, language)
+    if current == "single":
+        return result
+    return _with_same_second_site(project, current, result, layout, language)
+
+
+def _with_same_second_site(
+    before: Project, old_kind: LinkKind, after: Project, new_kind: LinkKind, language: Language
+) -> Project:
+    """Keep the line to the second site and its name, so that comparing the layouts does not lose them."""
+    old_pairs = link_pairs(before, old_kind)
+    if not old_pairs:
+        return after
+    for field in ("gbps", "rtt_ms"):
+        after = with_link_value(after, link_value(before, old_kind, field), new_kind, field)
+    _, old_name = old_pairs[0]
+    _, new_name = link_pairs(after, new_kind)[0]
+    names = [site.name for site in after.sites]
+    # What ran at the site has moved to the main one, so such a site is reported as removed.
+    if old_name in (*names, *_occupied_sites(before), _STANDBY_SITE.render(language)):
+        return after
+    return rename_site(after, names.index(new_name), old_name)
+
+
+def _occupied_sites(project: Project) -> set[str | None]:
+    return {row.site for row in project.workload.groups} | {row.site for row in project.existing.servers}
 
 
 def _site_with_role(project: Project, name: str, role: str) -> Site:
@@ -139,7 +190,7 @@ def _plan_roles(
         dropped = ("data", "witness") if layout == "rooms" else (role,)
         return {name: kept for name, kept in roles.items() if name == main or kept not in dropped}
     if role not in roles.values():
-        name = (Text("Branch") if role == "branch" else Text("Standby site")).render(language)
+        name = (Text("Branch") if role == "branch" else _STANDBY_SITE).render(language)
         roles[unused_site_name(roles, language) if name in roles else name] = role
     return roles
 
@@ -148,7 +199,7 @@ def _with_room_roles(
     project: Project, roles: dict[str, str], data_sites: list[str], rooms: int, language: Language
 ) -> dict[str, str]:
     """Make rooms of the further data sites. The third site is a room or the witness site, which runs nothing."""
-    occupied = {row.site for row in project.workload.groups} | {row.site for row in project.existing.servers}
+    occupied = _occupied_sites(project)
     witnesses = site_names(project, "witness")
     roles = dict(roles)
     second = next(iter(data_sites), None) or unused_site_name(roles, language)

@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from collections import Counter
-
+from wizard.documents.offer.plain_language import describe_lost_work
 from wizard.flow.project.site_layout import site_layout, site_names
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
+from wizard.model.labels.names import join_texts
 from wizard.model.parts.standby import REPLICATION_LABELS
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
-from wizard.model.results.design_names import design_label
 from wizard.model.results.site_loss import describe_either_room, site_failovers
+from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
 
@@ -43,8 +42,8 @@ def describe_standby(design: Design) -> Text | None:
     return join_texts(filter(None, (method, describe_site_recovery(design))), " ")
 
 
-def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Text, bool]:
-    """Return the result of a project's site layout or the reason why nothing fits, and whether it fits."""
+def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Text | None, bool]:
+    """Return what the loss of a site means or why nothing fits, and whether it fits."""
     design = assessment.chosen
     if design is None or design.missed_requirements:
         reasons = _layout_reasons(project, assessment)
@@ -53,23 +52,16 @@ def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Te
         return join_texts(reasons or (assessment.recommendation,), "\n"), False
     if design.blockers:
         return design.blockers[0].text, False
-    summary = Text("{name}.", name=design_label(design))
-    if design.per_site:
-        counts = Counter[Topology]()
-        for cluster in design.clusters:
-            counts[cluster.topology] += cluster.count * max(1, len(cluster.rooms))
-        text = Text("{topology}: {n:site|sites}.")
-        if design.has_further_clusters:
-            text = Text("{topology}: {n:cluster|clusters}.")
-        summary = join_texts((text.filled(topology=TOPOLOGY_LABELS[kind], n=n) for kind, n in counts.items()), " ")
+    sentences = []
+    for failover in site_failovers(design)[:1]:
+        if failover.rpo_minutes is not None and failover.rto_minutes is not None:
+            outage = approximate_duration(failover.rto_minutes)
+            site = describe_either_room(failover.rooms) if failover.rooms else Text("a site")
+            sentences.append(Text("If {site} is lost, work resumes after {time}.", site=site, time=outage))
+            sentences.append(describe_lost_work(failover.rpo_minutes))
     if design.standby is not None and design.standby.links:
-        summary = Text(
-            "{method}: needs {mbps:number} Mbit/s; the first copy takes {hours:number} h.",
-            method=REPLICATION_LABELS[design.standby.method],
-            mbps=design.standby.total_mbps_needed,
-            hours=max(link.first_copy_hours for link in design.standby.links),
-        )
-    return join_texts(filter(None, (summary, describe_site_recovery(design))), " "), True
+        sentences.append(Text("The standby site needs {mbps:number} Mbit/s.", mbps=design.standby.total_mbps_needed))
+    return join_texts(sentences, " ") if sentences else None, True
 
 
 def _layout_reasons(project: Project, assessment: Assessment) -> list[Text]:

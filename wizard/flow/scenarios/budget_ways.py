@@ -206,7 +206,7 @@ def _additions(pricer: ChangePricer, language: Language) -> Iterator[Change]:
     if design is not None and answers.site_rpo_minutes is not None and answers.offsite == "none":
         yield from filter(None, (kind.change(pricer, design) for kind in OFFSITE_ROW.kinds))
     if len(site_names(project, "data")) <= 1 and not site_names(project, "standby"):
-        yield from (layout_change(layout, project, language) for layout in ("standby", "rooms"))
+        yield from (layout_change(layout, language) for layout in ("standby", "rooms"))
 
 
 def describe_way(way: PricedChange, currency: str) -> Text:

@@ -8,6 +8,7 @@ from fractions import Fraction
 from math import ceil
 from typing import Final, Literal
 
+from wizard.documents.offer.plain_language import describe_lost_work
 from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
@@ -232,7 +233,7 @@ def describe_card(change: PricedChange) -> Text | None:
         return change.obstacle
     sentences = [describe_failure(design), *design.missed_requirements[:1], change.details]
     if change.key == "takeover" and unexplained_deviations(design):
-        sentences.append(Text("This is outside our standard."))
+        sentences.append(Text("This is less than we recommend."))
     return join_texts(filter(None, sentences), " ")
 
 
@@ -251,7 +252,7 @@ def describe_outage(design: Design) -> Text:
     if recovery.rpo_minutes == 0:
         loss = Text("No data is lost.")
     elif recovery.rpo_minutes is not None:
-        loss = Text("Up to {time:minutes} of work is lost.", time=ceil(recovery.rpo_minutes))
+        loss = describe_lost_work(recovery.rpo_minutes)
     elif design.includes_backup or design.relies_on_existing_backup:
         loss = Text("The work since the last backup is lost.")
     else:

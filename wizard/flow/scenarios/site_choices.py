@@ -1,4 +1,4 @@
-"""The site layouts as changes, each of which adds its sites or takes them away again."""
+"""The site layouts as changes, each of which replaces the present one."""
 
 from __future__ import annotations
 
@@ -6,30 +6,24 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import Final
 
-from wizard.flow.project.site_layout import SiteLayout, site_layouts, with_site_layout
-from wizard.model.inputs.project import Project
+from wizard.flow.project.site_layout import MainLayout, main_layout, with_main_layout
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.values.text import Language, Text
 
-LAYOUT_TITLES: Final[Mapping[SiteLayout, Text]] = {
+LAYOUT_TITLES: Final[Mapping[MainLayout, Text]] = {
     "single": Text("One site"),
-    "rooms": Text("Rooms close together"),
-    "standby": Text("A standby site"),
-    "branches": Text("Branches"),
+    "rooms": Text("Two sites, one cluster"),
+    "standby": Text("Two sites, one on standby"),
 }
 
 
-def layout_change(layout: SiteLayout, project: Project, language: Language) -> Change:
-    """Return what a click on a layout does. Choosing one site again confirms the default."""
-    wanted = layout == "single" or layout not in site_layouts(project)
-    return Change(
-        layout, LAYOUT_TITLES[layout], partial(with_site_layout, layout=layout, language=language, wanted=wanted)
-    )
+def layout_change(layout: MainLayout, language: Language) -> Change:
+    """Return what a click on a layout does."""
+    return Change(layout, LAYOUT_TITLES[layout], partial(with_main_layout, layout=layout, language=language))
 
 
 def price_layouts(pricer: ChangePricer, language: Language) -> Iterator[PricedChange]:
-    """Yield the layouts that the project does not have. Branches have no price until their VMs are known."""
-    current = site_layouts(pricer.project)
+    """Yield the layouts other than the project's."""
     for layout in LAYOUT_TITLES:
-        if layout not in current and layout != "branches":
-            yield pricer.price(layout_change(layout, pricer.project, language))
+        if layout != main_layout(pricer.project):
+            yield pricer.price(layout_change(layout, language))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
-from wizard.model.inputs.standard import STANDARD_LABELS
+from wizard.model.inputs.standard import DEFAULT_STANDARD, STANDARD_LABELS
 from wizard.model.labels.names import (
     BACKUP_TARGET_LABELS,
     OFFER_MODE_LABELS,
@@ -63,7 +63,7 @@ _MINUTES: Final = FieldUnit("min", Text("minutes"), Text("{value:number} min"))
 _HOURS: Final = FieldUnit("h", Text("hours"), Text("{value:number} h"))
 _DAYS: Final = FieldUnit("days", Text("days"), Text("{value:day|days}"))
 _YEARS: Final = FieldUnit("years", Text("years"), Text("{value:year|years}"))
-_LICENCE_MOVES: Final = {"assumed": Text("assumed to move"), "yes": Text("move"), "no": Text("do not move")}
+_LICENCE_MOVES: Final = {"assumed": Text("probably reused"), "yes": Text("reused"), "no": Text("not reused")}
 _CORES: Final = FieldUnit("cores", Text("cores"), Text("{value:core|cores}"))
 
 _UNKNOWN: Final = Text("unknown")
@@ -97,33 +97,16 @@ _WORKLOAD: Final = (
     FieldSpec("workload.groups", Text("VMs")),
     FieldSpec("workload.obstacles", Text("VM migration obstacles")),
     FieldSpec("inventory", Text("Import choices")),
-    FieldSpec(
-        "workload.growth_percent_per_year",
-        Text("Growth per year"),
-        Text("Compounded annually."),
-        _PERCENT,
-        has_default=True,
-    ),
+    FieldSpec("workload.growth_percent_per_year", Text("Growth per year"), unit=_PERCENT, has_default=True),
     FieldSpec(
         "workload.data_growth_percent_per_year",
         Text("Data growth per year"),
         Text("For disk space and backups alone."),
         _PERCENT,
-        empty=Text("like the rest"),
+        empty=Text("same as above"),
     ),
-    FieldSpec(
-        "workload.years",
-        Text("Planning period"),
-        Text("Sized for the demand at the end of this period."),
-        _YEARS,
-        has_default=True,
-    ),
-    FieldSpec(
-        "workload.vcpus_per_core",
-        Text("vCPUs per core"),
-        Text("How many vCPUs share a physical core."),
-        has_default=True,
-    ),
+    FieldSpec("workload.years", Text("Planning period"), unit=_YEARS, has_default=True),
+    FieldSpec("workload.vcpus_per_core", Text("vCPUs per core"), has_default=True),
     FieldSpec(
         "workload.as_of",
         Text("Figures as of"),
@@ -204,7 +187,7 @@ _EXISTING: Final = (
         "existing.topology",
         Text("Current topology"),
         choices={topology: name for topology, name in TOPOLOGY_LABELS.items() if topology is not Topology.FLEET},
-        empty=Text("try every topology"),
+        empty=_UNKNOWN,
     ),
     FieldSpec(
         "existing.replication",
@@ -222,21 +205,21 @@ _EXISTING: Final = (
     FieldSpec(
         "existing.switch_gbps",
         Text("Switch speed"),
-        Text("Per port. Empty: unknown; the ports that the design needs are then a prerequisite."),
+        Text("Per port. If it is unknown, the offer says which ports are needed."),
         _GBPS,
         empty=_UNKNOWN,
     ),
     FieldSpec(
         "existing.quorum_host",
-        Text("Machine for a QDevice"),
-        Text("A machine outside the cluster that can run the QDevice. With two nodes, it provides the third vote."),
+        Text("Machine for the witness"),
+        Text("Two nodes need a witness on a small machine outside the cluster."),
         choices=_YES_NO,
         empty=_UNKNOWN,
     ),
     FieldSpec("existing.ups", Text("Customer has a UPS"), Text("None is then suggested. Its size is not checked.")),
     FieldSpec(
         "existing.qdevice_on_storage",
-        Text("QDevice on the storage system"),
+        Text("Witness on the storage system"),
         Text("Avoids a separate machine if the customer’s NAS or storage system can run a Debian VM or container."),
     ),
 )
@@ -260,7 +243,7 @@ _AVAILABILITY: Final = (
         "availability.ha",
         Text("High availability"),
         choices={True: Text("yes: VMs restart on another node"), False: Text("no: a failed node is repaired first")},
-        empty=Text("default: yes"),
+        assumed=True,
     ),
     FieldSpec(
         "availability.node_failures",
@@ -271,15 +254,14 @@ _AVAILABILITY: Final = (
     FieldSpec(
         "availability.disk_failures",
         Text("Drive failures"),
-        Text("How many drives per node can fail without requiring a restore. Only 0 allows a single drive."),
+        Text("How many drives per node can fail without losing data."),
         has_default=True,
     ),
     FieldSpec(
         "availability.survive_site_loss",
         Text("Survive the loss of a site"),
-        Text("Requires rooms close together or a standby site: see Sites."),
+        Text("Needs a second site: see Sites."),
         choices={False: Text("no"), True: Text("yes")},
-        empty=Text("default: no"),
         assumed=False,
     ),
     FieldSpec(
@@ -304,23 +286,12 @@ _AVAILABILITY: Final = (
 )
 _BACKUP: Final = (
     FieldSpec("backup", Text("Backup")),
-    FieldSpec(
-        "backup.wanted",
-        Text("Include backups"),
-        choices=_YES_NO,
-        empty=Text("default: yes, except for a running cluster"),
-    ),
+    FieldSpec("backup.wanted", Text("Include backups"), choices=_YES_NO),
     FieldSpec("backup.target", Text("Backup target"), choices=BACKUP_TARGET_LABELS),
     FieldSpec(
         "backup.product", Text("Backup product to keep"), Text("For example Veeam. No backup server is then included.")
     ),
-    FieldSpec(
-        "backup.daily_change_percent",
-        Text("Daily change rate"),
-        Text("Percentage of the data that changes each day."),
-        _PERCENT,
-        has_default=True,
-    ),
+    FieldSpec("backup.daily_change_percent", Text("Daily change rate"), unit=_PERCENT, has_default=True),
     FieldSpec("backup.keep", Text("Backup retention")),
     FieldSpec("backup.keep.last", Text("Last"), has_default=True),
     FieldSpec("backup.keep.hourly", Text("Hourly"), has_default=True),
@@ -328,7 +299,7 @@ _BACKUP: Final = (
     FieldSpec("backup.keep.weekly", Text("Weekly"), has_default=True),
     FieldSpec("backup.keep.monthly", Text("Monthly"), has_default=True),
     FieldSpec("backup.keep.yearly", Text("Yearly"), has_default=True),
-    FieldSpec("backup.offsite", Text("Off-site copy"), choices=OFFSITE_LABELS, empty=Text("default: none")),
+    FieldSpec("backup.offsite", Text("Off-site copy"), choices=OFFSITE_LABELS, assumed="none"),
     FieldSpec("backup.offsite_mbps", Text("Off-site link"), unit=_MBPS, empty=_UNKNOWN),
     FieldSpec(
         "backup.offsite_window_hours",
@@ -341,7 +312,7 @@ _BACKUP: Final = (
         "backup.sync",
         Text("Sync direction"),
         choices={"pull": Text("the remote server pulls it"), "push": Text("this server pushes it")},
-        empty=Text("default: the remote server pulls it"),
+        assumed="pull",
     ),
     FieldSpec("backup.streams", Text("Concurrent VM backups"), has_default=True),
     FieldSpec("backup.tape", Text("Tape"), Text("A copy on tape, kept offline.")),
@@ -362,8 +333,8 @@ _BACKUP: Final = (
     ),
     FieldSpec(
         "backup.qdevice",
-        Text("QDevice on the backup server"),
-        Text("Avoids a separate machine for the QDevice, where one is needed."),
+        Text("Witness on the backup server"),
+        Text("Avoids a separate machine for the witness, where one is needed."),
     ),
     FieldSpec(
         "backup.own_network",
@@ -400,14 +371,14 @@ _BUDGET: Final = (
         "preferences.subscription",
         Text("Subscription"),
         choices=_SUBSCRIPTIONS,
-        empty=Text("default: as the design standard asks"),
+        empty=Text("automatic"),
     ),
     FieldSpec(
         "preferences.standard",
         Text("Design standard"),
-        Text("Sets headroom, port speeds, restore time and the class of parts. A budget can relax it."),
+        Text("Decides the headroom and how fast drives, network and restores are."),
         choices=STANDARD_LABELS,
-        empty=Text("default: Standard"),
+        assumed=DEFAULT_STANDARD,
     ),
     FieldSpec("preferences.waived", Text("Waived rules")),
     FieldSpec("preferences.reduced", Text("Reduced rules")),
@@ -449,7 +420,7 @@ _HARDWARE: Final = (
     FieldSpec(
         "preferences.rebuild_hours",
         Text("Rebuild of a failed node"),
-        Text("Time for Ceph to rebuild all replicas. Empty: no requirement."),
+        Text("How long Ceph may take to repair itself."),
         _HOURS,
         empty=_NO_REQUIREMENT,
     ),
@@ -461,7 +432,7 @@ _HARDWARE: Final = (
             **{kind: STORAGE_LABELS[kind] for kind in ("iscsi", "fc", "sas", "nfs")},
             "none": Text("do not buy one"),
         },
-        empty=Text("default: the cheapest"),
+        empty=Text("cheapest"),
     ),
     FieldSpec("preferences.vm_gbps", Text("VM network speed"), unit=_GBPS),
     FieldSpec("preferences.storage_gbps", Text("Storage network speed"), unit=_GBPS),

@@ -1,4 +1,4 @@
-"""The button that adds a typical server or a group of virtual desktops to the table of VMs."""
+"""The button that adds a typical VM or a group of virtual desktops to the table of VMs."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class PresetMenu(QMenu):
         for preset, label in DESKTOP_LABELS.items():
             self.addAction(localise(label)).setData(preset)
         self.triggered.connect(self._on_chosen)
-        self.button = create_button(tr("Add typical server"), "menu", name="presets")
+        self.button = create_button(tr("Add a typical VM"), "menu", name="presets")
         self.button.setMenu(self)
         self.notice = create_label(localise(BROKER_NOTICE), "caption", wrap=True)
         self.notice.hide()

@@ -24,7 +24,7 @@ from wizard.ui.widgets.fields.form import (
     LineField,
     unknown_placeholder,
 )
-from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields, create_field
+from wizard.ui.widgets.fields.project_fields import ProjectFields, create_field
 from wizard.ui.widgets.tables.table import RowsTable
 
 _SERVERS_PATH: Final = "existing.servers"
@@ -56,36 +56,28 @@ def _default_server() -> Server:
 
 
 class ExistingServersCard(Card):
-    """Existing servers and whether to keep them. Plain mode asks only for details found on an invoice."""
+    """Existing servers and whether to keep them."""
 
     def __init__(self, session: Session) -> None:
-        hint = tr(
-            "One row per group of identical servers. Enter the model, such as PowerEdge R740: empty fields are looked "
-            "up."
-        )
-        super().__init__(tr("Existing servers") if session.plain else "", hint)
+        hint = tr("One row for identical servers. With the model, such as PowerEdge R740, the details are looked up.")
+        super().__init__(tr("Existing servers"), hint)
         self._session = session
         self.table = RowsTable(session, _SERVERS_PATH, Text("Existing servers"), _COLUMNS, _default_server)
-        self.table.empty_label.setText(tr("Add them to see whether they are sufficient, and for how long."))
         self.table.view.selectionModel().currentRowChanged.connect(self._show_row_details)
         self._detail_fields: dict[str, FormField] = {}
         self._row_heading = create_label("", "heading", wrap=True)
-        self._row_widgets = [
-            self._row_heading,
-            self._build_basic_details(),
-            *(() if session.plain else (self._build_advanced_details(), self._build_load())),
-            create_separator(),
-        ]
+        self._row_widgets = (self._row_heading, self._build_basic_details())
         self._keep_field = create_field(session, "existing.keep_nodes")
-        cluster = ProjectFields(session, "existing.hypervisor", *(() if session.plain else ("existing.topology",)))
-        self._cluster_widgets: list[ProjectFields | FoldedSection] = [cluster]
-        if not session.plain:
-            more = ProjectFields(session, *_CLUSTER_PATHS)
-            self._cluster_widgets.append(
-                FoldedSection(tr("Replicas, version and subscription"), "cluster-details", more)
-            )
-        for widget in (self.table, *self._row_widgets, self._keep_field, *self._cluster_widgets):
+        self._platform = ProjectFields(session, "existing.hypervisor", "existing.topology")
+        for widget in (self.table, *self._row_widgets, self._keep_field, self._platform):
             self.add(widget)
+        self.details = Card()
+        """The rarer fields, for the page's fold."""
+        self._details_heading = create_label("", "heading", wrap=True)
+        self._row_details = (self._details_heading, self._build_advanced_details(), self._build_load())
+        self._cluster = ProjectFields(session, *_CLUSTER_PATHS)
+        for detail in (*self._row_details, create_separator(), self._cluster):
+            self.details.add(detail)
 
     def _create_detail_field(self, key: str, name: Text, entry: FieldCodec, hint: Text | None = None) -> FormField:
         placeholder = tr("none counted") if key == "drives" else unknown_placeholder()
@@ -104,13 +96,13 @@ class ExistingServersCard(Card):
         grid.add(self._create_detail_field("support_until", Text("Warranty until"), DateCodec()))
         return grid
 
-    def _build_advanced_details(self) -> FoldedSection:
+    def _build_advanced_details(self) -> FieldGrid:
         grid = FieldGrid(3)
         for spec in _ADVANCED_FIELDS:
             grid.add(self._create_detail_field(*spec))
-        return FoldedSection(tr("Processor, free slots and power"), "server-details", grid)
+        return grid
 
-    def _build_load(self) -> FoldedSection:
+    def _build_load(self) -> FieldGrid:
         grid = FieldGrid()
         hint = Text("Sizes the cores of VMs that were not imported with a load.")
         grid.add(self._create_detail_field("load.cpu_percent", Text("CPU load, %"), NumberCodec("%"), hint))
@@ -120,37 +112,35 @@ class ExistingServersCard(Card):
         self._detail_fields["load.statistic"] = statistic
         grid.add(statistic)
         grid.add(self._create_detail_field("load.days", Text("Days measured"), _INTEGER_ENTRY))
-        return FoldedSection(tr("Measured load"), "server-load", grid)
+        return grid
 
     def refresh(self) -> None:
         """Show the project's existing servers."""
         session = self._session
         self.table.refresh()
         self._show_row_details()
-        for refreshable in (self._keep_field, *self._cluster_widgets):
+        for refreshable in (self._keep_field, self._platform, self._cluster):
             refreshable.refresh()
         existing = session.project.existing
-        # In expert mode, the priced ways ask this as soon as there are servers and VMs.
-        self._keep_field.setVisible(session.plain or not reusable_clusters(session.project))
+        # The priced ways ask this as soon as there are servers and VMs.
+        self._keep_field.setVisible(not reusable_clusters(session.project))
         # Invalid input stays accessible even after the last row is deleted.
         has_drafts = any(path in session.drafts for path in _CLUSTER_PATHS)
-        for widget in self._cluster_widgets:
-            widget.setVisible(has_drafts or bool(existing.servers))
+        self.details.setVisible(has_drafts or bool(existing.servers))
+        self._platform.setVisible(bool(existing.servers))
 
     def _show_row_details(self) -> None:
         servers = self._session.project.existing.servers
-        for widget in self._row_widgets:
+        for widget in (*self._row_widgets, *self._row_details):
             widget.setVisible(bool(servers))
         row = min(max(self.table.view.currentIndex().row(), 0), len(servers) - 1)
         if servers:
             self._row_heading.setText(tr("Details of row {n}", n=row + 1))
+            self._details_heading.setText(servers[row].name or self._row_heading.text())
             for key, field in self._detail_fields.items():
                 field.path = f"{_SERVERS_PATH}.{row}.{key}"
                 field.refresh()
             # The year of imported hosts is asked beside their figures.
             imported = (self._session.project.inventory or StoredInventory()).hosts
             is_imported = any(server_model(hosts.server) == server_model(servers[row]) for hosts in imported)
-            self._detail_fields["year"].setVisible(self._session.plain or not is_imported)
-            for widget in self._row_widgets:
-                if isinstance(widget, FoldedSection):
-                    widget.show_summary()
+            self._detail_fields["year"].setVisible(not is_imported)

@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from PySide6.QtWidgets import QWidget
 
+from wizard.flow.project.site_layout import SITE_LOSS_PATH
 from wizard.flow.scenarios.backup_choices import BACKUP_ROWS, price_row
 from wizard.flow.scenarios.failure_levels import FailureChoices, price_failure_levels
 from wizard.model.inputs.project import Backup, Keep
@@ -20,17 +21,14 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.fields.form import FormField
-from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields
+from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields
 
 _FAILURES: Final = (
     "availability.ha",
     "availability.node_failures",
     "availability.rpo_minutes",
     "availability.rto_minutes",
-)
-_MORE_FAILURES: Final = (
     "availability.disk_failures",
     "preferences.rebuild_hours",
     "availability.survive_site_loss",
@@ -68,9 +66,7 @@ class AvailabilityPage(Page):
     """High availability, recovery targets, and backups to a Proxmox Backup Server."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(
-            session, Text("What must survive a failure?"), Text("Each price is the change of the offer’s total.")
-        )
+        super().__init__(session, Text("What must survive a failure?"))
         self.pricer = BackgroundPricer(session, session.levels_worker, _price_choices, _Prices(), self)
         self.pricer.priced.connect(self._show_levels)
         session.assessed.connect(self._show_levels)
@@ -79,23 +75,20 @@ class AvailabilityPage(Page):
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the cards for availability and backup."""
         self.failures = FailureCards(self.session)
-        exact = FoldedSection(tr("Exact figures"), "more-failures", self._create_grid((*_FAILURES, *_MORE_FAILURES)))
-        yield self.create_card(tr("If a server fails"), self.failures, exact)
+        yield self.create_card(tr("If a server fails"), self.failures)
         self.backups = BackupRows(self.session)
-        hint = create_label(
-            tr("How many backups to keep for each period. Empty fields show the defaults."), "caption", wrap=True
+        yield self.create_card(tr("Against deletion, fire and ransomware"), self.backups)
+        more = MoreSection(
+            tr("Exact figures, UPS, retention, another backup product"),
+            self.create_card(tr("Exact figures"), self._create_grid(_FAILURES)),
+            self.create_card(tr("How many backups to keep"), self._create_grid(_RETENTION, 3)),
+            self.create_card(tr("Copies of the backup"), self._create_grid(_COPIES)),
+            self.create_card(tr("Backup server or another product"), self._create_grid(_SERVER)),
+            self.create_card(tr("Offline updates and mail gateways"), self._create_grid(_ENVIRONMENT)),
         )
-        yield self.create_card(
-            tr("Against deletion, fire and ransomware"),
-            self.backups,
-            FoldedSection(tr("Retention and change rate"), "retention", hint, self._create_grid(_RETENTION, 3)),
-            FoldedSection(tr("Off-site link, rotation and object store"), "more-copies", self._create_grid(_COPIES)),
-            FoldedSection(tr("Backup server or another product"), "backup-server", self._create_grid(_SERVER)),
-        )
-        environment = FoldedSection(
-            tr("Offline updates and mail gateways"), "environment", self._create_grid(_ENVIRONMENT)
-        )
-        yield self.create_card("", environment)
+        more.unnamed_paths = (SITE_LOSS_PATH, "availability.ha")
+        self.register_refreshable(more)
+        yield more
 
     def _create_grid(self, paths: tuple[str, ...], columns: int = 2) -> ProjectFields:
         grid = ProjectFields(self.session, *paths, columns=columns)

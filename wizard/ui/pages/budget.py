@@ -3,41 +3,46 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import cast
 
+from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
+from wizard.flow.project.defaults import default_subscription
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.values.exchange import DEFAULTS_CURRENCY
 from wizard.model.values.text import Text
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.budget_ways import BudgetWays
 from wizard.ui.widgets.fields.budget import budget_accessor, budget_currency
-from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields, create_line_field
-from wizard.ui.widgets.fields.rules import RulesCard
+from wizard.ui.widgets.fields.form import ChoiceField
+from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields, create_line_field
 from wizard.ui.widgets.fields.search import SearchField
-from wizard.ui.widgets.fields.standard import HouseStandardButtons, RuleWaivers
 from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
 
 
 class BudgetPage(Page):
-    """Budget, design standard, subscription and preferences."""
+    """Budget, subscription and preferences."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(
-            session,
-            Text("What is the budget?"),
-            Text("Excluding tax, including the subscriptions for all years. Empty: no limit."),
-        )
+        super().__init__(session, Text("What is the budget?"), Text("It includes the subscriptions for all years."))
+        session.assessed.connect(self._show_default_subscription)
+        session.state_changed.connect(self._show_changed_rules)
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the budget with the standard and the subscription, then the folded preferences and rules."""
+        """Yield the budget with the subscription, its effect, and the folded preferences."""
         session = self.session
         self._amount = create_line_field(session, "budget.net", budget_accessor(session))
-        paths = ("preferences.standard", "preferences.subscription", "budget.subscription_years")
-        yield self.create_card(tr("Budget"), ProjectFields(session, self._amount, *paths))
+        grid = ProjectFields(session, self._amount, "preferences.subscription", "budget.subscription_years", columns=3)
+        self._subscription = cast("ChoiceField", grid.fields["preferences.subscription"])
+        card = self.create_card("", grid)
+        self._changed_rules = create_button("", "link", name="changed-rules")
+        self._changed_rules.clicked.connect(session.rules_requested)
+        card.body.addWidget(self._changed_rules, 0, Qt.AlignmentFlag.AlignLeft)
+        yield card
         self.ways = BudgetWays(session)
         self.register_refreshable(self.ways)
         yield self.ways
@@ -47,31 +52,35 @@ class BudgetPage(Page):
         preferences = ProjectFields(
             session, "preferences.cpu_vendor", "preferences.max_nodes_per_site", self._create_currency_field()
         )
-        self.house_standard = HouseStandardButtons(session)
-        rules = RulesCard(session, session.services.rulebook())
-        yield self.create_card(
-            "",
-            FoldedSection(tr("Processor, node limit and currency"), "more-preferences", preferences),
-            FoldedSection(
-                tr("House standard and planning rules"),
-                "planning-rules",
-                self.house_standard,
-                RuleWaivers(session),
-                rules,
-                other_answers=self._describe_changed_rules,
-            ),
-        )
+        more = MoreSection(tr("Processor, node limit and currency"), self.create_card("", preferences))
+        self.register_refreshable(more)
+        yield more
 
     def refresh_in_steps(self) -> WorkSteps:
-        """Refresh the fields, and name the currency of the amount unless it is the usual one."""
+        """Refresh the fields, and name the currency of the amount."""
         yield from super().refresh_in_steps()
-        currency = budget_currency(self.session)
-        self._amount.set_unit("" if currency == self.session.services.currency() == DEFAULTS_CURRENCY else currency)
+        self._amount.set_unit(budget_currency(self.session))
+        self._show_default_subscription()
+        self._show_changed_rules()
 
-    def _describe_changed_rules(self) -> list[Text]:
+    def _show_default_subscription(self) -> None:
+        if not self.is_built:
+            return
+        assessment = self.session.assessment
+        level = default_subscription(self.session.project, assessment.chosen if assessment else None)
+        text = tr("{level} (automatic)", level=level.title()) if level else tr("automatic")
+        self._subscription.combo.setItemText(0, text)
+
+    def _show_changed_rules(self) -> None:
+        """Link to the planning rules while a change or invalid input there would otherwise apply unseen."""
+        if not self.is_built:
+            return
         project = self.session.project
-        count = len(project.rules) + len({*project.preferences.waived, *project.preferences.reduced})
-        return [Text("{n:changed rule|changed rules}", n=count)] if count else []
+        invalid = sum(path.startswith("rules.") for path in self.session.drafts)
+        changed = len(project.rules) + len({*project.preferences.waived, *project.preferences.reduced})
+        self._changed_rules.setText(tr("{n:changed planning rule|changed planning rules} …", n=changed or invalid))
+        self._changed_rules.setAccessibleName(self._changed_rules.text())
+        self._changed_rules.setVisible(bool(changed or invalid))
 
     def _create_currency_field(self) -> SearchField:
         """Create the currency field; a budget can only be compared with prices in the same currency."""

@@ -39,7 +39,7 @@ class Page(ScrollPage):
     step_requested = Signal(object)
     """Emitted with the id of the step that the user wants to open."""
 
-    def __init__(self, session: Session, title: Text, lead: Text) -> None:
+    def __init__(self, session: Session, title: Text, lead: Text | None = None) -> None:
         super().__init__()
         self.session = session
         self._refreshables: list[Refreshable] = []
@@ -64,6 +64,7 @@ class Page(ScrollPage):
         self.title_row.addWidget(self.title, 1)
         lines.addLayout(self.title_row)
         lines.addWidget(self.lead)
+        self.lead.setVisible(lead is not None)
         self.setWidget(content)
         self.add_card(header)
         apply_style_sheet(self.verticalScrollBar())

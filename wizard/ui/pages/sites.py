@@ -6,10 +6,8 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any, Final
 
-from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.documents.drawings.system.picture import View
 from wizard.flow.project.answers import get_answer, propose_site_link, validated_copy
 from wizard.flow.project.site_layout import (
     SITE_TARGET_PATHS,
@@ -20,11 +18,9 @@ from wizard.flow.project.site_layout import (
     site_names,
     with_link_value,
 )
-from wizard.flow.results.drill import quick_normal_operation
 from wizard.flow.results.sites import describe_layout_result
 from wizard.model.inputs.project import Project, SiteLink
 from wizard.model.inputs.workload import GuestGroup
-from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.values.text import Text
 from wizard.ui.inventory.guest_columns import default_guest_group, guest_columns
 from wizard.ui.models.columns import CellOption, EditableColumn
@@ -36,20 +32,20 @@ from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import CARD_GAP, Card, create_label, set_style_property
 from wizard.ui.widgets.collapsible import unfold
 from wizard.ui.widgets.fields.form import (
+    CheckField,
     ChoiceField,
     FieldGrid,
     LineField,
     ValueAccessor,
     unknown_placeholder,
 )
-from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields
-from wizard.ui.widgets.results.device_board import DeviceBoard
+from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields
 from wizard.ui.widgets.site_layout import GroupSitesCard, SiteLayoutCard, create_sites_table
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 from wizard.ui.widgets.tables.table import RowsTable
 
 _GUEST_COLUMNS: Final = ("name", "site", "count", "vcpus", "memory", "disk")
-_ROOM_OPTIONS: Final = ((2, Text("two, and a witness site")), (3, Text("three")))
+_ROOM_OPTIONS: Final = ((2, Text("two, and a witness")), (3, Text("three")))
 
 
 def _site_options(project: Project) -> list[CellOption]:
@@ -102,18 +98,16 @@ def _link_columns() -> tuple[EditableColumn, ...]:
 
 
 class SitesPage(Page):
-    """Adds rooms, a standby site and branches, each with its own card; the links are shown on request."""
+    """The choice of a layout with its line; the fold has rarer combinations and the tables of sites and links."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(
-            session, Text("Where will it run?"), Text("Rooms, a standby site and branches can be combined.")
-        )
+        super().__init__(session, Text("Where will it run?"))
         session.assessed.connect(self._show_result)
 
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the choice with its result, the cards of each layout, and the details."""
         self.choice = SiteLayoutCard(self.session)
-        self.result = create_label("", "label", wrap=True)
+        self.result = create_label("", wrap=True)
         self.result.setObjectName("layout-result")
         self.choice.add(self.result)
         self.dim_while_outdated(self.result)
@@ -121,34 +115,38 @@ class SitesPage(Page):
         yield self.choice
         yield self._build_rooms_card()
         yield self._build_standby_card()
-        self.groups = GroupSitesCard(self.session)
-        self.register_refreshable(self.groups)
-        yield self.groups
         yield self._build_branches()
         yield self._build_details()
-        self.picture = DeviceBoard(has_buttons=False)
-        self.picture.setFocusPolicy(Qt.FocusPolicy.NoFocus)
-        self._picture_card = self.create_card("", self.picture)
-        yield self._picture_card
 
     def _build_rooms_card(self) -> Card:
+        grid = FieldGrid()
+        self._add_link_field(grid, "rooms", "gbps", Text("Bandwidth between the sites"))
+        self._add_link_field(grid, "rooms", "rtt_ms", Text("Latency between the sites"))
+        self._rooms = self.create_card("", grid)
+        return self._rooms
+
+    def _build_combinations_card(self) -> Card:
         grid = FieldGrid()
         rooms = ValueAccessor(
             lambda project: len(site_names(project, "data")), lambda _, count: self.choice.with_layout("rooms", count)
         )
-        self.add_field(grid, ChoiceField(self.session, "sites.rooms", Text("Rooms"), _ROOM_OPTIONS, accessor=rooms))
-        self._add_link_field(grid, "rooms", "gbps", Text("Bandwidth between the rooms"))
-        self._add_link_field(grid, "rooms", "rtt_ms", Text("Latency between the rooms"))
-        self._witness = self._add_link_field(grid, "witness", "rtt_ms", Text("Latency to the witness site"))
-        self._rooms = self.create_card(tr("Rooms close together"), grid)
-        return self._rooms
+        label = Text("Sites of the cluster")
+        self.add_field(grid, ChoiceField(self.session, "sites.rooms", label, _ROOM_OPTIONS, accessor=rooms))
+        self._witness = self._add_link_field(grid, "witness", "rtt_ms", Text("Latency to the witness"))
+        standby = ValueAccessor(
+            lambda project: {"rooms", "standby"} <= site_layouts(project),
+            lambda _, wanted: self.choice.with_layout("standby", wanted=wanted),
+        )
+        label = Text("A standby site as well")
+        self.add_field(grid, CheckField(self.session, "sites.standby", label, accessor=standby))
+        self._combinations = self.create_card("", grid)
+        return self._combinations
 
     def _build_standby_card(self) -> Card:
         self._standby_link, self._targets = FieldGrid(), ProjectFields(self.session, *SITE_TARGET_PATHS)
         self._add_link_field(self._standby_link, "standby", "gbps", Text("Bandwidth to the standby site"))
         self._add_link_field(self._standby_link, "standby", "rtt_ms", Text("Latency to the standby site"))
-        self._manual_note = create_label(localise(MANUAL_FAILOVER_NOTICE), "quiet", wrap=True)
-        self._standby = self.create_card(tr("Standby site"), self._standby_link, self._targets, self._manual_note)
+        self._standby = self.create_card("", self._standby_link, self._targets)
         return self._standby
 
     def _build_branches(self) -> QWidget:
@@ -197,18 +195,25 @@ class SitesPage(Page):
         self.links = RowsTable(
             self.session, "site_links", Text("Links"), _link_columns(), self._new_link, allow_duplicate=False
         )
-        self.links.empty_label.setText(tr("No links yet. With two or more sites, add the links between them."))
-        self.register_refreshable(self.links)
-        card = Card(tr("Links"), tr("Leave unknown values empty: an unknown round-trip time is not zero."))
-        card.add(self.links)
-        self.details = FoldedSection(tr("Sites and links"), "site-details", card, other_answers=self._describe_links)
+        self._links_card = self.create_card(tr("Links"), self.links)
+        self.groups = GroupSitesCard(self.session)
+        content = (self._build_combinations_card(), self.groups, self._links_card)
+        topics = tr("Names, further sites, links")
+        self.details = MoreSection(topics, *content, other_answers=self._describe_details)
+        self.details.unnamed_paths = ("sites.rooms",)
         self.details.toggled.connect(self.refresh)
         self.register_refreshable(self.details)
         return self.details
 
-    def _describe_links(self) -> list[Text]:
-        count = sum(link.rtt_ms is not None or link.gbps is not None for link in self.session.project.site_links)
-        return [Text("{n:link|links}", n=count)] if count else []
+    def _describe_details(self) -> Iterator[Text]:
+        project = self.session.project
+        layouts = site_layouts(project)
+        rooms = len(site_names(project, "data"))
+        if "rooms" in layouts and rooms > 2:
+            yield Text("{n:site|sites}", n=rooms)
+        links = sum(link.rtt_ms is not None or link.gbps is not None for link in project.site_links)
+        if links and "branches" in layouts:
+            yield Text("{n:link|links}", n=links)
 
     def refresh_in_steps(self) -> WorkSteps:
         """Show the controls of the project's layouts and their design."""
@@ -216,8 +221,9 @@ class SitesPage(Page):
         layouts = site_layouts(project)
         self._rooms.setVisible("rooms" in layouts)
         self._witness.setVisible(bool(site_names(project, "witness")))
-        for widget in (self._standby_link, self._manual_note):
-            widget.setVisible("standby" in layouts)
+        self._combinations.setVisible("rooms" in layouts)
+        self._links_card.setVisible(len(project.sites) > 1)
+        self._standby_link.setVisible("standby" in layouts)
         self._standby.setVisible("standby" in layouts or self._has_site_targets())
         self._place_sites_table(self._branches_slot if "branches" in layouts else self.details.body)
         self._branches.setVisible("branches" in layouts)
@@ -229,10 +235,10 @@ class SitesPage(Page):
         set_visual_tab_order(self)
 
     def _place_sites_table(self, layout: QVBoxLayout) -> None:
-        """Put the table of sites first among the branches; without branches, it is one of the details."""
+        """Put the table of sites above the VMs of the branches; without branches, above the links."""
         if layout.indexOf(self._sites_card) < 0:
             has_focus = self.sites.view.hasFocus()
-            layout.insertWidget(0, self._sites_card)
+            layout.insertWidget(layout.count() - 1, self._sites_card)
             self._sites_card.show()
             if has_focus:
                 self._branches.show()
@@ -254,15 +260,6 @@ class SitesPage(Page):
         self.result.setVisible(text is not None)
         self.refresh_dimmers()
         set_style_property(self.result, "level", "" if fits else "warning")
-        self._show_picture()
-
-    def _show_picture(self) -> None:
-        design = self.session.assessment.chosen if self.session.assessment else None
-        self._picture_card.setVisible(design is not None and bool(self.session.project.sites))
-        project = self.session.assessed_project
-        if project is not None and design is not None and self._picture_card.isVisible():
-            self.picture.show_design(design, View("page", quick_normal_operation(project, design)))
-            self.picture.setMinimumHeight(round(self.picture.scene.height))
 
     def _new_link(self) -> SiteLink | None:
         return propose_site_link(self.session.project)

@@ -31,10 +31,19 @@ from wizard.ui.today.ways import HardwareWays
 from wizard.ui.widgets.base import (
     create_button,
 )
-from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields
+from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _GAP: Final = 10
+_IMPORTED_PATHS: Final = (
+    "existing.servers.",
+    "existing.keep_nodes",
+    "existing.hypervisor",
+    "existing.topology",
+    "existing.replication",
+    "existing.version",
+    "existing.subscription",
+)
 _NETWORK_PATHS: Final = (
     "existing.switch_gbps",
     "existing.quorum_host",
@@ -51,8 +60,7 @@ class TodayPage(Page):
     import_requested = Signal()
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, Text("What runs today?"), Text("{nothing}", nothing=""))
-        self.set_lead("")
+        super().__init__(session, Text("What runs today?"))
         self._had_imported_hosts: bool | None = None
         self.column.setSpacing(_GAP)
         self.pricer = BackgroundPricer(session, session.today_worker, self._prices, TodayPrices(), self)
@@ -77,19 +85,18 @@ class TodayPage(Page):
         for card in (self.estate, self.bases, self.ways, self.moves):
             self.register_refreshable(card)
             yield card
-        self.servers = FoldedSection(tr("Existing servers"), "existing-servers", ExistingServersCard(session))
-        self.servers.show_no_summary()  # The figures above say what the import has filled in.
-        self.register_refreshable(self.servers)
+        self.servers = ExistingServersCard(session)
         self.table = create_storage_table(session)
-        array = FoldedSection(tr("Buy a storage system"), "new-array", ProjectFields(session, "preferences.array"))
-        storage = self.create_card("", ImportedDatastores(session), self.table, array)
-        self.storage = FoldedSection(tr("Existing storage"), "existing-storage", storage)
+        self.storage = self.create_card(tr("Existing storage"), ImportedDatastores(session), self.table)
         fields = ProjectFields(session, *_NETWORK_PATHS)
-        network = FoldedSection(tr("Switches and QDevice"), "network", fields, ClusterSwitches(session))
-        self.register_refreshable(network)
+        network = self.create_card(tr("Switches and witness"), fields, ClusterSwitches(session))
+        array = self.create_card("", ProjectFields(session, "preferences.array"))
+        topics = tr("Details of servers and storage, switches, witness")
+        self.more = MoreSection(topics, self.servers, self.storage, self.servers.details, network, array)
+        self.register_refreshable(self.more)
+        self.servers.table.view.selectionModel().currentRowChanged.connect(self.more.show_summary)
         self.equipment = EquipmentQuestion(session)
-        for section in (self.servers, self.storage, network):
-            self.equipment.body.addWidget(section)
+        self.equipment.body.addWidget(self.more)
         self.register_refreshable(self.equipment)
         yield self.equipment
 
@@ -99,8 +106,8 @@ class TodayPage(Page):
         self._doubts.setText(tr("Import: {n:point|points} to check", n=doubts))
         self._doubts.setAccessibleName(self._doubts.text())
         self._doubts.setVisible(bool(doubts))
-        yield from super().refresh_in_steps()
         self._fold_equipment()
+        yield from super().refresh_in_steps()
         set_visual_tab_order(self)
         self._show_prices()
         self._show_result()
@@ -111,8 +118,11 @@ class TodayPage(Page):
         has_imported_hosts = inventory is not None and bool(inventory.hosts)
         if has_imported_hosts != self._had_imported_hosts:
             self._had_imported_hosts = has_imported_hosts
-            for section in (self.servers, self.storage):
-                section.button.setChecked(not has_imported_hosts)
+            self.more.unnamed_paths = _IMPORTED_PATHS if has_imported_hosts else ()
+            section = self.more if has_imported_hosts else self.equipment
+            for position, card in enumerate((self.servers, self.storage)):
+                section.body.insertWidget(position, card)
+                card.show()
 
     def _show_result(self) -> None:
         if self.is_built:

@@ -26,9 +26,9 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
-from wizard.ui.widgets.base import Card, create_button, create_label
+from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.exclusive_sections import ExclusiveSections, TabSection
-from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields
+from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields
 from wizard.ui.widgets.licences import LicencesCard
 from wizard.ui.widgets.tables.new_row import NewRowLine
 from wizard.ui.widgets.tables.table import RowsTable
@@ -51,9 +51,10 @@ class TotalsRow(QWidget):
             "iops": tr("IOPS"),
         }
         self.values = {key: create_label("–", "figure") for key in names}
-        for column, (key, name) in enumerate(names.items()):
+        self._captions = {key: create_label(name, "caption") for key, name in names.items()}
+        for column, key in enumerate(names):
             self.values[key].setObjectName(f"total-{key}")
-            grid.addWidget(create_label(name, "caption"), 0, column)
+            grid.addWidget(self._captions[key], 0, column)
             grid.addWidget(self.values[key], 1, column)
         grid.setColumnStretch(len(names), 1)
 
@@ -64,6 +65,8 @@ class TotalsRow(QWidget):
         self.setVisible(bool(totals["guests"]))
         for key, value_label in self.values.items():
             total = totals[key]
+            value_label.setVisible(total is not None)
+            self._captions[key].setVisible(total is not None)
             format_total = language.size if key in ("memory", "disk") else language.number
             value_label.setText("–" if total is None else format_total(total))
             value_label.setAccessibleName(value_label.text())
@@ -78,8 +81,7 @@ class WorkloadPage(Page):
     """The user must review a pasted list's column mapping; forwarded from the table's controller."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, Text("What needs to run?"), Text("{nothing}", nothing=""))
-        self.set_lead("")
+        super().__init__(session, Text("What needs to run?"))
         self._shown_import: tuple[str, ...] | None = None
         """The imported files when the page was last refreshed; None until then."""
         session.replaced.connect(self._on_replaced)
@@ -104,8 +106,12 @@ class WorkloadPage(Page):
         card = self.create_card("", self.sections, self.totals)
         card.setAccessibleName(tr("VMs"))
         yield card
-        yield self._build_growth_card()
-        yield self._build_licences_card()
+        self.licences_card = LicencesCard(self.session)
+        self.dim_while_outdated(self.licences_card.comparison)
+        self.session.assessed.connect(self._show_licence_costs)
+        growth = ProjectFields(self.session, "workload.years", "workload.growth_percent_per_year")
+        yield self.create_card("", growth, self.licences_card.comparison)
+        yield self._build_more()
 
     def _build_list(self) -> TabSection:
         session = self.session
@@ -120,7 +126,9 @@ class WorkloadPage(Page):
         self.table.model.text_cache.hidden_text = lambda group: search.members_text(session.project, group)
         self.vm_list = VmList(session, self.table, search)
         self.more_columns = MoreColumns(self.table)
-        content = (self.table, self.more_columns, self.presets.notice, self.vm_list)
+        self.table.add_beside_buttons(self.more_columns)
+        self.register_refreshable(self.more_columns)
+        content = (self.table, self.presets.notice, self.vm_list)
         self.list_section = TabSection(tr("List"), "workload-list", *content)
         return self.list_section
 
@@ -145,13 +153,6 @@ class WorkloadPage(Page):
         row.addWidget(create_label(hint, "caption", wrap=True), 1)
         self.import_section.body.addLayout(row)
         return self.import_section
-
-    def _build_licences_card(self) -> Card:
-        self.licences_card = LicencesCard(self.session)
-        self.register_refreshable(self.licences_card)
-        self.dim_while_outdated(self.licences_card.comparison)
-        self.session.assessed.connect(self._show_licence_costs)
-        return self.licences_card
 
     def _show_licence_costs(self) -> None:
         self.licences_card.show_comparison()
@@ -185,11 +186,13 @@ class WorkloadPage(Page):
         self._shown_import = None
         self._on_changed()
 
-    def _build_growth_card(self) -> Card:
-        paths = ("workload.years", "workload.growth_percent_per_year", "workload.data_growth_percent_per_year")
-        growth = ProjectFields(self.session, *paths, columns=len(paths))
-        more = ProjectFields(self.session, "workload.vcpus_per_core", "workload.as_of")
-        return self.create_card(tr("Growth"), growth, FoldedSection(tr("Density and date"), "more-workload", more))
+    def _build_more(self) -> MoreSection:
+        paths = ("workload.data_growth_percent_per_year", "workload.vcpus_per_core", "workload.as_of")
+        card = self.create_card("", ProjectFields(self.session, *paths, columns=len(paths)))
+        more = MoreSection(tr("Data growth, vCPUs per core, licences"), card, self.licences_card)
+        more.unnamed_paths = ("workload.as_of",)
+        self.register_refreshable(more)
+        return more
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Paste rows into the table from anywhere on the page, unless the focused widget handles the paste."""

@@ -43,7 +43,9 @@ class BackupRowControls:
         self.kinds.setObjectName(f"kind-{row.item}")
         self.kinds.setAccessibleName(tr("Kind: {name}", name=row.title))
         self.price = create_label("", "amount")
-        self.price.setMinimumWidth(self.price.fontMetrics().horizontalAdvance(tr("{n:number} with copies", n=100_000)))
+        self.price.setMinimumWidth(
+            self.price.fontMetrics().horizontalAdvance(tr("with copies ({n:number})", n=100_000))
+        )
         self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
 
     def show_row(self, project: Project, design: Design | None, prices: Mapping[str, PricedChange]) -> None:
@@ -100,7 +102,7 @@ def _format_included(removal: PricedChange | None, design: Design, *, has_copies
     if not is_same_class or removal.difference_net is None or removal.difference_net >= 0:
         return tr("included")
     amount = round(-removal.difference_net)
-    return tr("{n:number} with copies", n=amount) if has_copies else tr("{n:number} included", n=amount)
+    return tr("with copies ({n:number})", n=amount) if has_copies else tr("included ({n:number})", n=amount)
 
 
 class BackupRows(QWidget):

@@ -84,7 +84,7 @@ class FailureCards(QWidget):
                 card.setVisible(change is not None or level == current)
             card.show_design(change)
             if level == current:
-                card.show_price(tr("assumed") if is_assumed else tr("chosen"), is_assumed=is_assumed)
+                card.show_price(tr("assumed") if is_assumed else tr("chosen"))
             else:
                 card.show_price(format_difference(change) if has_result else "")
             if not has_result:

@@ -37,6 +37,7 @@ _SHORTCUTS: dict[str, tuple[str, ...]] = {
     "drill": ("Ctrl+Shift+D",),
     "prices": ("Ctrl+Shift+P",),
     "server": ("Ctrl+Shift+Q",),
+    "rules": ("Ctrl+Shift+R",),
     "branding": ("Ctrl+Shift+B",),
     "tender": ("Ctrl+Shift+T",),
     "handover": ("Ctrl+Shift+H",),
@@ -94,6 +95,7 @@ class WindowActions(QObject):
             "back": tr("Back"),
             "next": tr("Next"),
             "drill": tr("Failure drill …"),
+            "rules": tr("Planning rules …"),
             "quit": tr("Quit"),
         }
         labels |= {"prices": tr("Prices and parts …"), "branding": tr("Branding …"), "tender": tr("Tender …")}

@@ -199,15 +199,10 @@ class StepRail(QWidget):
         """Show the state of every step."""
         session = self._session
         for index, button in enumerate(self.buttons):
-            shows_problems = self._shows_problems(button.step)
-            problems = step_status.step_problems(session, button.step) if shows_problems else []
+            problems = self._shown_problems(button.step)
             blocking = [problem for problem in problems if problem.blocking]
-            state = "done"
-            if problems:
-                state = "wrong" if blocking else "question"
+            state = self._state(button.step, problems)
             subtitle = localise(self._subtitle(button.step))
-            if not shows_problems or (not problems and not step_status.is_started(session, button.step)):
-                state = "open"
             note = localise((blocking or problems)[0].text) if problems else subtitle
             reason = "\n".join(localise(problem.text) for problem in problems)
             if session.is_result_outdated and self._has_result_in_note(button.step, problems):
@@ -221,11 +216,27 @@ class StepRail(QWidget):
             return step.id is StepId.DESIGN
         return step.id in (StepId.DESIGN, StepId.OFFER) and not self._session.plain
 
-    def _shows_problems(self, step: WizardStep) -> bool:
-        """Return whether to show a step's problems; a new project does not greet the user with an error."""
+    def _is_untouched(self, step: WizardStep) -> bool:
+        """Return whether the project is new, and so must not greet the user with an error."""
         session = self._session
-        is_untouched = not session.project.can_be_sized and not session.drafts and session.visited <= {step.id}
-        return not is_untouched
+        return not session.project.can_be_sized and not session.drafts and session.visited <= {step.id}
+
+    def _shown_problems(self, step: WizardStep) -> list[StepProblem]:
+        if self._is_untouched(step):
+            return []
+        problems = step_status.step_problems(self._session, step)
+        if step.id is StepId.OFFER and step.id not in self._session.visited:
+            return [problem for problem in problems if problem.blocking]
+        return problems
+
+    def _state(self, step: WizardStep, problems: Sequence[StepProblem]) -> str:
+        if any(problem.blocking for problem in problems):
+            return "wrong"
+        is_visited = step.id in self._session.visited
+        # The design's problems follow from answers that the user has given already.
+        if problems and (is_visited or step.id is StepId.DESIGN):
+            return "question"
+        return "done" if is_visited and not self._is_untouched(step) else "open"
 
     def _subtitle(self, step: WizardStep) -> Text | None:
         session = self._session

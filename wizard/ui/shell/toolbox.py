@@ -51,6 +51,7 @@ class ToolLauncher(QObject):
         self.current: ToolDialog | None = None
         self._import_worker = Worker((), session)
         session.drill_requested.connect(self.open_drill)
+        session.rules_requested.connect(self.open_rules)
         session.comparison_requested.connect(self.open_comparison)
         session.prices_requested.connect(self.open_prices)
         session.price_list_requested.connect(self._ask_for_prices)
@@ -127,6 +128,12 @@ class ToolLauncher(QObject):
         tool = CapacityTool(self._session, self.dialogs, self._window)
         tool.project_chosen.connect(self.project_chosen)
         self.open_tool(tool)
+
+    def open_rules(self) -> None:
+        """Open the planning rules."""
+        from wizard.ui.rules.tool import RulesTool
+
+        self.open_tool(RulesTool(self._session, self.dialogs, self._window))
 
     def open_branding(self) -> None:
         """Open the branding tool."""

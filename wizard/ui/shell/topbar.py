@@ -160,7 +160,7 @@ class TopBar(QWidget):
 
     def _build_tools_menu(self) -> QMenu:
         menu = QMenu(tr("Tools"), self)
-        names = ("capacity", "drill", "prices", "server", "branding", "tender", "handover")
+        names = ("capacity", "drill", "prices", "server", "rules", "branding", "tender", "handover")
         menu.addActions([self._actions[name] for name in names])
         return menu
 

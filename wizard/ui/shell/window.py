@@ -279,6 +279,7 @@ class MainWindow(QMainWindow):
         actions["drill"].triggered.connect(lambda: self.tools.open_drill())
         actions["prices"].triggered.connect(lambda: self.tools.open_prices())
         actions["server"].triggered.connect(lambda: self.tools.open_quote())
+        actions["rules"].triggered.connect(lambda: self.tools.open_rules())
         actions["branding"].triggered.connect(lambda: self.tools.open_branding())
         actions["tender"].triggered.connect(lambda: self.tools.open_tender())
         actions["handover"].triggered.connect(lambda: self.tools.open_handover())

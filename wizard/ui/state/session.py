@@ -89,6 +89,7 @@ class Session(Undoable[Project, str], QObject):
     step_requested = Signal(object)
     """Emitted with the id of the step that the user wants to open."""
     drill_requested = Signal()
+    rules_requested = Signal()
     comparison_requested = Signal()
     bug_found = Signal(str)
 

@@ -6,7 +6,6 @@ from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.questions import open_question_problems
 from wizard.flow.guided.steps import (
     WIZARD_STEPS,
-    StepId,
     StepProblem,
     WizardStep,
     shown_step,
@@ -57,15 +56,6 @@ def blocking_problems(session: Session) -> tuple[Text, ...]:
         for problem in step_problems(session, step)
         if problem.blocking
     )
-
-
-def is_started(session: Session, step: WizardStep) -> bool:
-    """Return whether a step was answered or visited; a result step counts once there is a result."""
-    if session.plain:
-        return step.id in session.visited or (step.id is StepId.WORKLOAD and session.project.can_be_sized)
-    if not step.sections:
-        return session.assessment is not None
-    return step.id in session.visited or not session.project.model_fields_set.isdisjoint(step.sections)
 
 
 def _is_shown_at(session: Session, path: str, step: WizardStep) -> bool:

@@ -190,6 +190,8 @@ def _without_currency(text: str) -> str:
 class MoneyCodec:
     """An amount with at most two decimals; three digits after a single separator are thousands."""
 
+    hides_zero_cents: bool = False
+
     def parse(self, text: str, language: Language) -> Decimal | None:
         """Return the amount."""
         if is_unknown(text):
@@ -206,7 +208,11 @@ class MoneyCodec:
 
     def to_text(self, value: Decimal | None, language: Language) -> str:
         """Format the amount."""
-        return "" if value is None else language.money(value)
+        if value is None:
+            return ""
+        if self.hides_zero_cents and value == int(value):
+            return language.number(int(value))
+        return language.money(value)
 
 
 @dataclass(frozen=True)

@@ -192,10 +192,10 @@ class SizingBases(QWidget):
         if not self._options and project.existing.servers:
             note = tr(
                 "The VMs are sized as allocated. To size them as used, import an export of RVTools, Live Optics or "
-                "Nutanix Collector, or enter the hosts and their CPU load below."
+                "Nutanix Collector, or enter the hosts and their CPU load under More."
             )
         elif self._options and project.has_fixed_servers:
-            note = tr("The servers are fixed, so they stay as they are on either basis.")
+            note = tr("You chose the servers yourself, so they stay the same either way.")
         self._note.setText(note)
         self._note.setVisible(bool(note))
         for widget in (self._columns, self.settings):

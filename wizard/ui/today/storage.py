@@ -63,7 +63,7 @@ def _storage_columns() -> tuple[EditableColumn, ...]:
         EditableColumn("live_migration", Text("Live migration"), TextCodec(), 120, options=_yes_no_options),
         EditableColumn(
             "mirrored",
-            Text("Mirrored across rooms"),
+            Text("Mirrored across sites"),
             TextCodec(),
             180,
             options=_boolean_options,

@@ -68,18 +68,21 @@ class LicencesCard(Card):
         super().__init__(tr("Microsoft licences"), tr("Their cost counts in the choice of hardware."))
         self._session = session
         self.setObjectName("licences")
-        self._grid = ProjectFields(session, *_PRODUCT_BY_PATH, *_SOFTWARE_BY_PATH, columns=3)
+        # Windows comes first, so that the hidden fields of SQL Server leave no gap.
+        paths = sorted((*_PRODUCT_BY_PATH, *_SOFTWARE_BY_PATH), key=lambda path: "sql" in path)
+        self._grid = ProjectFields(session, *paths)
         self._in_offer = create_field(session, "licences.in_offer")
         self.add(self._grid)
         self.comparison = create_label(wrap=True)
+        """The result, which the page shows outside the fold."""
         self.comparison.setObjectName("windows-methods")
-        self.add(self.comparison)
         self.add(self._in_offer)
 
     def refresh(self) -> None:
         """Show the project's licensing."""
         used = {name for group in self._session.project.workload.groups for name in group.software}
         self.setVisible(bool(used))
+        self.show_comparison()
         if not used:
             return
         self._in_offer.refresh()
@@ -88,7 +91,6 @@ class LicencesCard(Card):
             self._grid.fields[path].setVisible(software in used)
         for path, product in _PRODUCT_BY_PATH.items():
             self._grid.fields[path].setVisible(any(product_of(name) == product for name in used))
-        self.show_comparison()
 
     def show_comparison(self) -> None:
         """Show what both methods for Windows Server cost on the offered hardware."""

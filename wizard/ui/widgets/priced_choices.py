@@ -11,7 +11,7 @@ from wizard.flow.results.changes import signed_number
 from wizard.model.results.change_pricing import PricedChange
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, create_label, set_style_property
+from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.graphics.tile import TileButton
 
 
@@ -45,10 +45,9 @@ class PricedTile(TileButton):
         row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignRight)
         self.add_below(row)
 
-    def show_price(self, text: str, *, is_assumed: bool = False) -> None:
+    def show_price(self, text: str) -> None:
         """Show a price, or the word that the tile is the current choice."""
         self.price.setText(text)
-        set_style_property(self.price, "level", "warning" if is_assumed else "")
         self.setAccessibleDescription(", ".join(filter(None, (self.description, text))))
 
 

@@ -1,26 +1,28 @@
-"""The choice of a site layout, and the controls that expert and plain mode share."""
+"""The choice of a site layout, and the tables of the Sites step."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from itertools import accumulate
 from operator import or_
 from typing import Any, Final
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.site_layouts import site_layout_scene
-from wizard.flow.project.answers import get_answer, remove_sites, rename_site, with_answer
+from wizard.flow.project.answers import remove_sites, rename_site, with_answer
 from wizard.flow.project.site_layout import (
+    MainLayout,
     SiteLayout,
     describe_removed_input,
+    main_layout,
     new_site,
     site_guest_count,
     site_ha,
-    site_layout,
     site_layouts,
     site_names,
+    with_main_layout,
     with_site_guest_count,
     with_site_ha,
     with_site_layout,
@@ -40,16 +42,15 @@ from wizard.ui.text import i18n, screen_reader
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, clear_layout, create_label, set_checked_silently
-from wizard.ui.widgets.fields.form import CheckField, ChoiceField, FieldGrid, FormField, ValueAccessor
+from wizard.ui.widgets.fields.form import CheckField, FieldGrid, FormField
 from wizard.ui.widgets.priced_choices import PricedTile, format_difference
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.table import RowsTable
 
-_LAYOUT_EFFECTS: Final[dict[SiteLayout, Text]] = {
+_LAYOUT_EFFECTS: Final[dict[MainLayout, Text]] = {
     "single": Text("If it is lost, only an off-site backup saves the data."),
-    "rooms": Text("If one is lost, work continues automatically."),
+    "rooms": Text("Close together. If one is lost, the other takes over by itself."),
     "standby": Text("At any distance. Someone switches over by hand."),
-    "branches": Text("Shops or offices with their own servers."),
 }
 _DRAFT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {
     "single": ("site", "availability.site_"),
@@ -64,13 +65,13 @@ _MIN_TILE_WIDTH: Final = 130
 
 
 class SiteLayoutCard(Card):
-    """Tiles that add or remove rooms, a standby site and branches, or return to one site, each in one undo step."""
+    """One choice of three layouts, and a tick for branches."""
 
     def __init__(self, session: Session, heading: str = "", hint: str = "") -> None:
         super().__init__(heading, hint)
         self._session = session
         self._removed: tuple[Project, Text | None] | None = None
-        self.tiles: dict[SiteLayout, PricedTile] = {}
+        self.tiles: dict[MainLayout, PricedTile] = {}
         no_prices: Mapping[str, PricedChange] = {}
         self.pricer = BackgroundPricer(session, session.layouts_worker, self._price_layouts, no_prices, self)
         self.pricer.priced.connect(self.refresh)
@@ -82,16 +83,20 @@ class SiteLayoutCard(Card):
             self.tiles[layout] = tile
             columns.add(tile)
         self.add(columns)
+        self.branches = QCheckBox(tr("Branches with their own servers"))
+        self.branches.setObjectName("layout-branches")
+        self.branches.setAccessibleName(self.branches.text())
+        self.branches.toggled.connect(self._on_branches_toggled)
+        self.body.addWidget(self.branches, 0, Qt.AlignmentFlag.AlignLeft)
         self.removed_note = create_label("", "caption", wrap=True)
-        self.removed_note.setProperty("level", "warning")
         self.add(self.removed_note)
 
     def refresh(self) -> None:
         """Check the project's layouts, and say what the last choice removed until the project changes again."""
         project = self._session.project
-        current = site_layouts(project)
+        set_checked_silently(self.branches, _has_branches(project))
         for layout, tile in self.tiles.items():
-            set_checked_silently(tile, layout in current)
+            set_checked_silently(tile, layout == main_layout(project))
             change = self.pricer.prices.get(layout)
             tile.show_price("" if change is None else format_difference(change))
         note = self._removed[1] if self._removed is not None and self._removed[0] is project else None
@@ -105,88 +110,70 @@ class SiteLayoutCard(Card):
 
     def with_layout(self, layout: SiteLayout, rooms: int = 2, *, wanted: bool = True) -> Project:
         """Return the project with or without a layout, and remember what that removes."""
-        before = self._session.project
-        project = with_site_layout(before, layout, i18n.current_language(), rooms, wanted=wanted)
-        self._removed = project, describe_removed_input(before, project)
-        if self._removed[1] is not None:
-            screen_reader.announce(localise(self._removed[1]), "sites")
+        project = with_site_layout(self._session.project, layout, i18n.current_language(), rooms, wanted=wanted)
+        self._note_removed_input(project)
         return project
+
+    def _note_removed_input(self, project: Project) -> None:
+        """Remember what a change to ``project`` removes, and drop the invalid input of the fields that disappear."""
+        before = self._session.project
+        note = describe_removed_input(before, project)
+        self._removed = project, note
+        if note is not None:
+            screen_reader.announce(localise(note), "sites")
+        remaining = site_layouts(project)
+        layouts = remaining if "single" in remaining else site_layouts(before) - remaining - {"single"}
+        for layout in layouts:
+            for path in [path for path in self._session.drafts if path.startswith(_DRAFT_PREFIXES[layout])]:
+                self._session.drop_draft(path)
 
     def _on_toggled(self) -> None:
         sender = self.sender()
         layout = next(layout for layout, tile in self.tiles.items() if tile is sender)
-        # Choosing one site again confirms the default.
-        wanted = layout == "single" or layout not in site_layouts(self._session.project)
-        project = self.with_layout(layout, wanted=wanted)
-        if layout == "single" or not wanted:
-            for path in [path for path in self._session.drafts if path.startswith(_DRAFT_PREFIXES[layout])]:
-                self._session.drop_draft(path)
+        project = with_main_layout(self._session.project, layout, i18n.current_language())
+        self._note_removed_input(project)
         self._session.apply_change(project, LAYOUT_TITLES[layout])
+        self.refresh()
+
+    def _on_branches_toggled(self, is_checked: bool) -> None:
+        self._session.apply_change(self.with_layout("branches", wanted=is_checked), Text("Branches"))
         self.refresh()
 
 
 class GroupSitesCard(Card):
-    """Which groups go to the standby site and, in plain mode, at which branch each runs."""
+    """Which groups go to the standby site."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__()
+        super().__init__(tr("What must run at the standby site?"))
         self._session = session
-        self._heading = create_label("", "heading", wrap=True)
         self._rows = QVBoxLayout()
         self._fields: list[FormField] = []
-        self._cache_key: object = None
-        self.add(self._heading)
+        self._labels: list[Text] = []
         self.body.addLayout(self._rows)
 
     def refresh(self) -> None:
-        """Show a control for each group, if the layout needs one."""
+        """Show a tick for each group, if there is a standby site."""
         project = self._session.project
-        layout = site_layout(project)
-        groups = project.workload.groups
-        asks_standby = layout != "branches" and bool(site_names(project, "standby"))
-        asks_site = self._session.plain and _has_branches(project)
-        is_needed = (asks_standby or asks_site) and bool(groups)
+        groups = project.workload.groups if site_names(project, "standby") else ()
         labels = [_group_label(group, row) for row, group in enumerate(groups[: _MAX_LISTED_GROUPS + 1])]
-        key = (layout, labels, project.sites)
-        if key != self._cache_key:
-            self._cache_key = key
+        if labels != self._labels:
+            self._labels = labels
             self._fields = []
             clear_layout(self._rows)
-            if is_needed:
-                self._heading.setText(tr("What runs where?") if asks_site else tr("What must run at the standby site?"))
-                if asks_site:
-                    self._rows.addWidget(self._build_fields(labels, is_standby=False))
-                if asks_standby and asks_site:
-                    self._rows.addWidget(create_label(tr("What must run at the standby site?"), "heading", wrap=True))
-                if asks_standby:
-                    self._rows.addWidget(self._build_fields(labels, is_standby=True))
-        self.setVisible(is_needed)
+            self._rows.addWidget(self._build_fields())
+        self.setVisible(bool(labels))
         for field in self._fields:
             field.refresh()
 
-    def _build_fields(self, labels: list[Text], *, is_standby: bool) -> QWidget:
-        if len(labels) > _MAX_LISTED_GROUPS:
-            text = tr(
-                "The list is long: use the “{column}” column of the VM table in expert mode.",
-                column=(Text("Standby") if is_standby else Text("Site")),
-            )
-            return create_label(text, "quiet", wrap=True)
-        grid = FieldGrid(2 if is_standby else 3)
-        for row, label in enumerate(labels):
-            path = f"workload.groups.{row}"
-            field = CheckField(self._session, f"{path}.standby", label) if is_standby else self._site_field(path, label)
+    def _build_fields(self) -> QWidget:
+        if len(self._labels) > _MAX_LISTED_GROUPS:
+            return create_label(tr("The list is long: use the Standby column under Workload."), "quiet", wrap=True)
+        grid = FieldGrid()
+        for row, label in enumerate(self._labels):
+            field = CheckField(self._session, f"workload.groups.{row}.standby", label)
             self._fields.append(field)
             grid.add(field)
         return grid
-
-    def _site_field(self, path: str, label: Text) -> FormField:
-        names = site_names(self._session.project, "data") + site_names(self._session.project, "branch")
-        options = [(name, Text("{name}", name=name)) for name in names]
-        accessor = ValueAccessor(
-            lambda project: get_answer(project, f"{path}.site") or names[0],
-            lambda project, name: with_answer(project, f"{path}.site", name),
-        )
-        return ChoiceField(self._session, f"{path}.site", label, options, accessor=accessor)
 
 
 def _group_label(group: GuestGroup, row: int) -> Text:
@@ -196,10 +183,10 @@ def _group_label(group: GuestGroup, row: int) -> Text:
 
 def _role_options(project: Project) -> list[CellOption]:
     return [
-        ("data", tr("data: runs VMs")),
-        ("witness", tr("witness site: vote only")),
+        ("data", tr("runs VMs")),
+        ("witness", tr("witness only")),
         ("branch", tr("branch office")),
-        ("standby", tr("standby: manual failover")),
+        ("standby", tr("standby")),
     ]
 
 
@@ -224,7 +211,7 @@ def _has_branches(project: Project) -> bool:
 
 
 def create_sites_table(session: Session) -> RowsTable:
-    """Create the table of sites; plain mode has no roles."""
+    """Create the table of sites."""
     name = EditableColumn("name", Text("Site"), TextCodec(), setter=rename_site)
     role = EditableColumn(
         "role", FIELDS["sites.role"].label, TextCodec(), 185, options=_role_options, setter=with_site_role
@@ -263,8 +250,7 @@ def create_sites_table(session: Session) -> RowsTable:
             _has_branches(project) or any(site.rpo_minutes is not None for site in project.sites)
         ),
     )
-    plain_ha = replace(ha, title=Text("Second server takes over"), width=200)
-    columns = (name, count, guests, plain_ha, rpo) if session.plain else (name, role, count, guests, ha, rpo)
+    columns = (name, role, count, guests, ha, rpo)
 
     def remove_rows(rows: set[int]) -> None:
         session.apply_change(remove_sites(session.project, rows), Text("Sites deleted"))

@@ -28,5 +28,5 @@ class DefaultValueField(LineField):
         default_text = (
             tr("a restore from backup") if value == "restore" else i18n.current_language().number(Fraction(value))
         )
-        self.edit.setPlaceholderText(tr("default: {answer}", answer=default_text))
+        self.edit.setPlaceholderText(default_text)
         super().refresh()

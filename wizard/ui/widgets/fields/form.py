@@ -163,7 +163,7 @@ class FormField(QWidget):
         """Return whether the field holds invalid input, or a value other than its default."""
         if self.path in self.session.drafts:
             return True
-        if self.path in FIELDS and self.value() is FIELDS[self.path].assumed:
+        if self.path in FIELDS and self.value() in (None, FIELDS[self.path].assumed):
             return False
         return differs_from_default(self.session.project, self.path) if self._accessor is None else bool(self.value())
 
@@ -301,6 +301,8 @@ class ChoiceField(FormField):
         value = self.value()
         if None in self._values and self._accessor is None and not is_answered(self.session.project, self.path):
             value = None
+        if value is None and self.path in FIELDS:
+            value = FIELDS[self.path].assumed
         self.combo.setCurrentIndex(self._values.index(value) if value in self._values else -1)
 
     def _on_activated(self, index: int) -> None:

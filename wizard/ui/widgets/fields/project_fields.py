@@ -56,7 +56,7 @@ def _codec(spec: FieldSpec) -> FieldCodec:
     if date in types:
         return DateCodec()
     if Decimal in types:
-        return MoneyCodec() if spec.unit is MONEY else DecimalCodec()
+        return MoneyCodec(hides_zero_cents=True) if spec.unit is MONEY else DecimalCodec()
     return NumberCodec(spec.unit.symbol if spec.unit else "", whole=int in types)
 
 
@@ -89,6 +89,10 @@ class FoldedSection(CollapsibleSection):
         """``other_answers`` names what is set in content that is no form field, such as a table."""
         super().__init__(title, name=name)
         self._other_answers = other_answers
+        self.unnamed_paths: tuple[str, ...] = ()
+        """Path prefixes of the answers that the program fills in, or that the page shows elsewhere."""
+        self.topics = ""
+        """What the section holds; shown while none of it is answered."""
         self._refreshables = [widget for widget in content if isinstance(widget, Refreshable)]
         self.summary = create_label("", "caption", widget=ElidedLabel())
         self.summary.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
@@ -104,23 +108,24 @@ class FoldedSection(CollapsibleSection):
             widget.refresh()
         self.show_summary()
 
-    def show_no_summary(self) -> None:
-        """Leave the answers unnamed, for a section whose content the page sums up elsewhere."""
-        self.summary.hide()
-        self.title_row.setStretch(2, 1)
-
     def show_summary(self) -> None:
         """Name the answers that would otherwise apply unseen."""
-        if self.summary.isHidden():
-            return
         fields = () if self.is_open else cast("list[FormField]", self.content.findChildren(FormField))
         names = [
             Text("{name}: no", name=field.name) if field.value() is False else field.name
             for field in fields
-            if field.is_set()
+            if field.isVisibleTo(self.content) and not field.path.startswith(self.unnamed_paths) and field.is_set()
         ]
         names += () if self.is_open else self._other_answers()
-        text = tr("Specified: {names}", names=join_texts(names)) if names else ""
+        text = tr("Specified: {names}", names=join_texts(names)) if names else self.topics
         self.summary.setText(text)
         self.summary.setToolTip(escape_tooltip(text))
         self.button.setAccessibleDescription(text)
+
+
+class MoreSection(FoldedSection):
+    """The fold of a step, with everything but its decision."""
+
+    def __init__(self, topics: str, *content: QWidget, other_answers: Callable[[], Iterable[Text]] = tuple) -> None:
+        super().__init__(tr("More"), "more-answers", *content, other_answers=other_answers)
+        self.topics = topics

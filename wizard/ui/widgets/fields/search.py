@@ -13,7 +13,7 @@ from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.countries import country_names
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import localise
 from wizard.ui.text.parsers import NamedCodeCodec
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import ComboBox, not_none, set_style_property
@@ -144,7 +144,7 @@ class SearchField(LineField):
 def create_country_field(session: Session) -> SearchField:
     """Create the customer's country field; countries with a known VAT rate are listed first."""
     with_vat_rate, others = country_names(vat_countries())
-    placeholder = tr("default: {answer}", answer=with_vat_rate[usual_country()])
+    placeholder = with_vat_rate[usual_country()]
     spec = FIELDS["customer.country"]
     groups = (with_vat_rate, others)
     return SearchField(session, spec.path, spec.label, groups, letters=2, hint=spec.hint, placeholder=placeholder)

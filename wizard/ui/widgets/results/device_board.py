@@ -115,9 +115,8 @@ class DeviceBoard(ScrollArea):
 
     device_toggled = Signal(str)
 
-    def __init__(self, *, has_buttons: bool = True) -> None:
+    def __init__(self) -> None:
         super().__init__()
-        self._has_buttons = has_buttons
         self.setAccessibleName(tr("Picture of the design"))
         self.setAlignment(Qt.AlignmentFlag.AlignCenter)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
@@ -156,11 +155,9 @@ class DeviceBoard(ScrollArea):
             picture = self._draw(design, replace(view, detail="page", has_captions=False))
         self.picture = picture
         self._surface.scene = picture.scene
-        description = picture.description
-        if self._has_buttons:
-            description += " " + tr("Arrow keys select a device, drive or cable; Space switches it off or on.")
-            self._show_buttons(picture.devices, view.state if view.shows_failure else None)
-        self.setAccessibleDescription(description)
+        self._show_buttons(picture.devices, view.state if view.shows_failure else None)
+        keys = tr("Arrow keys select a device, drive or cable; Space switches it off or on.")
+        self.setAccessibleDescription(f"{picture.description} {keys}")
         self._fit()
 
     def _draw(self, design: Design, view: View) -> SystemPicture:

@@ -1,4 +1,4 @@
-"""An editable table with its buttons: add, duplicate, delete, and paste from a spreadsheet."""
+"""An editable table with its buttons, its context menu, and pasting from a spreadsheet."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from collections.abc import Callable, Container, Sequence
 from typing import Any, Final
 
 from pydantic import BaseModel
-from PySide6.QtCore import QItemSelection, QItemSelectionModel, QMimeData, Qt
-from PySide6.QtGui import QKeyEvent, QKeySequence
-from PySide6.QtWidgets import QApplication, QHBoxLayout, QHeaderView, QVBoxLayout, QWidget
+from PySide6.QtCore import QItemSelection, QItemSelectionModel, QMimeData, QPoint, Qt
+from PySide6.QtGui import QKeyEvent, QKeySequence, QShortcut
+from PySide6.QtWidgets import QApplication, QHBoxLayout, QHeaderView, QMenu, QVBoxLayout, QWidget
 
 from wizard.model.values.text import Text
 from wizard.ui.models.columns import EditableColumn
@@ -86,11 +86,15 @@ class RowsTable(QWidget):
     def _connect_signals(self) -> None:
         view = self.view
         controller = self.controller
+        view.setContextMenuPolicy(Qt.ContextMenuPolicy.CustomContextMenu)
+        view.customContextMenuRequested.connect(self._show_menu)
+        QShortcut(QKeySequence("Shift+F10"), view, self._show_menu).setContext(Qt.ShortcutContext.WidgetShortcut)
         view.paste_requested.connect(self.paste_clipboard)
         view.copy_requested.connect(controller.copy_selection)
         view.fill_down_requested.connect(controller.fill_down)
         view.delete_requested.connect(self.delete_rows)
         view.left_at_bottom.connect(self._focus_new_row)
+        view.horizontalScrollBar().rangeChanged.connect(self._fit_height, Qt.ConnectionType.QueuedConnection)
         view.resized.connect(self.fit_first_column)
         view.horizontalHeader().sectionDoubleClicked.connect(self._on_header_double_clicked)
         controller.parsing_started.connect(self._on_parsing_started)
@@ -105,19 +109,11 @@ class RowsTable(QWidget):
 
     def _build_layout(self) -> None:
         self.add_button = create_button(tr("Add"), hint=tr("Add a row at the end"))
-        self.duplicate_button = create_button(tr("Duplicate"), hint=tr("Duplicate the selected rows"))
         self.delete_button = create_button(tr("Delete"), hint=tr("Delete the selected rows (Del)"))
-        self.sort_button = create_button(
-            tr("Sort"), hint=tr("Sort by the current column; click again to reverse the order")
-        )
-        self.fill_button = create_button(tr("Fill down"), hint=tr("Copy the top selected cell down (Ctrl+D)"))
-        self.sort_button.clicked.connect(self._on_sort)
-        self.fill_button.clicked.connect(self.controller.fill_down)
         self.add_button.clicked.connect(self.add_row)
-        self.duplicate_button.clicked.connect(self.duplicate_rows)
         self.delete_button.clicked.connect(self.delete_rows)
         self.button_row.setSpacing(8)
-        for widget in (self.add_button, self.duplicate_button, self.delete_button, self.fill_button, self.sort_button):
+        for widget in (self.add_button, self.delete_button):
             self.button_row.addWidget(widget)
         self.button_row.addStretch(1)
         self._grid_column = QVBoxLayout()
@@ -139,6 +135,28 @@ class RowsTable(QWidget):
         """Put a widget for new rows directly below the table, which is then shown even while it is empty."""
         self._last_row = widget
         self._grid_column.addWidget(widget)
+        self.add_button.hide()
+
+    def add_beside_buttons(self, widget: QWidget) -> None:
+        """Give a widget the free room in the row of buttons."""
+        spacer = self.button_row.count() - 1
+        self.button_row.setStretch(spacer, 0)
+        self.button_row.insertWidget(spacer, widget, 1)
+
+    def _show_menu(self, position: QPoint | None = None) -> None:
+        """Open the context menu at a position, or else at the current cell."""
+        menu = QMenu(self)
+        menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+        menu.addAction(tr("Add"), self.add_row).setEnabled(self.add_button.isEnabled())
+        if self.selected_rows():
+            if self.allow_duplicate:
+                menu.addAction(tr("Duplicate"), self.duplicate_rows)
+            menu.addAction(tr("Delete"), self.delete_rows)
+        if self.allow_paste and self.model.rowCount() > 1:
+            menu.addAction(tr("Fill down"), self.controller.fill_down)
+            menu.addAction(tr("Sort"), self._on_sort)
+        position = position or self.view.visualRect(self.view.currentIndex()).center()
+        menu.popup(self.view.viewport().mapToGlobal(position))
 
     def _focus_new_row(self) -> None:
         target = self._last_row or self.add_button
@@ -184,10 +202,7 @@ class RowsTable(QWidget):
         self.view.setVisible(count > 0 or self._last_row is not None)
         self.view.setFocusPolicy(Qt.FocusPolicy.StrongFocus if count else Qt.FocusPolicy.NoFocus)
         self.empty_label.setVisible(count == 0 and bool(self.empty_label.text()))
-        self.duplicate_button.setVisible(count > 0 and self.allow_duplicate)
         self.delete_button.setVisible(count > 0)
-        for widget in (self.fill_button, self.sort_button):
-            widget.setVisible(count > 1 and self.allow_paste)
         self.row_filter.setVisible(self.allow_paste and self.row_filter.is_needed)
         self.row_filter.apply_filter()
         self.add_button.setEnabled(self.create_row() is not None)

@@ -16,34 +16,30 @@ from wizard.ui.widgets.base import Card, create_button, create_label
 from wizard.ui.widgets.tables.editable_records import EditableRecordsView, RejectedInputNotice
 from wizard.ui.widgets.text_edits import LineEdit
 
-_TABLE_HEIGHT: Final = 380
 _RULE_COLUMN: Final = 1
 
 
 class RulesCard(Card):
-    """Lists the rules with their values for the project; with ``only``, just those rules and no search field."""
+    """Lists the rules with their values for the project."""
 
     path = "rules"
 
-    def __init__(self, session: Session, rules: Rulebook, only: tuple[str, ...] = ()) -> None:
+    def __init__(self, session: Session, rules: Rulebook) -> None:
         super().__init__(
             tr("Planning rules"), tr("Type over a value to change it for this project. The offer lists every change.")
         )
         self._session = session
         self._rulebook = rules
-        self._only = only
         self.model = RulesModel(session)
         self.table = EditableRecordsView(
-            session, tr("Planning rules"), self.model, stretch=_RULE_COLUMN, full_height=bool(only)
+            session, tr("Planning rules"), self.model, stretch=_RULE_COLUMN, full_height=False
         )
         self._query = ""
         self._changed_only = False
         self._shown_state: object = None
         self._count_label = create_label("", "caption")
-        if not only:
-            self.table.setFixedHeight(_TABLE_HEIGHT)
-            self._add_filters()
-        self.add(self.table)
+        self._add_filters()
+        self.add(self.table, 1)
         self.reset_button = create_button(tr("Use default"), name="reset-rule")
         self.reset_button.clicked.connect(self._on_reset)
         footer = QHBoxLayout()
@@ -79,7 +75,6 @@ class RulesCard(Card):
             return
         self._shown_state = state
         rules = planning_rules(project, self._rulebook)
-        rules = [rule for rule in rules if not self._only or rule.id in self._only]
         shown = [rule for rule in rules if self._passes_filters(rule)]
         had_current = self.table.currentIndex().isValid()
         self.table.show_records(shown)

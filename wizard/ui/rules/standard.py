@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.project.house_standard import (
     HOUSE_STANDARD_SETTING,
@@ -20,8 +20,6 @@ from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
 
-_WAIVER_COLUMNS = 3
-
 
 class RuleWaivers(QWidget):
     """The rules of the standard, each with a check box that waives it when cleared."""
@@ -34,17 +32,13 @@ class RuleWaivers(QWidget):
         self.body.setContentsMargins(0, 0, 0, 0)
         self._session = session
         self.boxes = {rule: QCheckBox(localise(STANDARD_RULE_LABELS[rule])) for rule in STANDARD_RULES}
-        grid = QGridLayout()
-        grid.setHorizontalSpacing(24)
-        for number, rule in enumerate(STANDARD_RULES):
-            self.boxes[rule].setObjectName(f"keep-{rule}")
-            self.boxes[rule].setAccessibleName(self.boxes[rule].text())
-            self.boxes[rule].toggled.connect(partial(self._on_toggled, rule))
-            grid.addWidget(self.boxes[rule], *divmod(number, _WAIVER_COLUMNS))
-        self.body.addWidget(
-            create_label(tr("Clear a rule to waive it; Economy’s limit then applies."), "caption", wrap=True)
-        )
-        self.body.addLayout(grid)
+        self.body.setSpacing(2)
+        self.body.addWidget(create_label(tr("Untick where Economy is enough."), "caption", wrap=True))
+        for rule, box in self.boxes.items():
+            box.setObjectName(f"keep-{rule}")
+            box.setAccessibleName(box.text())
+            box.toggled.connect(partial(self._on_toggled, rule))
+            self.body.addWidget(box)
 
     def refresh(self) -> None:
         """Show which rules the project keeps."""

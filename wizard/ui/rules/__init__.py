@@ -1,0 +1,1 @@
+"""The tool for a project's planning rules and the house standard."""
