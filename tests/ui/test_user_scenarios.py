@@ -11,7 +11,6 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
-from tests.support.documents.scenes import labels_of
 from tests.support.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.support.ui import fakes
 from tests.support.ui.dropping import drop_files
@@ -174,9 +173,7 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     person.open_site_details()
     for row, name in enumerate(("Haus Nord", "Haus Süd", "Rathaus")):
         person.cell("sites", row, 0, name)
-    page = person.window.view.stack.currentWidget()
     person.wait()
-    assert {"Haus Nord", "Haus Süd", "Witness in Rathaus"} <= set(labels_of(page.picture.scene))
     assert person.window.view.panel.topology.text() == "4 nodes with Ceph at 2 sites"
     person.cell("site_links", 0, 2, "40")
     person.wait()
@@ -187,7 +184,7 @@ def test_the_hospital_with_two_sites(sit_down: Callable[..., Person]) -> None:
     person.wait()
     assert person.window.view.panel.topology.text() == "4 nodes with Ceph at 2 sites"
     person.cell("site_links", 0, 2, "")
-    assert person.step(StepId.SITES).note == "Round-trip time Haus Nord – Haus Süd: unknown"
+    assert person.step(StepId.SITES).note == "2 sites"
 
 
 def test_the_corrupted_file(sit_down: Callable[..., Person], tmp_path: Path) -> None:

@@ -342,7 +342,7 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     QTest.keyClicks(person.focus(), "Offer")
     person.rest()
     project = person.session.project
-    assert (project.budget.net, project.preferences.standard) == (4200, "performance")
+    assert (project.budget.net, project.preferences.subscription) == (4200, "premium")
     assert person.line("customer.name").text() == "Offer"
 
 
