@@ -49,7 +49,7 @@ def test_subtitles_show_the_key_figure_of_each_step() -> None:
     assert subtitles[StepId.SITES] == "3 sites"
     assert subtitles[StepId.EXISTING] == "40 TiB existing"
     assert subtitles[StepId.AVAILABILITY] == "1 server may fail"
-    assert subtitles[StepId.BUDGET] == "150,000.00 EUR"
+    assert subtitles[StepId.BUDGET] == "150,000 EUR"
     assert subtitles[StepId.DESIGN] == "4 nodes with Ceph"
     subtitle = _STEPS_BY_ID[StepId.BUDGET].subtitle(project, assessment)
     assert subtitle is not None
