@@ -53,7 +53,7 @@ def test_subtitles_show_the_key_figure_of_each_step() -> None:
     assert subtitles[StepId.DESIGN] == "4 nodes with Ceph"
     subtitle = _STEPS_BY_ID[StepId.BUDGET].subtitle(project, assessment)
     assert subtitle is not None
-    assert subtitle.render(language("de")) == "150.000,00 EUR"
+    assert subtitle.render(language("de")) == "150.000 EUR"
 
 
 def test_only_missing_guests_block_a_new_project() -> None:

@@ -40,7 +40,7 @@ def test_replication_across_two_sites_is_offered_outside_the_standard():
     deal = deal_of(30, "rooms")
     card = price_failure_levels(deal.pricer).cards["takeover"]
     assert card.total_net < deal.total * 97 / 100
-    assert str(describe_card(card)).endswith("This is outside our standard.")
+    assert str(describe_card(card)).endswith("We recommend a more robust design.")
     lossless = deal.total
     assert price_failure_levels(deal.apply(card.project).pricer).cards["lossless"].total_net == lossless
 

@@ -147,3 +147,19 @@ def test_a_head_office_with_ha_and_six_shops_takes_few_inputs(open_window):
     head_office, shops = (sum(nodes.count for nodes in one.nodes if nodes.role == "compute") for one in design.clusters)
     assert (head_office > 1, shops, design.blockers) == (True, 1, ())
     assert person.step(StepId.SITES).state == "done"
+
+
+def test_typed_vms_on_two_sites_with_a_budget_need_only_the_keyboard(open_window):
+    person = open_window(build_services(), Answers())
+    person.press("Ctrl+1")
+    for text in ("Servers", "25", "4", "16"):
+        person.write(text)
+        person.press("Tab")
+    person.write("100")
+    for keys in ("Return", "Alt+Right", "Alt+Right", "Tab", "Space", "Alt+Right", "Alt+Right"):
+        person.press(keys)
+    person.write("200000")
+    person.press("Ctrl+7")
+    person.wait()
+    assert [person.step(step).note for step in (StepId.WORKLOAD, StepId.SITES)] == ["25 VMs", "2 sites"]
+    assert person.session.offer_total() <= person.session.project.budget.net == 200_000

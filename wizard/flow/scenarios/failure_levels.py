@@ -233,7 +233,7 @@ def describe_card(change: PricedChange) -> Text | None:
         return change.obstacle
     sentences = [describe_failure(design), *design.missed_requirements[:1], change.details]
     if change.key == "takeover" and unexplained_deviations(design):
-        sentences.append(Text("This is less than we recommend."))
+        sentences.append(Text("We recommend a more robust design."))
     return join_texts(filter(None, sentences), " ")
 
 
