@@ -121,7 +121,7 @@ class StartPage(ScrollPage):
         card = Card(tr("Examples"))
         card.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self._examples = QGridLayout()
-        self._examples.setSpacing(10)
+        self._examples.setSpacing(6)
         self.tiles: list[TileButton] = []
         for template in PROJECT_TEMPLATES:
             tile = TileButton(

@@ -58,7 +58,7 @@ class TileButton(QPushButton):
         """Show the description in the tile, or only as its tooltip."""
         self._description.setVisible(not compact)
         self.setToolTip(self._description.text() if compact else "")
-        self._column.setContentsMargins(*((10, 8, 6, 8) if compact else (14, 12, 14, 12)))
+        self._column.setContentsMargins(*((8, 8, 2, 8) if compact else (14, 12, 14, 12)))
         self.setMinimumHeight(self._layout_height(self.width()))
         self.updateGeometry()
 
