@@ -16,7 +16,6 @@ from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.offer.server_prices import has_example_prices
 from wizard.flow.results.changes import figure_loads, price_change, storage_figure_key
 from wizard.flow.results.outcome import describe_choice, offered_headline, offered_solution
-from wizard.flow.results.sites import describe_site_recovery
 from wizard.flow.results.verdict import (
     unpriced_items_note,
 )
@@ -232,7 +231,7 @@ class SizingPanel(ScrollArea):
             self.topology.setText(localise(name))
             notes = [describe_choice(assessment) if assessment.configured else None]
             if (design := assessment.chosen) is not None:
-                notes += design.missed_requirements or (describe_site_recovery(design),)
+                notes += design.missed_requirements
                 notes.append(Text("Loads are those of the fullest cluster.") if design.is_fleet else None)
             self.message.setText(" ".join(localise(note) for note in notes if note is not None))
         elif assessment is not None:

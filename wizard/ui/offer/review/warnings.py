@@ -133,11 +133,6 @@ class WarningRow(Notice):
         self.body.addWidget(section)
         section.button.setChecked(self._reason.value() is not None)
 
-    def ask_for_reason(self) -> None:
-        """Open the field for the reason and give it the focus."""
-        self._section.button.setChecked(True)
-        self._reason.setFocus(Qt.FocusReason.OtherFocusReason)
-
     def refresh(self, trials: tuple[RemedyTrial, ...]) -> None:
         """Show whether the warning is accepted, or else its remedies."""
         self._reason.refresh()
