@@ -97,10 +97,9 @@ def rack_scene(
     formatter: Formatter,
     measure: TextMeasurer,
     width: float = 480.0,
-    max_racks: int = MAX_DRAWN_RACKS,
 ) -> Scene:
     """Draw the first racks side by side, with heights to scale."""
-    racks = racks[:max_racks]
+    racks = racks[:MAX_DRAWN_RACKS]
     rack_width = min((width - _GAP * (len(racks) - 1)) / max(len(racks), 1), 280.0)
     units = min(max((rack.units for rack in racks), default=0) + _SPARE_UNITS, MAX_RACK_UNITS)
     bottom = _HEADER_HEIGHT + units * _UNIT_HEIGHT

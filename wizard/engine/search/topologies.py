@@ -21,12 +21,10 @@ from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
 
 
-def size_topology(
-    kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None, max_cents: int | None = None
-) -> JudgedTopology:
-    """Size one cluster for the whole project. With a price limit, only one within the standard counts."""
+def size_topology(kind: TopologySpec, cache: SearchCache, backup: BackupPlan | None) -> JudgedTopology:
+    """Size one cluster for the whole project."""
     layout = Layout.of(cache.context.answers, cache.context.rules, is_fleet=False)
-    search = ProjectSearch(cache, backup, cache.context, max_cents=max_cents)
+    search = ProjectSearch(cache, backup, cache.context)
     layout = layout.changed(lambda request: request.narrowed([kind.id]))
     return size_layout(layout, search).judged_as(kind.id)
 

@@ -61,11 +61,6 @@ class DrivePool:
     special_count: int = 0
 
     @property
-    def flash_instead(self) -> bool:
-        """Whether data that hard disks can serve is stored on flash drives."""
-        return self.medium == "disk" and self.drive.kind != "hdd"
-
-    @property
     def width(self) -> int:
         """Number of drives per group."""
         return self.drives // self.groups

@@ -176,7 +176,7 @@ def _number_members(
     return sorted(pairs, key=lambda pair: pair[0])
 
 
-def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highest_used: int = 0) -> dict[str, int]:
+def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int]) -> dict[str, int]:
     """Assign a number to every position key of one section.
 
     Known numbers are kept. A new key gets a number between its neighbours if one is free, otherwise one after all
@@ -188,8 +188,6 @@ def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highe
         Position keys in display order.
     known
         Numbers already sent, including those of removed positions.
-    highest_used
-        The highest number ever assigned in this section.
 
     Examples
     --------
@@ -199,7 +197,7 @@ def assign_position_numbers(keys: Sequence[str], known: Mapping[str, int], highe
     {'a': 10, 'new': 15, 'b': 20, 'last': 30}
     """
     taken = set(known.values())
-    highest = max([highest_used, *taken], default=0)
+    highest = max(taken, default=0)
     numbers = {key: known[key] for key in keys if key in known}
     pending: list[str] = []
     below = 0

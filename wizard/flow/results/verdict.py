@@ -14,7 +14,7 @@ from wizard.model.results.bill import BillLine, DesignPrice
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment, Extension, has_ended
 from wizard.model.results.findings import Finding
-from wizard.model.results.runway import ResourceRunway, first_limit, runway_label
+from wizard.model.results.runway import ResourceRunway
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -58,16 +58,6 @@ def describe_verdict(assessment: Assessment) -> Text | None:
 def describe_conditions(existing: ExistingAssessment) -> Text | None:
     """Return what the verdict on the existing servers takes for granted."""
     return existing.conditions and Text("This assumes that {conditions}.", conditions=existing.conditions)
-
-
-def describe_extension_runway(extension: Extension) -> Text:
-    """Name an extension, and state until when it is sufficient in every respect."""
-    is_storage_known = extension.design is None or extension.design.storage.specified
-    limit = first_limit(extension.lasting)
-    if extension.lasts_until is None or limit is None or not is_storage_known:
-        return Text("Expanded: {title}.", title=extension.title)
-    text = Text("{title}: enough until {day:month} ({resource}).")
-    return text.filled(title=extension.title, day=extension.lasts_until, resource=runway_label(limit))
 
 
 def failure_case_label(failures: int) -> Text:

@@ -118,10 +118,6 @@ class PlanChanges(NamedTuple):
     """The clusters that stay on today's platform."""
     loses_recovery: bool
 
-    def leaves(self, cluster: CurrentCluster) -> bool:
-        """Return whether the design has nothing in place of a cluster, or of its site."""
-        return cluster.target == "exclude" or cluster.site in self.given_up
-
     def describe(self) -> Iterator[Text]:
         """Yield a sentence for each change."""
         for names in self.merged:

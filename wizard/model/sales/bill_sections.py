@@ -66,10 +66,6 @@ class BillSection:
             return ", ".join(numbers[:_MAX_LISTED]) + " …"
         return ", ".join(numbers)
 
-    def names(self, block: BillBlock) -> bool:
-        """Return whether the section's title says all about one of its blocks, which then needs none."""
-        return self.heading is not None and block is self.blocks[0] and not (block.server or block.location)
-
     @property
     def lines(self) -> tuple[OfferLine, ...]:
         """All positions in order."""

@@ -42,17 +42,14 @@ class SceneWidget(QWidget):
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self._build_scene: Callable[[TextMeasurer, float], Scene] | None = None
         self._scene: Scene | None = None
-        self._cache_key: object = None
         self._is_stale = False
 
-    def show_scene(self, build_scene: Callable[[TextMeasurer, float], Scene] | None, cache_key: object = None) -> None:
-        """Display the scene that ``build_scene`` returns for a width in points, unless ``cache_key`` is unchanged."""
-        if cache_key is None or cache_key != self._cache_key:
-            self._build_scene = build_scene
-            self._cache_key = cache_key
-            self._is_stale = True
-            if self.isVisible():
-                self._rebuild_scene()
+    def show_scene(self, build_scene: Callable[[TextMeasurer, float], Scene] | None) -> None:
+        """Display the scene that ``build_scene`` returns for a width in points."""
+        self._build_scene = build_scene
+        self._is_stale = True
+        if self.isVisible():
+            self._rebuild_scene()
 
     @property
     def scene(self) -> Scene | None:

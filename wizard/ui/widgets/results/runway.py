@@ -1,25 +1,20 @@
-"""The runway of each resource in each failure case, as a table of dates and a chart of the shortest."""
+"""The runway of each resource in each failure case, as a table of dates."""
 
 from __future__ import annotations
-
-from functools import partial
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton
 
-from wizard.documents.drawings.runway_chart import RunwayChartData, runway_scene
 from wizard.documents.formatting import Formatter
 from wizard.flow.results.explaining import explain_runway
-from wizard.flow.results.verdict import describe_extension_runway, describe_runway_end, failure_case_label
+from wizard.flow.results.verdict import describe_runway_end, failure_case_label
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.existing import ExistingAssessment
-from wizard.model.results.loads import growth_parameters
 from wizard.model.results.runway import RESOURCE_LABELS, ResourceRunway, first_limit, runway_label
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
-from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.explanation import ExplanationPopup
 
 _ALIGN_RIGHT = Qt.AlignmentFlag.AlignRight
@@ -102,49 +97,6 @@ class RunwayTable(Card):
         """Close the explanation popup too, because it is a child of the window."""
         self._close_popup()
         super().hideEvent(event)
-
-
-class RunwayChart(Card):
-    """Chart of the resource that runs out first, with the effect of the selected or else cheapest extension."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._title = create_label("", "heading", wrap=True)
-        self.drawing = SceneWidget(tr("Chart showing which resource runs out first"))
-        self.add(self._title)
-        self.add(self.drawing)
-        self.caption = create_label("", "caption", wrap=True)
-        self.add(self.caption)
-        self.body.addStretch(1)
-
-    def show_existing_assessment(
-        self, assessment: Assessment, existing: ExistingAssessment, formatter: Formatter
-    ) -> None:
-        """Draw the chart of the shortest runway."""
-        shortest = first_limit(existing.lasting)
-        extension = assessment.extension or existing.extension
-        if shortest is None:
-            return
-        shortest = first_limit(shortest.pools) or shortest
-        extended_runways = () if extension is None else extension.lasting
-        extended = first_limit(
-            runway
-            for total in extended_runways
-            for runway in (total, *total.pools)
-            if (runway.resource, runway.medium, runway.failures)
-            == (shortest.resource, shortest.medium, shortest.failures)
-        )
-        rate, years = growth_parameters(assessment, shortest.resource)
-        chart = RunwayChartData(shortest, extended, rate, years, assessment.growth_start)
-        self._title.setText(_runway_title(shortest))
-        self.drawing.show_scene(partial(runway_scene, chart, formatter))
-        is_extended = extension is not None and len(chart.capacity_levels(formatter)) > 1
-        self.caption.setText(localise(describe_extension_runway(extension)) if extension and is_extended else "")
-        self.caption.setVisible(is_extended)
-        descriptions = (
-            f"{name}, {localise(describe_runway_end(runway))}" for runway, name in chart.capacity_levels(formatter)
-        )
-        self.drawing.setAccessibleDescription(". ".join(descriptions))
 
 
 def _runway_title(runway: ResourceRunway) -> str:
