@@ -173,7 +173,7 @@ def test_a_pinned_topology_is_sized_where_another_is_cheaper(catalogue, rules):
         ({"availability": {"ha": True, "rto_minutes": 1}}, "hci-ceph", "at least 4 min"),
         ({"workload": {"groups": [group(memory="40 TiB", count=1)], "years": 0}}, "hci-ceph", "40 TiB"),
         ({"workload": {"groups": [group(vcpus=2000, count=1)], "years": 0}}, "hci-ceph", "2,000 vCPUs"),
-        ({"preferences": {"max_nodes_per_site": 2}}, "hci-ceph", "the limit under Budget is 2"),
+        ({"preferences": {"max_nodes_per_site": 2}}, "hci-ceph", "“Maximum nodes per site” is 2"),
         ({"availability": {"ha": False, "rpo_minutes": 60}}, "single-zfs", "60 min"),
         ({**TWO_SITES, "site_links": [{"between": ["Wien", "Graz"], "rtt_ms": 12}]}, "stretch-ceph", "12 ms"),
         ({"sites": TWO_SITES["sites"][:2]}, "stretch-ceph", "specifies none"),

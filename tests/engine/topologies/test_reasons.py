@@ -157,7 +157,7 @@ CASES = [
     ),
     (
         "hci-ceph",
-        "This takes 3 nodes per site, but the limit under Budget is 2.",
+        "This takes 3 nodes per site, but “Maximum nodes per site” is 2.",
         with_preferences(max_nodes_per_site=2),
         with_preferences(max_nodes_per_site=3),
     ),

@@ -48,9 +48,7 @@ def test_warning_about_three_hosts_is_not_listed_for_the_extension(extended):
     assert "does not rebuild" not in groups[str(extended.extension.title)]
 
 
-def test_card_names_its_topology_and_agrees_with_the_chart_caption(extended):
+def test_card_names_its_topology(extended):
     card = next(option for option in verdict.upgrade_options(extended) if option.chosen)
     rows = {str(name): str(value) for name, value in card.lines}
     assert rows["Topology"] == str(TOPOLOGY_LABELS[extended.chosen.topology])
-    caption = str(verdict.describe_extension_runway(extended.extension))
-    assert f"{card.title}: then the capacity lasts until {rows['Sufficient until']}" in caption

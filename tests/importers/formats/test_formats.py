@@ -78,7 +78,7 @@ def test_new_format_is_imported_by_cli_and_previewed_on_drop(
     barn: Path, kind: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     path = write_sample_files(barn)[kind]
-    assert preview_drop([path], at_start=True).title.template == "Import this inventory"
+    assert preview_drop([path], at_start=True).title.template == "Import this VM list"
     assert cli.main(["import", str(path), "--json"]) == 0
     output = json.loads(capsys.readouterr().out)
     assert output["files"][0]["format"] == "Barn"

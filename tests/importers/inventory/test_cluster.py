@@ -37,7 +37,7 @@ def test_any_order_gives_the_same_cluster(tmp_path):
         for server in cluster.servers
     ] == [("pve1, pve2", 2, 32, [(4, 2)]), ("pve3", 1, 32, [(1, 4), (2, 2)])]
     assert all(
-        preview_drop([path], at_start=True).title.template == "Import this inventory"
+        preview_drop([path], at_start=True).title.template == "Import this VM list"
         for path in (tmp_path, *write_cluster_files(tmp_path))
     )
 

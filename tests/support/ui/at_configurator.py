@@ -6,7 +6,6 @@ from typing import Any
 
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
-from wizard.ui.configurator.tabs import OptionTabs
 from wizard.ui.configurator.views import ALTERNATIVES, OVERVIEW
 from wizard.ui.pages.design import RecommendationPage
 
@@ -50,14 +49,6 @@ def open_rows(person: Person) -> RecommendationPage:
     if page.hardware.more_button.isVisible() and not page.hardware.more_button.isChecked():
         person.click(page.hardware.more_button)
     return page
-
-
-def open_options(person: Person) -> OptionTabs:
-    """Open the alternatives, and return their options."""
-    page = configurator(person)
-    if page.views.current != ALTERNATIVES:
-        person.click(page.views.buttons[ALTERNATIVES])
-    return page.options
 
 
 def wait_for_prices(person: Person) -> None:

@@ -75,8 +75,10 @@ def test_the_journey_takes_at_most_13_clicks(imported, tmp_path):
     while (nodes := shown(person, "nodes_per_site")) != 5:
         click(person.found(QPushButton, "plus-nodes_per_site" if nodes < 5 else "minus-nodes_per_site"))
     memory = shown(person, "memory_per_node")
-    for name in ("plus-memory_per_node", "view-alternatives", "keep-option", "compare"):
+    for name in ("plus-memory_per_node", "compare-edits"):
         click(person.found(QPushButton, name))
+    wait_for_comparison(person)
+    click(person.found(QPushButton, "keep-option"))
     wait_for_comparison(person)
     click(person.found(QPushButton, "export-comparison"))
     assert_exported(person, tmp_path / "offer", memory)
@@ -103,10 +105,10 @@ def test_the_journey_takes_at_most_30_keys(imported, tmp_path):
     memory = shown(person, "memory_per_node")
     while person.focus() is not person.line("preferences.memory_per_node") and len(keys) < 30:
         press("Tab")
-    press("Up", "Ctrl+Shift+K")
-    assert wait_while(lambda: not person.session.project.options)
-    press("Ctrl+Shift+C")
+    press("Up", "Ctrl+Shift+C")
     assert wait_while(lambda: person.window.tools.current is None)
+    wait_for_comparison(person)
+    press("Ctrl+Shift+K")
     wait_for_comparison(person)
     press("Ctrl+E")
     assert_exported(person, tmp_path / "offer", memory)
@@ -161,7 +163,9 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
     page = show(person, example())
     nodes = shown(person, "nodes_per_site")
     page.hardware.fields["nodes_per_site"].plus_button.click()
-    page.options.keep_button.click()
+    page.hardware.compare_button.click()
+    wait_for_comparison(person)
+    person.click(person.found(QPushButton, "keep-option"))
     person.wait()
     (option,) = person.session.project.options
     assert option.configuration.clusters[0].nodes == nodes + 1

@@ -121,9 +121,9 @@ def test_the_drop_overlay_describes_the_action_for_each_file_type(
     assert drop_hint_text(person, prices).startswith("Import this price list or quote prices.csv")
     assert drop_hint_text(person, listing).startswith("Import this price list or quote list.xlsx")
     inventories = drop_hint_text(person, book), drop_hint_text(person, inventory)
-    assert inventories[0].startswith("Import this inventory")
+    assert inventories[0].startswith("Import this VM list")
     assert ("Starts a new project" in inventories[0]) == at_start
-    assert inventories[1].startswith("Import this inventory")
+    assert inventories[1].startswith("Import this VM list")
     assert drop_hint_text(person, book, inventory).startswith("Import 2 files as one inventory")
     for unreadable in (photo, tmp_path / "missing.xlsx"):
         assert drop_hint_text(person, unreadable).startswith("This cannot be imported You can drop")

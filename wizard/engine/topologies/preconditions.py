@@ -251,7 +251,7 @@ def check_node_limit(context: Context, min_nodes: int) -> Reason | None:
     return context.reason(
         "cluster.nodes_minimum",
         Text(
-            "This takes {fewest:node|nodes} per site, but the limit under Budget is {most}.",
+            "This takes {fewest:node|nodes} per site, but “Maximum nodes per site” is {most}.",
             fewest=min_nodes,
             most=max_nodes,
         ),

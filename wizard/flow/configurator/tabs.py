@@ -7,10 +7,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from wizard.flow.offer.revision_labels import with_next_revision
-from wizard.flow.results.option_answers import has_other_sites
 from wizard.flow.results.options import (
     keep_unnamed,
-    select_option,
     select_standard,
     select_unnamed,
     selected_option,
@@ -35,7 +33,6 @@ class DesignTab:
     select: ProjectChange
     """May raise InputFault."""
     is_offered: bool
-    is_option: bool = False
 
     @property
     def change(self) -> Change:
@@ -77,13 +74,8 @@ def _in_turn(first: ProjectChange, second: ProjectChange, project: Project) -> P
 def _other_tabs(project: Project, assessment: Assessment) -> Iterator[DesignTab]:
     option = selected_option(project, assessment.chosen)
     yield from _standard_tabs(project, assessment, option is None)
-    for n, kept in enumerate(project.options):
-        title = Text("{name}", name=kept.name)
-        select: ProjectChange = partial(select_option, option=kept)
-        if assessment.chosen is not None and option is None and has_other_sites(project, kept):
-            # No standard's tab would lead back to today's sites.
-            select = partial(_in_turn, partial(keep_unnamed, design=assessment.chosen), select)
-        yield DesignTab(f"option-{n}", title, None, select, kept is option, is_option=True)
+    if option is not None:
+        yield DesignTab("option", Text("{name}", name=option.name), None, lambda unchanged: unchanged, True)
     is_alone = len(project.unnamed_designs) == 1 and (option is not None or not is_own_design(project))
     for n, design in enumerate(project.unnamed_designs):
         title = OWN_DESIGN if is_alone else Text("Earlier design {n}", n=n + 1)

@@ -66,7 +66,7 @@ def preview_drop(paths: Sequence[Path], *, at_start: bool, guests: int = 0) -> D
 
 
 def _inventory_messages(count: int, name: str, guests: int, *, at_start: bool) -> tuple[Text, Text]:
-    title = Text("Import this inventory") if count == 1 else Text("Import {n:file|files} as one inventory", n=count)
+    title = Text("Import this VM list") if count == 1 else Text("Import {n:file|files} as one VM list", n=count)
     if at_start:
         return title, Text("Starts a new project with the VMs from {name}.", name=name)
     if guests:

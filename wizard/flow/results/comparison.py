@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 
 from wizard.flow.offers import make_offer
 from wizard.flow.results.comparison_rows import comparison_rows
+from wizard.flow.results.option_answers import has_other_sites
 from wizard.flow.results.options import keep_option, select_design, selected_option, unused_option_name
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
@@ -87,9 +88,19 @@ def offer_column(project: Project, comparison: OptionComparison, design: Compare
     """
     project = with_compared(project, comparison)
     offered = comparison.columns[0]
-    if offered.design is None and offered.evaluation is not None and len(project.options) < MAX_OPTIONS:
-        project = keep_option(project, offered.evaluation, unused_option_name(project, language))
+    # No standard's column would lead back to today's sites.
+    changes_sites = any(has_other_sites(project, option) for option in project.options if option.name == design.option)
+    if offered.design is None or changes_sites:
+        project = keep_offered(project, comparison, language)
     return select_design(project, design)
+
+
+def keep_offered(project: Project, comparison: OptionComparison, language: Language) -> Project:
+    """Return the project with the offered design as an option, unless it is one or there is no room."""
+    design = comparison.columns[0].evaluation
+    if design is None or selected_option(project, design) is not None or len(project.options) >= MAX_OPTIONS:
+        return project
+    return keep_option(project, design, unused_option_name(project, language))
 
 
 def _try_offer(project: Project, size: SizeFunction, on: date, assessment: Assessment | None = None) -> Offer | None:

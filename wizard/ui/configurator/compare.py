@@ -10,7 +10,14 @@ from PySide6.QtGui import QKeySequence
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QHBoxLayout, QSizePolicy, QWidget
 
 from wizard.documents.offer.option_comparison import COMPARISON_LEGEND
-from wizard.flow.results.comparison import compare_options, design_title, has_comparison, offer_column, with_compared
+from wizard.flow.results.comparison import (
+    compare_options,
+    design_title,
+    has_comparison,
+    keep_offered,
+    offer_column,
+    with_compared,
+)
 from wizard.flow.results.options import remove_option, rename_option
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import MAX_COMPARED, ComparedDesign, Project
@@ -68,6 +75,7 @@ class ComparisonTool(ToolDialog):
         self.add_section(self._problems)
         self.add_section(self._build_footer())
         self.add_shortcut(QKeySequence.StandardKey.Undo, self._undo)
+        self.add_shortcut("Ctrl+Shift+K", self._keep_button.click)
         self.add_shortcut("Ctrl+E", self._export_button.click)
         self.session.project_changed.connect(self._refresh)
         self._refresh()
@@ -91,6 +99,8 @@ class ComparisonTool(ToolDialog):
         return row
 
     def _build_footer(self) -> QHBoxLayout:
+        self._keep_button = create_button(tr("Keep as option"), name="keep-option")
+        self._keep_button.clicked.connect(self._keep)
         self._undo_button = create_button(tr("Undo"), name="undo-comparison")
         self._export_button = create_button(tr("Export"), "primary", name="export-comparison")
         close_button = create_button(tr("Close"), name="close-comparison")
@@ -99,7 +109,7 @@ class ComparisonTool(ToolDialog):
         close_button.clicked.connect(self.reject)
         row = QHBoxLayout()
         row.addWidget(create_label(localise(COMPARISON_LEGEND), "caption", wrap=True), 1)
-        for button in (self._undo_button, close_button, self._export_button):
+        for button in (self._keep_button, self._undo_button, close_button, self._export_button):
             row.addWidget(button)
         return row
 
@@ -134,6 +144,7 @@ class ComparisonTool(ToolDialog):
             if number < len(comparison.columns):
                 actions.show_column(comparison.columns[number], is_offered=number == 0)
         self._show_problems([localise(problem) for problem in comparison.problems])
+        self._keep_button.setEnabled(self._with_offered_kept() is not self.session.project)
         self._undo_button.setEnabled(self._change_count > 0)
         self._export_button.setEnabled(comparison.columns[0].is_available)
         if not self.is_ready:
@@ -202,6 +213,15 @@ class ComparisonTool(ToolDialog):
         language = session.services.language(session.project.customer.language)
         project = offer_column(session.project, self.comparison, design, language)
         self._apply(project, Text("Offer “{name}”", name=design_title(design)))
+
+    def _with_offered_kept(self) -> Project:
+        project = self.session.project
+        language = self.session.services.language(project.customer.language)
+        return project if self.comparison is None else keep_offered(project, self.comparison, language)
+
+    def _keep(self) -> None:
+        if not self._job.busy:
+            self._apply(self._with_offered_kept(), Text("Keep as option"))
 
     def _rename(self, name: str, new_name: str) -> None:
         try:

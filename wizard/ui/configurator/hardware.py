@@ -267,7 +267,7 @@ class HardwareCard(Card):
         self.more_button.setText(tr("Less") if self.shows_all else tr("More …"))
         self.more_button.setVisible(self.editing.design is not None)
         self.more_button.setAccessibleName(tr("Topology, models and ports"))
-        self.compare_button.setVisible(self.editing.design is not None and not self.shows_all)
+        self.compare_button.setVisible(self.editing.design is not None or bool(self._session.project.options))
 
     def _on_more_toggled(self) -> None:
         self.show_design(self.editing.design)

@@ -1,4 +1,4 @@
-"""Rows of designs to choose from: the standards beside the views, and the options among the alternatives."""
+"""The row of designs to choose from: the standards, and the user's own."""
 
 from __future__ import annotations
 
@@ -6,31 +6,25 @@ from collections.abc import Mapping, Sequence
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeySequence, QResizeEvent
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.configurator.tabs import DesignTab, design_tabs
 from wizard.flow.results.changes import signed_number
-from wizard.flow.results.options import keep_option, rename_option, selected_option, unused_option_name
 from wizard.flow.results.outcome import budget_shortfall
-from wizard.model.inputs.project import MAX_OPTIONS, Project
+from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import escape_tooltip, format_shortcuts, localise, tr
-from wizard.ui.text.parsers import TextCodec
-from wizard.ui.widgets.base import create_button, create_label, set_checked_silently
-from wizard.ui.widgets.fields.form import LineField, ValueAccessor
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
+from wizard.ui.widgets.base import set_checked_silently
 
-KEEP_KEYS: Final = "Ctrl+Shift+K"
 COMPARE_KEYS: Final = "Ctrl+Shift+C"
 _MAX_TITLE_LENGTH: Final = 22
 _MAX_TABS_PER_ROW: Final = 6
 _MIN_TAB_WIDTH: Final = 145
-_NAME_WIDTH = 130
 _PRICE_WIDTH = 55
 _REMARK_WIDTH = 90
 _PADDING = 26
@@ -57,10 +51,6 @@ class _TabButton(QPushButton):
         self.show_texts(*self._texts)
 
 
-class _OptionNameField(LineField):
-    is_compact = True
-
-
 class DesignTabs(QWidget):
     """One button per standard and unnamed design, with its price. The checked one is offered."""
 
@@ -74,18 +64,13 @@ class DesignTabs(QWidget):
         self._assessment: Assessment | None = None
         self.buttons: list[_TabButton] = []
         self._rows: list[QHBoxLayout] = []
-        self._column = QVBoxLayout()
+        self._column = QVBoxLayout(self)
         self._column.setSpacing(6)
-        self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(0, 0, 0, 0)
-        self._row.addLayout(self._column, 1)
-
-    def _includes(self, tab: DesignTab) -> bool:
-        return not tab.is_option
+        self._column.setContentsMargins(0, 0, 0, 0)
 
     def show_assessment(self, project: Project, assessment: Assessment) -> None:
         """Show the tabs of an assessed project; only the offered one has a price yet."""
-        self._tabs = [tab for tab in design_tabs(project, assessment) if self._includes(tab)]
+        self._tabs = design_tabs(project, assessment)
         self._assessment = assessment
         self.setMinimumWidth(_MIN_TAB_WIDTH * min(len(self._tabs), _MAX_TABS_PER_ROW))
         while len(self.buttons) < len(self._tabs):
@@ -102,8 +87,7 @@ class DesignTabs(QWidget):
                 width += _REMARK_WIDTH
             # The offered design has no price to drop, so it must not shrink with the others.
             button.setMinimumWidth(width - _PADDING // 2 if tab.key == "current" else 0)
-            if not tab.is_option:
-                button.setMaximumWidth(width)
+            button.setMaximumWidth(width)
             self._rows[number // _MAX_TABS_PER_ROW].setStretchFactor(button, width)
 
     def _add_button(self) -> None:
@@ -124,7 +108,7 @@ class DesignTabs(QWidget):
                 assessment = self._assessment if tab.is_offered else prices[tab.key].assessment
                 amount = _format_total(assessment)
                 remark = _remark_on(assessment)
-                button.setVisible(tab.is_offered or tab.is_option or not self._repeats_offer(assessment))
+                button.setVisible(tab.is_offered or not self._repeats_offer(assessment))
             total = f"{amount} ({remark})" if remark else amount
             if tab.is_offered:
                 amount = ""
@@ -163,74 +147,6 @@ class DesignTabs(QWidget):
             session.apply_change(tab.select(session.project), tab.title)
         except InputFault as fault:
             self.refused.emit(fault.fault)
-
-
-class OptionTabs(DesignTabs):
-    """One button per option, and those that keep and compare options."""
-
-    def __init__(self, session: Session) -> None:
-        super().__init__(session)
-        self._project_to_keep: Project | None = None
-        session.assessed.connect(self._on_assessed)
-        self._hint = create_label(tr("Keep designs as options to compare them."), "quiet", wrap=True)
-        self._column.addWidget(self._hint)
-        self.keep_button = create_button(tr("Keep as option"), name="keep-option")
-        self.keep_button.clicked.connect(self.keep_design)
-        accessor = ValueAccessor(self._option_name, self._with_option_name)
-        self.name_field = _OptionNameField(
-            session, "options", Text("Name of the option"), TextCodec(), accessor=accessor
-        )
-        width = max(_NAME_WIDTH, self.keep_button.fontMetrics().horizontalAdvance(self.keep_button.text()) + _PADDING)
-        for widget in (self.keep_button, self.name_field):
-            widget.setFixedWidth(width)
-        self.compare_button = create_button(tr("Compare"), name="compare")
-        self.compare_button.clicked.connect(session.comparison_requested)
-        for button, keys in ((self.keep_button, KEEP_KEYS), (self.compare_button, COMPARE_KEYS)):
-            button.setToolTip(escape_tooltip(f"{button.text()} ({format_shortcuts(QKeySequence(keys))})"))
-        self._row.addSpacing(10)
-        for widget in (self.keep_button, self.name_field, self.compare_button):
-            self._row.addWidget(widget, 0, Qt.AlignmentFlag.AlignTop)
-
-    def _includes(self, tab: DesignTab) -> bool:
-        return tab.is_option
-
-    def show_assessment(self, project: Project, assessment: Assessment) -> None:
-        """Show the options, and the name of the one that is offered."""
-        super().show_assessment(project, assessment)
-        self._hint.setVisible(not self._tabs)
-        is_option = selected_option(project, assessment.chosen) is not None
-        had_focus = self.keep_button.hasFocus()
-        self.name_field.setVisible(is_option)
-        self.name_field.refresh()
-        if had_focus and is_option:
-            self.name_field.setFocus(Qt.FocusReason.OtherFocusReason)
-            self.name_field.edit.selectAll()
-        self.keep_button.setVisible(not is_option)
-        self.keep_button.setEnabled(assessment.chosen is not None and len(project.options) < MAX_OPTIONS)
-        self.compare_button.setEnabled(assessment.chosen is not None)
-
-    def _option_name(self, project: Project) -> str:
-        assessment = self._session.assessment
-        option = selected_option(project, assessment.chosen if assessment else None)
-        return option.name if option else ""
-
-    def _with_option_name(self, project: Project, name: str) -> Project:
-        return rename_option(project, self._option_name(project), name)
-
-    def _on_assessed(self) -> None:
-        if self._project_to_keep is self._session.project:
-            self.keep_design()
-        self._project_to_keep = None
-
-    def keep_design(self) -> None:
-        """Keep the offered design as an option."""
-        session = self._session
-        # While the design is being sized, the click applies to the one that is about to appear.
-        self._project_to_keep = None if session.project is session.assessed_project else session.project
-        design = session.assessment.chosen if session.assessment and self._project_to_keep is None else None
-        if design and selected_option(session.project, design) is None and len(session.project.options) < MAX_OPTIONS:
-            name = unused_option_name(session.project, session.services.language(session.project.customer.language))
-            session.apply_change(keep_option(session.project, design, name), Text("Keep as option"))
 
 
 def _short_title(tab: DesignTab) -> str:

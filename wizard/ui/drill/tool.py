@@ -115,7 +115,7 @@ class DrillTool(ToolDialog):
         assessment = self.session.assessment
         if project is None or assessment is None:
             self._show_unavailable(
-                self.session.sizing_error_text() or tr("No recommendation yet: enter VMs or import an inventory.")
+                self.session.sizing_error_text() or tr("No recommendation yet: enter VMs or import a VM list.")
             )
             return
         topology = default_solution(assessment)

@@ -240,4 +240,4 @@ class InventoryCommands(QObject):
         return None
 
     def _run(self, function: Callable[[], Any], on_success: Callable[[Any], None]) -> None:
-        self._files.run_in_background(tr("The inventory cannot be read."), tr("Reading …"), function, on_success)
+        self._files.run_in_background(tr("The VM list cannot be read."), tr("Reading …"), function, on_success)

@@ -191,7 +191,7 @@ class OfferPage(Page):
         session = self.session
         assessment = session.assessment
         if assessment is None:
-            return None, explain_missing_result(session, tr("No offer yet: enter VMs or import an inventory."))
+            return None, explain_missing_result(session, tr("No offer yet: enter VMs or import a VM list."))
         if default_solution(assessment) is None:
             return None, localise(assessment.recommendation)
         try:

@@ -68,7 +68,7 @@ class TodayPage(Page):
         session.assessed.connect(self._show_result)
         self._doubts = create_button("", "link", name="import-doubts")
         self._doubts.clicked.connect(partial(self.step_requested.emit, StepId.WORKLOAD))
-        import_button = create_button(tr("Import inventory …"), "link", name="import-today")
+        import_button = create_button(tr("Import a VM list …"), "link", name="import-today")
         import_button.clicked.connect(self.import_requested)
         for button in (self._doubts, import_button):
             self.title_row.addWidget(button)

@@ -140,7 +140,7 @@ class WorkloadPage(Page):
 
     def _build_import(self) -> TabSection:
         self.import_button = create_button(
-            tr("Import inventory …"), "primary", name="import", hint=tr("Import (Ctrl+I)")
+            tr("Import a VM list …"), "primary", name="import", hint=tr("Import (Ctrl+I)")
         )
         self.import_button.clicked.connect(self.import_requested)
         hint = tr("An export of RVTools, Proxmox VE or another tool, or any list in Excel or CSV.")

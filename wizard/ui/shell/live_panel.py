@@ -240,7 +240,7 @@ class SizingPanel(ScrollArea):
         else:
             pending = is_first_result_pending(self._session)
             self.topology.setText(tr("Calculating …") if pending else tr("No result yet"))
-            hint = tr("Enter VMs or import an inventory: the result appears here as you type.")
+            hint = tr("Enter VMs or import a VM list: the result appears here as you type.")
             self.message.setText("" if pending else explain_missing_result(self._session, hint))
         self.message.setVisible(bool(self.message.text()))
 

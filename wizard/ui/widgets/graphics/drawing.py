@@ -122,11 +122,9 @@ class Pictogram(QWidget):
         painter.end()
 
 
-def draw_scene(painter: QPainter, scene: Scene, visible: QRectF | None = None) -> None:
-    """Draw a scene's shapes in point coordinates, skipping those that are certainly outside ``visible``."""
+def draw_scene(painter: QPainter, scene: Scene) -> None:
+    """Draw a scene's shapes in point coordinates."""
     for shape in scene.shapes:
-        if visible is not None and not isinstance(shape, Line) and not _may_be_visible(shape, visible):
-            continue
         if isinstance(shape, Rect):
             _draw_rect(painter, shape)
         elif isinstance(shape, Line):
@@ -134,13 +132,6 @@ def draw_scene(painter: QPainter, scene: Scene, visible: QRectF | None = None) -
             painter.drawPolyline([QPointF(x, y) for x, y in shape.points])
         else:
             _draw_label(painter, shape)
-
-
-def _may_be_visible(shape: Rect | Label, visible: QRectF) -> bool:
-    if isinstance(shape, Rect):
-        overlaps_horizontally = shape.x <= visible.right() and shape.x + shape.width >= visible.left()
-        return overlaps_horizontally and shape.y <= visible.bottom() and shape.y + shape.height >= visible.top()
-    return visible.top() - shape.size <= shape.y <= visible.bottom() + shape.size
 
 
 def _create_pen(colour: QColor, width: float, dash: tuple[float, ...]) -> QPen:

@@ -103,8 +103,7 @@ class _Surface(QWidget):
         with QPainter(self) as painter:
             painter.setRenderHints(QPainter.RenderHint.Antialiasing | QPainter.RenderHint.TextAntialiasing)
             painter.scale(self.scale, self.scale)
-            visible = painter.transform().inverted()[0].mapRect(QRectF(event.rect()))
-            draw_scene(painter, self.scene, visible)
+            draw_scene(painter, self.scene)
 
 
 class DeviceBoard(ScrollArea):
