@@ -293,3 +293,20 @@ def test_the_wheel_scrolls_a_table_and_then_the_page(qapp: QApplication, theme: 
     # While the page is scrolling, a table that moves under the pointer does not capture the wheel.
     scroll_wheel(table.viewport(), 1)
     assert (page_bar.value(), table_bar.value()) == (0, table_bar.maximum())
+
+
+@pytest.mark.parametrize(("typed", "chosen"), [("Linux", "Linux or other"), ("windows s", "Windows Server")])
+@pytest.mark.parametrize("key", ["Tab", "Down"])
+def test_typing_in_a_list_cell_selects_the_first_match(open_window, typed, chosen, key):
+    person = open_window()
+    person.session.open(project_with_vcpus([2, 2]), None)
+    person.go(StepId.WORKLOAD)
+    person.wait()
+    view = next(view for view in person.window.findChildren(QTableView) if view.isVisible())
+    cells = (view.model().index(0, column) for column in range(view.model().columnCount()))
+    cell = next(cell for cell in cells if cell.data() == "Linux or other")
+    view.setFocus()
+    view.setCurrentIndex(cell)
+    person.write(typed)
+    person.press(key)
+    assert cell.data() == chosen

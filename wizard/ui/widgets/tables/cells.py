@@ -90,6 +90,24 @@ class CellLineEdit(LineEdit):
         return self._ignore_drag
 
 
+class CellComboBox(ComboBox):
+    """Typing selects the first entry that starts with the typed text. Qt would step on with each letter."""
+
+    _typed = ""
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        typed = (self._typed + event.text()).lstrip()
+        if typed != self._typed and typed.isprintable():
+            self._typed = typed
+            if (row := self.findText(typed, Qt.MatchFlag.MatchStartsWith)) >= 0:
+                self.setCurrentIndex(row)
+        elif self._typed and event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
+            self.activated.emit(self.currentIndex())
+            event.ignore()  # the table moves on
+        else:
+            super().keyPressEvent(event)
+
+
 class CellEditDelegate(CellPainter):
     """Edits a cell with a line edit or a combo box."""
 
@@ -107,7 +125,7 @@ class CellEditDelegate(CellPainter):
             edit = CellLineEdit(parent, is_text=isinstance(column.entry, TextCodec))
             edit.setAccessibleName(localise(column.title))
             return edit
-        combo = ComboBox(parent)
+        combo = CellComboBox(parent)
         combo.setProperty("cell", True)
         combo.setAccessibleName(localise(column.title))
         for value, text in column.options(self._session.project):
