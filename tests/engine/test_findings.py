@@ -404,8 +404,7 @@ FINDING_PAIRS = [
     # --- replication
     (
         WARNING,
-        "Acceptable data loss was not specified. Replication loses up to 15 min of changes if a node fails; this is "
-        "assumed to be acceptable. Monitor the jobs.",
+        "If a node fails, up to 15 min of work is lost; we assume that this is acceptable.",
         ("two-node-replicated", {"preferences": {"topology": "two-node-replicated"}}),
         ("two-node-replicated", REPLICATED),
     ),

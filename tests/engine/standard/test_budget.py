@@ -8,6 +8,7 @@ from tests.support.days import DAY
 from tests.support.engine.equal_vms import missed, plain_project, size, size_every_topology
 from wizard.cli.summary import build_summary
 from wizard.flow.offer.customer_view import customer_assessment
+from wizard.flow.results.outcome import describe_budget_effect
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.results.assessment import ASSESSMENT_ADAPTER
 from wizard.model.values.judgement import Verdict
@@ -26,6 +27,13 @@ def test_a_budget_that_suffices_changes_nothing():
     assessment = size(plain_project(200, budget=price(200)))
     assert assessment.budget_relaxation is None
     assert assessment.chosen.deviations == ()
+
+
+def test_a_short_budget_is_told_the_lowest_one_that_fits():
+    assessment = size(plain_project(60, budget=1000))
+    lowest = assessment.budget_relaxation.lowest_total_net
+    assert f"needs a budget of {lowest:,.0f} EUR" in str(describe_budget_effect(assessment))
+    assert price(60, budget=lowest) == lowest < price(60, budget=lowest - 1)
 
 
 @pytest.mark.parametrize(("count", "tenths"), [(60, 0), (60, 5), (400, 2), (400, 8)])

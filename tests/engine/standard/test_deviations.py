@@ -50,7 +50,7 @@ PINNED = [
     (120, {"cpu": "epyc-8635p"}, "processors", "runs at 1.6 GHz; we recommend 2."),
     (90, {"topology": "hci-ceph-mesh"}, "nodes", "direct cables; for this workload"),
     (40, {"topology": "hci-ceph-mesh", "nodes_per_site": 4}, "nodes", "for more than 3, we recommend switches."),
-    (120, {"topology": "hci-ceph", "nodes_per_site": 3}, "nodes", "The cluster has 3 nodes; we recommend 4."),
+    (120, {"topology": "hci-ceph", "nodes_per_site": 3}, "nodes", "The cluster has 3 nodes; we recommend 4 or more."),
     (240, {"topology": "hci-ceph", "nodes_per_site": 4}, "nodes", "A node runs up to 80 VMs; we recommend at most 75."),
     (120, {"vm_gbps": 1}, "ports restore", "runs at 1 Gbit/s; we recommend 10."),
     (

@@ -69,7 +69,7 @@ def test_only_missing_guests_block_a_new_project() -> None:
     [
         (StepId.OFFER, "customer.name", " ", "x", "Customer name: missing"),
         (StepId.AVAILABILITY, "backup.keep", Keep(), Keep(daily=1), "Retention: no backups would be kept"),
-        (StepId.OFFER, "offer.vendor", " ", "x", "Your company: missing"),
+        (StepId.OFFER, "offer.vendor", " ", "x", "Seller’s name: missing"),
     ],
 )
 def test_problems_name_their_field(step: StepId, path: str, value: object, good: object, words: str) -> None:
@@ -129,9 +129,7 @@ def test_recommendation_step_reports_the_budget_shortfall() -> None:
     assessment = sample.assessment(sample.design())
     over_budget = replace(assessment, budget_net=assessment.offer_total_net - Decimal("5837.04"))
     step = _STEPS_BY_ID[StepId.DESIGN]
-    assert [str(problem.text) for problem in step.problems(sample.project(), over_budget)] == [
-        "Budget: 5,837 EUR short"
-    ]
+    assert [str(problem.text) for problem in step.problems(sample.project(), over_budget)] == ["5,837 EUR over budget"]
     no_recommendation = replace(assessment, recommended=None)
     assert [str(problem.text) for problem in step.problems(sample.project(), no_recommendation)] == [
         "No design meets every requirement"

@@ -50,7 +50,8 @@ def test_licences_add_to_the_total_only_as_items():
     caveat += " Licensing per VM needs Software Assurance, also for the CALs."
     per_host = beside.sized.windows_licensing.per_host_net
     assert str(licence_note(beside.sized, str)) == (
-        f"Plus an estimated {COST} for Microsoft licences over 3 years. Windows Server is licensed per VM for {COST}; "
+        f"Plus an estimated {COST} for Microsoft licences over 3 years. Windows Server is licensed per VM, "
+        f"for {COST} in all; "
         f"per host, it would cost {per_host}.{caveat}"
     )
     assert str(licence_note(billed.sized, str)) == (
@@ -59,7 +60,7 @@ def test_licences_add_to_the_total_only_as_items():
     )
     terminal = " ".join(line.strip() for line in build_summary(beside.project, beside.assessment, ENGLISH).lines)
     assert "Plus an estimated 9,833 EUR for Microsoft licences over 3 years." in terminal
-    assert f"per VM for 9,833 EUR; per host, it would cost {per_host:,.0f} EUR." in terminal
+    assert f"per VM, for 9,833 EUR in all; per host, it would cost {per_host:,.0f} EUR." in terminal
 
 
 @pytest.mark.parametrize("in_offer", [False, True])

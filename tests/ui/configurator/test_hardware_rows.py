@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 def test_existing_servers_have_their_verdict_as_the_reason_and_their_rows_are_explained(person):  # noqa: F811
     page = show(person, example("server-check"))
-    assert page.lead.text().startswith("As they are, the existing servers last until December")
+    assert page.lead.text().startswith("Your memory runs out in December")
     card = page.hardware
     assert (card.fields["memory_per_node"].isEnabled(), card.fields["nodes_per_site"].isEnabled()) == (False, True)
     assert "existing servers" in card.message == card.accessibleDescription()
@@ -29,7 +29,7 @@ def test_a_row_that_had_to_follow_is_marked_until_minus_takes_it_back(person):  
     person.click(memory.plus_button)
     person.wait()
     assert [key for key, mark in card.marks.items() if mark.text()] == ["server", "cpu"]
-    assert card.message.startswith("Also changed: Server (otherwise: 8 memory modules for 4 slots)")
+    assert card.message.startswith("Also changed: Server (with the previous part: 8 memory modules for 4 slots)")
     person.click(memory.minus_button)
     person.wait()
     assert person.session.project == before

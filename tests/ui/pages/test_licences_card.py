@@ -38,7 +38,7 @@ def test_the_card_appears_with_licensed_software_and_the_cost_beside_the_price(o
     choose_software("Linux + SQL Standard", "Windows Server")
     assert person.session.project.workload.groups[0].software == ("windows-server",)
     assert card.findChild(QWidget, "licences.windows").findChild(ComboBox).currentText() == "cheapest"
-    assert "Windows Server is licensed per VM for 9,833\xa0EUR; per host, it would cost" in person.words()
+    assert "Windows Server is licensed per VM, for 9,833\xa0EUR in all; per host, it would cost" in person.words()
     person.choose("licences.windows", "per host")
     person.wait()
     assert "per VM, it would cost 9,833\xa0EUR." in person.words()

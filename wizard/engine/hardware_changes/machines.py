@@ -145,7 +145,7 @@ def fit_nodes(changed: ClusterEdit, before: ClusterEdit, pin: str) -> ClusterEdi
         others = () if pin == "platform" else _replacements(changed)
         best = _best_build(nodes, (nodes.chassis.part, *others), changed, pin, min(_cores(nodes), _cores(before.nodes)))
     if best is not None:
-        reason = Text("otherwise: {fault}", fault=fault)
+        reason = Text("with the previous part: {fault}", fault=fault)
         return _with_build(changed, best, nodes, reason if fault else Text("to fill the memory channels evenly"))
     if fault is None or first_fault(before.nodes, before) is not None:
         return changed

@@ -59,8 +59,10 @@ def propose_within_budget(
         return BudgetedProposal(_with_relaxation_named(search.propose(lowered), relaxation), relaxation)
     if extension_for(standard) is not None:
         return BudgetedProposal(standard)
-    nothing_relaxed = BudgetRelaxation(rules=(), standard_design=standard_design)
-    return BudgetedProposal(standard, nothing_relaxed, cheapest=search.propose(search.lowest))
+    cheapest = search.propose(search.lowest)
+    lowest = None if cheapest.best_design is None else proposer.total(cheapest.best_design)
+    nothing_relaxed = BudgetRelaxation(rules=(), standard_design=standard_design, lowest_total_net=lowest)
+    return BudgetedProposal(standard, nothing_relaxed, cheapest=cheapest)
 
 
 def with_side_answers(budgeted: BudgetedProposal, proposer: Proposer) -> BudgetedProposal:

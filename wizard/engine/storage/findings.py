@@ -44,8 +44,7 @@ def check_replication(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
         return
     if context.answers.assumes_no_data_loss:
         text = Text(
-            "Acceptable data loss was not specified. Replication loses up to {minutes:minutes} of changes if a node "
-            "fails; this is assumed to be acceptable. Monitor the jobs.",
+            "If a node fails, up to {minutes:minutes} of work is lost; we assume that this is acceptable.",
             minutes=context.rules("replication.interval_default"),
         )
         yield context.finding(Level.WARNING, ASSUMED_LOSS_KEY, text)

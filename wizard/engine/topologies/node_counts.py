@@ -29,7 +29,7 @@ def missed_node_limits(shape: Shape, limits: Limits, context: Context) -> Iterat
     if shape.nodes == 2 and not limits.two_nodes:
         least = max(least, context.rules.whole("cluster.nodes_minimum"))
     if shape.nodes < least:
-        yield Text("The cluster has {n:node|nodes}; we recommend {least}.", n=shape.nodes, least=least)
+        yield Text("The cluster has {n:node|nodes}; we recommend {least} or more.", n=shape.nodes, least=least)
     if not limits.vms_per_node:
         return
     most_vms = limits.vms_per_node * shape.survivors

@@ -175,10 +175,8 @@ def row_details(design: Design | None, scope: PinScope = WHOLE_PROJECT) -> dict[
         details["nodes"] = Text("{n:retained|retained}", n=shown.design.retained_nodes)
     elif shown.count > 1:
         details["nodes"] = Text("at each of {n:site|sites}", n=shown.count)
-    elif cluster.topology == "stretch-ceph":
+    elif cluster.topology == "stretch-ceph" or cluster.rooms > 1:
         details["nodes"] = Text("per site")
-    elif cluster.rooms > 1:
-        details["nodes"] = Text("per room")
     if nodes.server is None and len(nodes.memory) == 1:
         details["memory"] = Text("{n} × {size:size}", n=total_count(nodes.memory), size=nodes.memory[0].part.size)
     if shown.design.gpu is not None:

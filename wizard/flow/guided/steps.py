@@ -244,7 +244,7 @@ def _design_problems(project: Project, assessment: Assessment | None) -> list[St
     if design.missed_requirements:
         return [StepProblem("recommendation", Text("Site failure: requirement not met"))]
     if (missing := budget_shortfall(assessment)) is not None:
-        text = Text("Budget: {missing:estimate} {currency} short", missing=missing, currency=assessment.currency)
+        text = Text("{missing:estimate} {currency} over budget", missing=missing, currency=assessment.currency)
         return [StepProblem("budget.net", text)]
     return []
 
@@ -254,7 +254,7 @@ def _offer_problems(project: Project, assessment: Assessment | None) -> list[Ste
     if not project.customer.name.strip():
         problems.append(StepProblem("customer.name", Text("Customer name: missing")))
     if not project.offer.vendor.strip():
-        problems.append(StepProblem("offer.vendor", Text("Your company: missing")))
+        problems.append(StepProblem("offer.vendor", Text("Seller’s name: missing")))
     return problems
 
 

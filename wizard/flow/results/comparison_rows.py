@@ -267,7 +267,6 @@ def _describe_checks(offer: Offer) -> Text:
     counts = (
         (Text("does not fit: {n:blocker|blockers}"), len(offer.sized.blockers)),
         (Text("{n:warning|warnings}"), sum(finding.level is Level.WARNING for finding in offer.findings)),
-        (Text("{n:deviation|deviations}"), len(offer.sized.deviations)),
         (Text("{n:item|items} without a price"), sum(line.on_request and line.counted for line in offer.lines)),
     )
     texts = [template.filled(n=count) for template, count in counts if count]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from decimal import Decimal
+from math import ceil
 from typing import TYPE_CHECKING
 
 from wizard.model.inputs.standard import STANDARD_LABELS
@@ -85,7 +86,12 @@ def describe_budget_effect(assessment: Assessment) -> Text | None:
         return None
     if not assessment.offers_recommendation:
         return describe_concessions(assessment.chosen, None)
-    concessions = describe_concessions(assessment.chosen, assessment.budget_relaxation)
+    relaxation = assessment.budget_relaxation
+    lowest = None if relaxation is None else relaxation.lowest_total_net
+    if lowest is not None and lowest < (assessment.offer_total_net or 0):
+        text = Text("The simplest design for these answers needs a budget of {total:number} {currency}.")
+        return text.filled(total=ceil(lowest), currency=assessment.currency)
+    concessions = describe_concessions(assessment.chosen, relaxation)
     sentences = list(filter(None, (concessions, describe_standard_design(assessment))))
     return join_texts(sentences, " ") if sentences else None
 

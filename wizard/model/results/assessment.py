@@ -104,6 +104,8 @@ class BudgetRelaxation:
     """Whether the assumed RPO of 0 yielded, so that the design replicates."""
     standard_total_net: Annotated[Money | None, Field(exclude=True)] = None
     """The total of the offer with ``standard_design``."""
+    lowest_total_net: Annotated[Money | None, Field(exclude=True)] = None
+    """If nothing fits the budget: the total with every rule relaxed."""
 
     @property
     def lowered(self) -> LoweredRules:

@@ -65,9 +65,9 @@ def windows_method_note(design: Design | None, format_money: MoneyFormatter) -> 
         if windows.method == "per-host":
             text = Text("Windows Server is licensed per host; per VM, it would cost an estimated {per_vm}.")
     elif windows.method == "per-host":
-        text = Text("Windows Server is licensed per host for {per_host}; per VM, it would cost {per_vm}.")
+        text = Text("Windows Server is licensed per host, for {per_host} in all; per VM, it would cost {per_vm}.")
     else:
-        text = Text("Windows Server is licensed per VM for {per_vm}; per host, it would cost {per_host}.")
+        text = Text("Windows Server is licensed per VM, for {per_vm} in all; per host, it would cost {per_host}.")
     text = text.filled(per_host=format_money(windows.per_host_net), per_vm=format_money(windows.per_vm_net))
     if sql_net := sum(
         term_net(line, design) for line in separate_licence_items(design) if line.part.startswith("sql-")

@@ -171,14 +171,17 @@ def _format_price(priced: PricedChange, assessment: Assessment) -> str:
 def _describe_verdict(judged: JudgedTopology, assessment: Assessment, verdict: Verdict, *, is_chosen: bool) -> str:
     if judged.design is not None and judged.design.missed_requirements:
         return tr("closest match")
+    if verdict is Verdict.OVER_BUDGET:
+        return localise(VERDICT_LABELS[verdict])
     if judged.id is assessment.recommended and judged.rank == 1 and not is_chosen:
         return tr("recommended")
-    return localise(VERDICT_LABELS[verdict]) if verdict is Verdict.OVER_BUDGET else ""
+    return ""
 
 
 def _describe_priced(priced: PricedChange, assessment: Assessment) -> str:
     texts = [priced.details]
     if priced.design is not None:
-        texts.append(separate_licence_note(priced.design, partial(format_amount, assessment=assessment)))
+        if assessment.chosen is None or priced.design.licences_to_buy_net != assessment.chosen.licences_to_buy_net:
+            texts.append(separate_licence_note(priced.design, partial(format_amount, assessment=assessment)))
         texts.extend(priced.design.missed_requirements)
     return "\n".join(localise(text) for text in texts if text is not None)

@@ -98,16 +98,10 @@ class TotalsEditor(QWidget):
         self._show_reading(is_valid=not drafts)
 
     def _show_reading(self, *, is_valid: bool) -> None:
-        """Say how the sizes were understood, or question one that is implausible."""
+        """Question a size that is implausible."""
         project = self._session.project
-        totals = infer_totals(project)
-        sizes = [
-            tr("{label}: {text}", label=name, text=i18n.current_language().size(size))
-            for key, name in self._names.items()
-            if key in ("memory", "disk") and (size := getattr(totals, key))
-        ]
         doubt = find_doubtful_total(project)
-        self._reading.setText(localise(doubt.question) if doubt else " · ".join(sizes))
+        self._reading.setText(localise(doubt.question) if doubt else "")
         set_style_property(self._reading, "level", "warning" if doubt else "")
         self._reading.setVisible(is_valid and bool(self._reading.text()))
         self._correct_button.setAccessibleDescription(self._reading.text())

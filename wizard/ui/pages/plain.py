@@ -123,7 +123,9 @@ class QuestionsPage(Page):
             _BUDGET_PATH,
             Text("Amount"),
             MoneyCodec(),
-            hint=Text("For the hardware and the software fees of all years, without installation."),
+            hint=Text(
+                "For the hardware and the Proxmox subscriptions of all years, without installation or Windows licences."
+            ),
             unit=budget_currency(self.session),
             placeholder=tr("no limit"),
             accessor=budget_accessor(self.session),

@@ -175,9 +175,9 @@ class PlainResultPage(ResultPage):
         self._summary.addWidget(create_label(localise(describe_design_plainly(design)), "name", wrap=True))
         for consequence in (*describe_consequences(design, self._assessment), *_describe_site_data_loss(design)):
             self._summary.addWidget(create_label(localise(consequence), wrap=True))
-        scope = Text("Servers, network, backup and annual software fees over {years}, excluding tax.")
+        scope = Text("Servers, network, backup and Proxmox subscriptions over {years}, excluding tax.")
         if design.keeps_servers:
-            scope = Text("Additional hardware and annual software fees over {years}, excluding tax.")
+            scope = Text("Additional hardware and Proxmox subscriptions over {years}, excluding tax.")
         scope = scope.filled(years=Text("{n:year|years}", n=design.price.years))
         licences = licence_note(design, Formatter(i18n.current_language(), design.price.currency).money)
         notes = (scope, ESTIMATE_NOTICE, INSTALLATION_NOTICE, licences)

@@ -34,7 +34,7 @@ class FixedHardwareNotice(QFrame):
         """Name the fixed parts, if there are any."""
         kinds = {part.kind for part in self._session.project.fixed_parts}
         names = join_texts(label for kind, label in PART_LABELS.items() if kind in kinds)
-        self.text.setText(tr("Your choice stays, whatever you answer here: {parts}.", parts=names))
+        self.text.setText(tr("You chose these yourself, so they stay: {parts}.", parts=names))
         self.setVisible(bool(kinds))
 
     def _on_release(self) -> None:

@@ -49,7 +49,7 @@ from wizard.ui.widgets.tables.table import RowsTable
 
 _LAYOUT_EFFECTS: Final[dict[MainLayout, Text]] = {
     "single": Text("If it is lost, only an off-site backup saves the data."),
-    "rooms": Text("Close together. If one is lost, the other takes over by itself."),
+    "rooms": Text("Close together, with a witness at a third site. Takes over by itself."),
     "standby": Text("At any distance. Someone switches over by hand."),
 }
 _DRAFT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {

@@ -16,8 +16,8 @@ from wizard.model.values.text import Text
 _NODES: Final = Box(16, 0, 546, 0)
 _BACKUP: Final = Box(598, 0, 118, 0)
 _MAX_NODES: Final = 8
-_WIDTH_OF_FEW_NODES: Final = {1: 240, 2: 530, 3: 510}
-_GAP_OF_FEW_NODES: Final = {2: 124, 3: 22}
+_WIDTH_OF_FEW_NODES: Final = {1: 240, 2: 546, 3: 510}
+_GAP_OF_FEW_NODES: Final = {2: 140, 3: 22}
 _WITNESS_NAMES: Final = (Text("Witness"),)
 
 
