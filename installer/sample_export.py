@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Write the tutorial's RVTools export of a fictitious company: ``python installer/sample_export.py``."""
+"""Write the sample RVTools export of a fictitious company: ``python installer/sample_export.py``."""
 
 from __future__ import annotations
 

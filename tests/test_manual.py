@@ -1,6 +1,7 @@
 """The handwritten pages of the manual match the code."""
 
 import re
+from fnmatch import fnmatchcase
 from pathlib import Path
 
 import pytest
@@ -58,17 +59,27 @@ def test_every_task_page_exists_in_german():
     assert [page for page in GUIDE_PARTS[Text("Tasks")] if not (ROOT / f"docs/de/{page}.md").exists()] == []
 
 
-def test_the_readme_shows_the_real_output(tmp_path, monkeypatch):
+@pytest.mark.parametrize("page", ["README.md", pytest.param("docs/terminal.md", marks=pytest.mark.slow)])
+def test_commands_print_what_a_page_shows(page, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("COLUMNS", "80")
-    session = re.search(r"```console\n(.*?)```", read_page("README.md"), re.DOTALL)[1]
-    listing, sizing = session.split("$ ")[1:]
+    session = "".join(re.findall(r"```console\n(.*?)```", read_page(page), re.DOTALL))
+    listing, *runs = session.split("$ ")[1:]
     Path("vms.csv").write_text(listing.partition("\n")[2], encoding="utf-8")
-    command, *shown = sizing.splitlines()
-    result = run_command(*command.split()[1:], "--on", DAY)
-    printed = (result.stderr + result.stdout).splitlines()
-    assert shown[-1] == "…"
-    assert printed[: len(shown) - 1] == shown[:-1]
+    assert runs
+    for run in runs:
+        command, _, shown = run.partition("\n")
+        _, name, *arguments = command.split()
+        if name in ("size", "quote", "prices"):
+            arguments += ["--on", DAY]
+        result = run_command(name, *arguments)
+        printed = (result.stderr + result.stdout).replace("\\", "/")
+        assert fnmatchcase(printed, re.sub("…\n?", "*", shown)), printed
+
+
+def test_the_tutorials_rows_give_five_nodes_with_ceph():
+    design = Deal(tutorial.typed_deal(ENGLISH)).design
+    assert (design.node_count, design.storage.is_ceph, bool(design.copy_rule.offsite)) == (5, True, True)
 
 
 @pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/architecture.md"])
@@ -99,7 +110,7 @@ def test_the_ceph_accuracy_is_current():
 
 
 @pytest.mark.slow
-def test_the_tutorial_ends_with_an_offer_that_can_be_sent(tmp_path):
+def test_the_vmware_replacement_ends_with_an_offer_that_can_be_sent(tmp_path):
     sizer = bundled_sizer(tutorial.load_prices(tmp_path))
     project = tutorial.with_further_answers(tutorial.after_today(ENGLISH), sizer)
     deal = Deal(tutorial.completed(project, sizer, ENGLISH), sizer)

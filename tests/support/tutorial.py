@@ -1,9 +1,12 @@
-"""The deal of the tutorial, step by step."""
+"""The manual's deals: that of the tutorial, and the VMware replacement step by step."""
 
+import re
 from decimal import Decimal
 
 from tests.support.days import DAY
+from tests.support.deals import Deal
 from tests.support.importers.imported_projects import draft_project
+from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
 from wizard.flow.inventory.importing import read_inventory
 from wizard.flow.offer.open_questions import with_licence_answer
@@ -21,6 +24,24 @@ COMPANIES = {
     "en": ("Fantasia Metal Works Ltd", "Example Systems Ltd"),
     "de": ("Musterwerk GmbH", "Systemhaus Beispiel GmbH"),
 }
+
+
+def typed_deal(language):
+    """Return the project that the tutorial exports, with the rows of its page."""
+    page = (asset_folder(AssetKind.MANUAL) / "tutorial.md").read_text(encoding="utf-8")
+    groups = [
+        {"name": name, "count": int(count), "vcpus": int(vcpus), "memory": f"{memory} GiB", "disk": f"{disk} GiB"}
+        for name, count, vcpus, memory, disk in re.findall(r"(\w+) \| (\d+) \| (\d+) \| (\d+) \| (\d+)", page)
+    ]
+    answers = {
+        "workload.groups": groups,
+        "availability.ha": True,
+        "availability.rpo_minutes": 0,
+        "customer.name": COMPANIES[language.code][0],
+        "customer.language": language.code,
+    }
+    project = with_answers(Project(format=PROJECT_FORMAT), answers)
+    return price_tick(OFFSITE_ROW, Deal(project).pricer).project
 
 
 def after_today(language):

@@ -226,7 +226,7 @@ def _add_examples_parser(commands: Any, _add_common: AddCommonArguments) -> None
     examples = commands.add_parser(
         "examples",
         help="list the example projects, or copy them to a folder",
-        description="List the example projects, or copy them, a storage layout and the tutorial's files to a folder.",
+        description="List the example projects, or copy them, a storage layout and the sample files to a folder.",
     )
     examples.add_argument("--out", type=Path, metavar="DIR", help="copy the examples to this folder")
     examples.add_argument("--language", choices=LANGUAGES, default="en", help="output language (default: en)")

@@ -12,13 +12,14 @@ from typing import Final, cast
 from unittest import mock
 
 import pypdfium2
-from PIL import Image
+from PIL import Image, ImageOps
 from PIL.PngImagePlugin import PngInfo
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QImage, QPixmap
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QWidget
 
 from tests.support import tutorial
+from tests.support.deals import Deal
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import displayed_text, wait_for_pending_steps
@@ -40,7 +41,6 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.persistence.languages import language
-from wizard.persistence.projects import read_project
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.tender.tool import TenderTool
@@ -50,7 +50,6 @@ from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.device_board import DeviceBoard
 
 GUIDE_PICTURES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "pictures"
-README_PICTURE: Final = GUIDE_PICTURES_FOLDER / "window.png"
 SAMPLES_FOLDER: Final = asset_folder(AssetKind.MANUAL) / "samples"
 _WIDTH: Final = 700
 """Maximum width that the guide displays without scaling."""
@@ -58,7 +57,10 @@ _TOOL_WIDTH: Final = 1000
 _WINDOW_SIZE: Final = (940, 900)
 """Narrow enough that a page is as wide as a picture."""
 _WIDE_WINDOW_SIZE: Final = (1366, 768)
+_LOW_WINDOW_SIZE: Final = (1366, 680)
 _COLOURS = 48
+_FOOTER_HEIGHT = 52
+_TOP_BAND_HEIGHT = 12
 _README_COLOURS = 256
 _PRICING_TIMEOUT_MS: Final = 120_000
 _SERVERS: Final = {
@@ -136,12 +138,12 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
     show_step = partial(_show_step, qapp, window)
     window.show_start()
     wait_for_assessment(qapp, window)
-    yield GuidePicture("start", window.start_page, 650, _WINDOW_SIZE[0])
+    yield GuidePicture("start", window.start_page, 610, _WINDOW_SIZE[0])
     window.session.open(_example_project("vmware-replacement", code), None)
     yield GuidePicture("workload", show_step(StepId.WORKLOAD), 530)
     yield from _review_dialog_pictures(window, code)
     window.session.open(_example_project("two-sites", code), None)
-    yield GuidePicture("sites", show_step(StepId.SITES), 590)
+    yield GuidePicture("sites", show_step(StepId.SITES), 515)
     window.session.set_plain(plain=True)
     wait_for_pending_steps(window)
     answers = with_totals(new_project(code), WorkloadTotals(12), language(code))
@@ -161,8 +163,12 @@ def _show_step(qapp: QApplication, window: MainWindow, step: StepId) -> QWidget:
 
 
 def _tutorial_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path) -> Iterator[GuidePicture]:
-    """Yield the pictures of the tutorial's deal, before and after its prices are loaded."""
+    """Yield the pictures of the tutorial, and of the VMware replacement before and after its prices are loaded."""
     window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
+    window.resize(*_LOW_WINDOW_SIZE)
+    window.session.open(tutorial.typed_deal(language(code)), None)
+    yield GuidePicture("design", _show_step(qapp, window, StepId.DESIGN), 660, _WIDE_WINDOW_SIZE[0])
+    window.resize(*_WIDE_WINDOW_SIZE)
     project = tutorial.after_today(language(code))
     window.session.open(project, None)
     yield GuidePicture("today", _show_step(qapp, window, StepId.EXISTING), 640, _WIDE_WINDOW_SIZE[0])
@@ -214,31 +220,19 @@ def _tender_pictures(window: MainWindow) -> Iterator[GuidePicture]:
     wait_for_tool(tool)
 
 
-def open_readme_page(qapp: QApplication, theme: Theme) -> tuple[MainWindow, QWidget]:
-    """Return the window and recommendation page of an example project, once all its prices are known."""
-    window = _open_window(theme, "en", (1440, 900))
-    window.session.open(read_project(asset_folder(AssetKind.TEMPLATES) / "examples" / "vmware-replacement.json"), None)
-    window.show_project(StepId.DESIGN)
-    wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
-    return window, window.view.stack.currentWidget()
-
-
 def render_pictures(qapp: QApplication, theme: Theme) -> None:
     """Write all pictures, with their visible text as PNG metadata."""
-    # The README's picture comes first: the tutorial selects a catalogue in a temporary folder.
-    window, page = open_readme_page(qapp, theme)
-    _save_png(window.grab(), README_PICTURE, visible_text_of(page), _README_COLOURS)
-    dispose_window(window)
     for code in ("en", "de"):
         for picture in guide_pictures(qapp, theme, code):
             path = GUIDE_PICTURES_FOLDER / f"{picture.name}-{code}.png"
-            _save_png(picture.widget.grab(picture.area), path, picture.words, _COLOURS)
+            colours = _README_COLOURS if picture.name == "design" else _COLOURS
+            _save_png(picture.widget.grab(picture.area), path, picture.words, colours)
     for code in ("en", "de"):
         _save_documents(code)
 
 
 def _save_documents(code: str) -> None:
-    """Write page 1 of the tutorial's offer and, in English, the README's sample documents."""
+    """Write page 1 of the manual's offer and bill and, in English, the README's sample documents."""
     locale = language(code)
     with tempfile.TemporaryDirectory() as folder:
         sizer = bundled_sizer(tutorial.load_prices(Path(folder)))
@@ -248,14 +242,23 @@ def _save_documents(code: str) -> None:
     sent = freeze_revision(project, draft, locale)
     offer = build_full_offer(sent, sizer.size(sent, sample.DAY), sizer.size, on=sample.DAY)
     content = file_content(offer, "pdf", locale, paper=Paper(edition="offer"))
-    document = pypdfium2.PdfDocument(content)
-    page = document[0].render(scale=1.15).to_pil().convert("RGB")
-    page.quantize(_README_COLOURS).save(GUIDE_PICTURES_FOLDER / f"page-1-{code}.png", optimize=True)
-    document.close()
+    deal = Deal(tutorial.typed_deal(locale))
+    typed = build_full_offer(deal.project, deal.complete, deal.sizer.size, on=sample.DAY)
+    bill = file_content(typed, "pdf", locale, paper=Paper(edition="bill"))
+    _save_first_page(content, f"page-1-{code}.png")
+    _save_first_page(bill, f"bill-{code}.png")
     if code == "en":
-        SAMPLES_FOLDER.mkdir(exist_ok=True)
         (SAMPLES_FOLDER / "offer.pdf").write_bytes(content)
-        (SAMPLES_FOLDER / "bill.pdf").write_bytes(file_content(offer, "pdf", locale, paper=Paper(edition="bill")))
+        (SAMPLES_FOLDER / "bill.pdf").write_bytes(bill)
+
+
+def _save_first_page(content: bytes, name: str) -> None:
+    """Save page 1 without its footer and its empty space."""
+    document = pypdfium2.PdfDocument(content)
+    page = document[0].render(scale=1.3, crop=(0, _FOOTER_HEIGHT, 0, _TOP_BAND_HEIGHT)).to_pil().convert("RGB")
+    document.close()
+    cropped = ImageOps.expand(page.crop(ImageOps.invert(page).getbbox()), border=20, fill="white")
+    cropped.quantize(_README_COLOURS).save(GUIDE_PICTURES_FOLDER / name, optimize=True)
 
 
 def _save_png(pixmap: QPixmap, path: Path, text: str, colours: int) -> None:

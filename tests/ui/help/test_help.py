@@ -20,13 +20,9 @@ from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator, open_detail, open_overview
 from tests.support.ui.guide_pictures import (
     GUIDE_PICTURES_FOLDER,
-    README_PICTURE,
     guide_pictures,
-    open_readme_page,
-    visible_text_of,
 )
 from tests.support.ui.person import Person
-from tests.support.ui.screenshots import dispose_window
 from wizard import __version__, app
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.guided.glossary import load_glossary, terms_in_templates
@@ -83,7 +79,7 @@ def _mask_values(text: str) -> str:
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: str) -> None:
     """Regenerate outdated pictures with ``python -m tests.support.ui.screenshots OUT --guide``."""
-    file_names = {f"page-1-{code}.png"}
+    file_names = {f"page-1-{code}.png", f"bill-{code}.png"}
     for shot in guide_pictures(qapp, theme, code):
         file_names.add(f"{shot.name}-{code}.png")
         with Image.open(GUIDE_PICTURES_FOLDER / f"{shot.name}-{code}.png") as picture:
@@ -91,14 +87,6 @@ def test_guide_pictures_are_up_to_date(qapp: QApplication, theme: Theme, code: s
             stored, current = (sorted(text.split("\n")) for text in (picture.text["words"], shot.words))
             assert stored == current, f"{shot.name}-{code}.png is older than what it shows"
     assert {path.name for path in GUIDE_PICTURES_FOLDER.glob(f"*-{code}.png")} == file_names
-
-
-@pytest.mark.slow
-def test_readme_picture_is_up_to_date(qapp: QApplication, theme: Theme) -> None:
-    window, page = open_readme_page(qapp, theme)
-    with Image.open(README_PICTURE) as picture:
-        assert picture.text["words"] == visible_text_of(page), "the README's picture is older than its page"
-    dispose_window(window)
 
 
 @pytest.mark.slow
@@ -317,11 +305,11 @@ def test_about_dialog_shows_versions_and_price_age(open_window: OpenWindow) -> N
     assert "31 days old" in text
 
 
-def test_the_start_page_saves_the_tutorials_files(open_window: OpenWindow, tmp_path) -> None:
+def test_the_start_page_saves_the_sample_files(open_window: OpenWindow, tmp_path) -> None:
     person = open_window()
     person.window.show_start()
     person.window.dialogs.directory = tmp_path / "tutorial"
-    person.click(person.found(QPushButton, "start-tutorial"))
+    person.click(person.found(QPushButton, "start-samples"))
     text = person.window.guide.browser.toPlainText()
     assert sorted(set(re.findall(r"sample-\w+\.\w+", text))) == sorted(
         path.name for path in tmp_path.glob("tutorial/*")

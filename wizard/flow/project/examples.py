@@ -87,7 +87,7 @@ PROJECT_TEMPLATES: Final = (
 
 
 def sample_files() -> dict[str, Path]:
-    """Return the tutorial's inventory, price list and requirement list, keyed by their names."""
+    """Return the sample inventory, price list and requirement list, keyed by their names."""
     return {path.name: path for path in sorted((asset_folder(AssetKind.TEMPLATES) / "samples").iterdir())}
 
 

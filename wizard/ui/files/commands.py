@@ -109,7 +109,7 @@ class FileCommands(QObject):
         return with_house_standard(new_project(i18n.current_language().code), house)
 
     def save_sample_files(self) -> bool:
-        """Ask for a folder, copy the tutorial's files there, and return whether that worked."""
+        """Ask for a folder, copy the sample files there, and return whether that worked."""
         if (folder := self._dialogs.ask_folder(self._window, tr("Folder for the sample files"))) is None:
             return False
         try:

@@ -41,6 +41,7 @@ GUIDE_PARTS: Final = {
         "plain": Text("Self-assessment"),
     },
     Text("Tasks"): {
+        "vmware": Text("VMware replacement"),
         "workload": Text("Workload"),
         "existing": Text("Today"),
         "sites": Text("Sites"),

@@ -245,6 +245,7 @@ class MainWindow(QMainWindow):
         page.import_chosen.connect(lambda: self.files.import_inventory(as_new_project=True))
         page.calculator_chosen.connect(self.actions_["capacity"].trigger)
         page.tutorial_chosen.connect(self._on_tutorial)
+        page.samples_chosen.connect(self._on_samples)
         page.browse_chosen.connect(lambda: self.files.browse_and_open())
         page.back_chosen.connect(self.show_project)
         page.copy_chosen.connect(lambda path: self.files.copy_path(path))
@@ -406,8 +407,11 @@ class MainWindow(QMainWindow):
             self._show_guide(self.view.step)
 
     def _on_tutorial(self) -> None:
+        self._show_guide("tutorial")
+
+    def _on_samples(self) -> None:
         if self.files.save_sample_files():
-            self._show_guide("tutorial")
+            self._show_guide("vmware")
 
     def _show_guide(self, page: str) -> None:
         if self.guide is None:
