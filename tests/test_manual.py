@@ -14,6 +14,7 @@ from tests.support.deals import Deal
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.cli import main
 from wizard.flow.guided.guide_search import split_sections
+from wizard.flow.project.examples import PROJECT_TEMPLATES
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import ENGLISH, Text
@@ -126,3 +127,9 @@ def test_the_vmware_replacement_ends_with_an_offer_that_can_be_sent(tmp_path):
 def test_no_example_lacks_a_backup_copy(path):
     keys = {finding.key for finding in assess_example(path)[1].chosen.findings if finding.level is not Level.ADVICE}
     assert not [key for key in keys if key.startswith(("backup.copies", "backup.media_kinds", "backup.offsite_copies"))]
+
+
+@pytest.mark.parametrize("template", PROJECT_TEMPLATES, ids=lambda template: template.id)
+def test_an_examples_picture_has_the_nodes_of_its_design(template):
+    clusters = assess_example(template.path)[1].chosen.configuration.clusters
+    assert sum(template.nodes_per_site) == sum(cluster.nodes for cluster in clusters)

@@ -52,7 +52,7 @@ PROJECT_TEMPLATES: Final = (
         "vmware-replacement",
         Text("VMware replacement"),
         Text("100 VMs migrate to a cluster that loses no data in a failure."),
-        (5,),
+        (4,),
     ),
     ProjectTemplate(
         "san-reuse",
@@ -62,7 +62,7 @@ PROJECT_TEMPLATES: Final = (
         "storage",
     ),
     ProjectTemplate(
-        "data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (7,)
+        "data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (10,)
     ),
     ProjectTemplate(
         "two-sites",
@@ -72,7 +72,7 @@ PROJECT_TEMPLATES: Final = (
         "witness",
     ),
     ProjectTemplate(
-        "standby-site", Text("Standby"), Text("A main site, mirrored to a distant one; failover by hand."), (5, 3)
+        "standby-site", Text("Standby"), Text("A main site, mirrored to a distant one; failover by hand."), (3, 3)
     ),
     ProjectTemplate(
         "fleet",
