@@ -228,3 +228,12 @@ def test_a_typed_price_keeps_the_cost_of_a_quoted_server_with_added_parts(tmp_pa
     nodes = grid_rows(deal.offer)[0]
     assert nodes.cost >= 30_000
     assert nodes.margin_percent < 0
+
+
+def test_a_cost_alone_leaves_the_total():
+    deal = deal_of(30)
+    before = deal.total
+    rows = grid_rows(deal.offer)
+    deal.apply(enter_in_row(deal.project, rows[0], rows, "purchase_net", Decimal(9000), DAY))
+    nodes = grid_rows(deal.offer)[0]
+    assert (deal.total, nodes.price, nodes.cost) == (before, rows[0].price, 9000)

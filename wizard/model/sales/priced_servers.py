@@ -257,7 +257,9 @@ def _completed(server: PricedServer, terms: OfferTerms) -> PricedServer:
     if server_selling_price(price, terms).unit_net is not None:
         return replace(server, price=price)
     net = sum((part.count * (part.unit_net or ZERO) for part in contents), ZERO)
-    return replace(server, price=price.model_copy(update={"unit_net": net}), needs_confirmation=True)
+    # Nobody has set a price that includes the accessories, so their estimate stays an item.
+    build = replace(server.build, lines={key: line for key, line in server.build.lines.items() if not line.is_estimate})
+    return replace(server, build=build, price=price.model_copy(update={"unit_net": net}), needs_confirmation=True)
 
 
 def _sum_if_known(amounts: Sequence[Decimal | None]) -> Decimal | None:

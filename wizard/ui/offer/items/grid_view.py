@@ -142,6 +142,8 @@ class OfferGrid(EditableRecordsView):
     def _is_column_shown(self, number: int, rows: Sequence[GridRow]) -> bool:
         if number in COST_COLUMNS and not self._session.shows_costs:
             return False
+        if number == COLUMN_NUMBERS["purchase_net"]:
+            return True
         # Deleting the last value must not take the column from under the cursor.
         if self.shows_empty_columns or number == self.currentIndex().column():
             return True
