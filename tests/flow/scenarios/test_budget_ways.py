@@ -4,7 +4,10 @@ import pytest
 
 from tests.support.deals import Deal, deal_of
 from tests.support.paths import ROOT
-from wizard.flow.scenarios.budget_ways import describe_ways_out, find_ways_out, ways_to_budget
+from wizard.engine.search.topology_reasons import with_assumption_named
+from wizard.flow.project.site_layout import with_main_layout
+from wizard.flow.scenarios.budget_ways import _fitting_changes, describe_ways_out, find_ways_out, ways_to_budget
+from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 
@@ -53,3 +56,18 @@ def test_keeping_the_servers_is_a_way_with_its_condition():
     assert (str(way.title), way.design.retained_nodes) == ("Keep your servers", 6)
     assert "The price has no storage" in str(way.details)
     assert deal.apply(way.project).total == way.total_net <= 90_000
+
+
+@pytest.mark.slow
+def test_giving_up_the_takeover_leaves_one_site():
+    deal = deal_of(25, availability__rpo_minutes=0)
+    deal.apply(with_main_layout(deal.project, "rooms", ENGLISH)).answer({"budget.net": 1})
+    deal.answer({"budget.net": deal.assessment.budget_relaxation.lowest_total_net - 1})
+    way = next(way for way in _fitting_changes(deal.pricer) if way.key == "availability.survive_site_loss")
+    assert len(way.project.sites) <= 1
+
+
+def test_replication_is_never_explained_by_an_assumption_of_no_loss():
+    design = deal_of(12, availability__rpo_minutes=15).design
+    assert design.recovery.rpo_minutes
+    assert with_assumption_named(design) == design

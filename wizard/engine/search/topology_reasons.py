@@ -52,7 +52,7 @@ def with_assumption_named(design: Design) -> Design:
     """Return a design whose topology was chosen by price, with the assumption that ruled out a cheaper one."""
     text = Text("We assume that no data may be lost if a node fails, so we use {topology}.")
     assumed = DesignReason("topology", "assumption", text.filled(topology=_short_name(design)))
-    if design.uses_owned_storage:
+    if design.uses_owned_storage or design.topology in REPLICATED_TOPOLOGIES:
         return design
     reasons = (
         assumed if (reason.subject, reason.cause) == ("topology", "price") else reason for reason in design.reasons

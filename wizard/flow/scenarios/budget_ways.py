@@ -10,7 +10,7 @@ from typing import Final
 from wizard.engine.explore.baseline import Baseline, build_baseline
 from wizard.engine.explore.relaxation import add_witness_site, describe_side_effects, relaxation_steps
 from wizard.flow.configurator.keeping import searched_again
-from wizard.flow.project.site_layout import site_names
+from wizard.flow.project.site_layout import SITE_LOSS_PATH, main_layout, site_names, with_main_layout
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, is_fully_included
@@ -18,6 +18,7 @@ from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, de
 from wizard.flow.scenarios.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.flow.scenarios.site_choices import layout_change
 from wizard.flow.today.hardware_ways import reusable_clusters, with_way
+from wizard.model.inputs.answers import AnswerChanges, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_texts
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
@@ -113,6 +114,17 @@ def _as_on_its_card(step: Scenario, project: Project) -> Scenario:
     return replace(step, changes={**step.changes, **LEVEL_ANSWERS["basic"](project, None)})
 
 
+def _change_of(key: str, title: Text, answers: AnswerChanges, details: Text) -> Change:
+    """Return the change that sets some answers. Without a takeover, a cluster needs no second site."""
+
+    def apply(project: Project) -> Project:
+        if answers.get(SITE_LOSS_PATH) is False and main_layout(project) == "rooms":
+            project = with_main_layout(project, "single", ENGLISH)
+        return with_answers(project, answers)
+
+    return Change(key, title, apply, details)
+
+
 def _released(project: Project) -> Project:
     return release_parts(project, project.fixed_parts)
 
@@ -126,7 +138,7 @@ def _smallest_fitting_step(steps: Sequence[Scenario], pricer: ChangePricer) -> P
     """Return the first step of one requirement that fits. The last one is tried first, as most do not fit at all."""
 
     def price(step: Scenario) -> PricedChange:
-        return _price_fitted(Change.of_answers(step.key, _WAY_TITLES[step.key], step.changes, step.title), pricer)
+        return _price_fitted(_change_of(step.key, _WAY_TITLES[step.key], step.changes, step.title), pricer)
 
     largest = price(steps[-1])
     if not _fits(largest, pricer):
@@ -141,7 +153,7 @@ def _combined_steps(steps: Sequence[Scenario], pricer: ChangePricer) -> Iterator
     def price(chosen: Sequence[Scenario]) -> PricedChange:
         answers = {path: value for step in chosen for path, value in step.changes.items()}
         details = join_texts((step.title for step in chosen), "; ")
-        return _price_fitted(Change.of_answers("several", Text("Several changes"), answers, details), pricer)
+        return _price_fitted(_change_of("several", Text("Several changes"), answers, details), pricer)
 
     if len(steps) < 2 or not _fits(best := price(steps), pricer):
         return
@@ -174,6 +186,8 @@ def _consequences(way: PricedChange, before: Design) -> Iterator[Text]:
     design = way.design
     assert design is not None
     yield Text("{design}.", design=design_headline(design))
+    if before.failover_rooms and not design.failover_rooms:
+        yield Text("The cluster then stands at one site.")
     if way.key == "several":
         yield Text("You accept: {losses}.", losses=way.details)
     if way.key in ("availability.ha", "several"):
