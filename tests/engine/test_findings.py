@@ -473,7 +473,7 @@ FINDING_PAIRS = [
     ),
     (
         WARNING,
-        "A mesh of 4 nodes; switches are recommended above 3.",
+        "4 nodes are cabled directly; for more than 3, we recommend switches.",
         ("hci-ceph-mesh", with_node_count(4)),
         ("hci-ceph-mesh", with_node_count(3)),
         ("hci-ceph", with_node_count(4)),

@@ -25,7 +25,7 @@ def test_sample_design_consequences() -> None:
         "If a server fails, work resumes after about 3 minutes.",
         "No saved data is lost.",
         "A fire would also destroy the backups.",
-        "There is room for 36 TB of data.",
+        "There is room for 32.7 TiB of data.",
         "In total, the equipment uses about 2,100 watts.",
     ]
     assert consequence_texts(nodes=sample.nodes(1))[0] == "Your applications run on one server."

@@ -155,7 +155,7 @@ def _describe_items(source: DocumentSource, lines: Sequence[OfferLine]) -> str:
         return f"{days}: {_abbreviate(source, [name for name, _ in quantities])}"
     texts = [_describe_quantity(source, name, quantity, unit) for (name, unit), quantity in quantities.items()]
     if cables:
-        texts.append(render(Text("{n:cable|cables} in all", n=cables)))
+        texts.append(render(Text("{n:cable|cables} for the cluster", n=cables)))
     return _abbreviate(source, texts)
 
 

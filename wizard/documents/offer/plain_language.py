@@ -166,7 +166,7 @@ def _describe_capacity(design: Design) -> Text:
         return by_site
     if len(storage.pools) > 1:
         return Text("There is room for {room}.", room=describe_room(storage))
-    return Text("There is room for {size:sold} of data.", size=storage.usable_bytes)
+    return Text("There is room for {size:size} of data.", size=storage.usable_bytes)
 
 
 def describe_growth(assessment: Assessment) -> Text | None:

@@ -74,7 +74,7 @@ def _describe_basis(source: DocumentSource) -> Iterator[Text]:
     assessment = source.offer.assessment
     if not assessment.demand.guests:
         return
-    if source.offer.self_assessment:
+    if source.is_self_assessment:
         yield Text("Where you gave no figures, we assumed VMs of a typical size.")
     elif assessment.demand.reserve_percent is None:
         yield Text("We sized for all that is allocated to your VMs.")

@@ -87,7 +87,9 @@ def check_mesh_size(cluster: ResolvedCluster, context: Context) -> Iterator[Find
     max_nodes = context.rules("cluster.mesh_nodes_recommended")
     if cluster.shape.nodes > max_nodes:
         text = Text(
-            "A mesh of {n:node|nodes}; switches are recommended above {most}.", n=cluster.shape.nodes, most=max_nodes
+            "{n:node is|nodes are} cabled directly; for more than {most}, we recommend switches.",
+            n=cluster.shape.nodes,
+            most=max_nodes,
         )
         allowed_by_standard = enforced_limits(context.answers, context.rules).max_mesh_nodes or 0
         level = Level.ADVICE if cluster.shape.nodes <= allowed_by_standard else Level.WARNING

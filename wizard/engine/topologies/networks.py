@@ -17,13 +17,13 @@ from wizard.model.values.units import floor_exact
 REDUNDANCY_TEXTS: Mapping[RedundancyScheme, Text] = {
     "lacp": Text("LACP bond across both switches, which act as one partner (MLAG)"),
     "active-backup": Text("active-backup bond across both switches: LACP across both would require MLAG"),
-    "lan-bond": Text("bond to the existing switches; active-backup unless they act as one LACP partner"),
+    "lan-bond": Text("bond to two switches that you provide; active-backup unless they act as one LACP partner"),
     "vlan-bond": Text("active-backup bond to the existing switches, in a dedicated VLAN"),
     "direct-multipath": Text("multipath over two paths, one direct cable to each controller"),
     "switched-multipath": Text("multipath over two paths through separate switches, not bonded"),
     "second-link": Text("second link over the VM network, not a bond"),
     "routed-mesh": Text("routed full mesh with fallback: if a cable fails, traffic is routed via a third node"),
-    "manual": Text("manual: if this link fails, replication pauses until it is switched to the VM network"),
+    "manual": Text("if its link fails, it pauses until you switch it to the VM network"),
 }
 
 

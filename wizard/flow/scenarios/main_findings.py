@@ -76,6 +76,9 @@ def summarise_deviations(assessment: Assessment) -> Text | None:
     """Return the most important deviations from the standard, except those for the budget."""
     deviations = assessment.chosen.deviations if assessment.chosen else ()
     texts = [deviation.text for deviation in reversed(deviations) if deviation.cause != "budget"]
+    findings = assessment.chosen.findings if assessment.chosen else ()
+    warned = [finding.text for finding in findings if finding.level is Level.WARNING]
+    texts = [text for text in texts if text not in warned]
     if further := texts[_MAX_DEVIATIONS:]:
         texts[_MAX_DEVIATIONS:] = [Text("The bill names {n:more deviation|more deviations}.", n=len(further))]
     return join_texts(texts, " ") if texts else None

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 PART_LABELS: Mapping[str, Text] = {
     "servers": Text("Servers and storage"),
-    "switches": Text("Switches"),
+    "switches": Text("Switches and cables"),
     "backup": Text("Backup"),
 }
 """The parts of a design that are fixed or automatic on their own."""

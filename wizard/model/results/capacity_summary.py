@@ -84,7 +84,11 @@ def describe_deductions(column: SizingColumn, language: Language) -> Iterator[Te
     software = amount("host", "storage software")
     if "core weight" in steps and steps["core weight"].value != steps["installed"].value:
         weighted = column.format_value(steps["core weight"], language)
-        yield Text("The {installed} installed cores count as {n} by their throughput.", installed=installed, n=weighted)
+        yield Text(
+            "By their speed, the {installed} installed cores count as {n} of our reference processor.",
+            installed=installed,
+            n=weighted,
+        )
         yield Text("Proxmox VE and its storage take {n} of them.", n=software)
     else:
         yield Text("Of {installed} installed, Proxmox VE and its storage take {n}.", installed=installed, n=software)

@@ -144,17 +144,17 @@ def describe_ceph_protection(pool: Storage) -> Text:
 
 
 def describe_room(storage: Storage) -> Text:
-    """Return the usable capacity of each pool as part of a sentence, in the units printed on drives."""
+    """Return the usable capacity of each pool as part of a sentence."""
     if len(storage.pools) <= 1:
-        return Text("{size:sold}", size=storage.usable_bytes)
+        return Text("{size:size}", size=storage.usable_bytes)
     templates = {
-        "flash": Text("{size:sold} on flash"),
-        "disk": Text("{size:sold} on hard disks"),
-        "bulk": Text("{size:sold} on flash for files"),
-        "flash-erasure": Text("{size:sold} on erasure-coded flash"),
-        "disk-erasure": Text("{size:sold} on erasure-coded hard disks"),
-        "bulk-erasure": Text("{size:sold} on erasure-coded flash for files"),
-        "existing": Text("{size:sold} on the existing storage"),
+        "flash": Text("{size:size} on flash"),
+        "disk": Text("{size:size} on hard disks"),
+        "bulk": Text("{size:size} on flash for files"),
+        "flash-erasure": Text("{size:size} on erasure-coded flash"),
+        "disk-erasure": Text("{size:size} on erasure-coded hard disks"),
+        "bulk-erasure": Text("{size:size} on erasure-coded flash for files"),
+        "existing": Text("{size:size} on the existing storage"),
     }
     rooms = [templates[pool.medium].filled(size=pool.usable_bytes) for pool in stated_pools(storage)]
     return Text("{others} and {last}", others=join_texts(rooms[:-1]), last=rooms[-1])

@@ -23,7 +23,7 @@ class PartHeader(QWidget):
         super().__init__()
         self._kind = kind
         # A design without new switches still pays for its cables here.
-        name = tr("Switches and cables") if kind == "switches" else localise(PART_LABELS[kind])
+        name = localise(PART_LABELS[kind])
         self.state = create_label("", "caption")
         self.state.setMargin(4)
         self.release_button = create_button(tr("Reset"), "link", name=f"release-part-{kind}")

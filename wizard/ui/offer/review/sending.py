@@ -175,7 +175,7 @@ class SendCard(Card):
         blocking = step_status.blocking_problems(self._session)
         blocking += tuple(check_binding_date(offer))
         if any(self.fields.missing_names(offer)):
-            blocking += (Text("Fill in the marked fields above."),)
+            blocking += (Text("To finalise, fill in the marked fields above."),)
         if offer.draft and offer.mode == "tender" and project.tender and self._session.bid is None:
             blocking += (
                 Text("Open the buyer’s list in the tender tool and continue there, to send your answers too."),
