@@ -318,7 +318,8 @@ def test_the_blocks_of_the_bill_list_whole_servers(names):
     for block in blocks:
         assert block.net_per_server * block.server.count == sum(line.net for line in block.lines)
         has_estimate = any(line.is_estimate for line in block.lines)
-        assert has_estimate == any(line.article.lacks and line.part in _platforms(offer) for line in block.lines)
+        unquoted = [line for line in block.lines if not line.article.contents]
+        assert has_estimate == any(line.article.lacks and line.part in _platforms(offer) for line in unquoted)
     new = [block.server for block in blocks if not block.server.is_existing and block.server.role != "storage"]
     assert sum(server.count for server in new) == sum(nodes.count for nodes in offer.design.nodes if not nodes.owned)
 

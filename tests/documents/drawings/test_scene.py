@@ -28,7 +28,7 @@ def test_a_site_has_as_many_racks_as_its_machines_fill(count: int) -> None:
     assert sum(machine.units for machine in mounted) == 2 * count + 2 + 2
     assert all(rack.units <= MAX_RACK_UNITS for rack in racks)
     assert len(racks) == -(-(2 * count + 4) // MAX_RACK_UNITS)
-    scene = rack_scene(racks, FORMATTER, fonts.measure_label, 480, len(racks))
+    scene = rack_scene(racks, FORMATTER, fonts.measure_label, 480)
     assert_valid_layout(scene)
     assert min(shape.size for shape in scene.shapes if isinstance(shape, Label)) >= SMALL_FONT_SIZE
 

@@ -124,7 +124,7 @@ def test_the_drop_overlay_describes_the_action_for_each_file_type(
     assert inventories[0].startswith("Import this VM list")
     assert ("Starts a new project" in inventories[0]) == at_start
     assert inventories[1].startswith("Import this VM list")
-    assert drop_hint_text(person, book, inventory).startswith("Import 2 files as one inventory")
+    assert drop_hint_text(person, book, inventory).startswith("Import 2 files as one VM list")
     for unreadable in (photo, tmp_path / "missing.xlsx"):
         assert drop_hint_text(person, unreadable).startswith("This cannot be imported You can drop")
     assert drop_hint_text(person, project, prices).startswith("This cannot be imported")
