@@ -350,6 +350,9 @@ class ProjectView(QWidget):
         page = self.pages[self._shown_step(index).id]
         page.verticalScrollBar().setValue(0)
         self.stack.show_page(page)
+        if self.stack.buffered_keys:
+            # A new result may have started the page's own refresh, which builds the field for these keys.
+            page.scheduler.run_remaining()
         set_visual_tab_order(page)
         self._update_side_widgets()
         if focus:
