@@ -17,7 +17,7 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project, Site
 from wizard.model.inputs.stored_inventory import ImportChoices
 from wizard.model.inputs.workload import GuestGroup
-from wizard.model.results.estate import compare_with_today, project_estate
+from wizard.model.results.estate import project_estate
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TIB
 
@@ -151,15 +151,9 @@ def test_the_verdict_names_what_decides_it():
 
 
 @pytest.mark.slow
-def test_today_stands_beside_the_design_and_the_exploration_prices_both_bases():
+def test_the_exploration_prices_both_bases():
     project = example()
     assessment = SIZER.size(project, DAY, offered_only=True)
-    assert [words(row.today) for row in compare_with_today(project, assessment.chosen)] == [
-        "4 × PowerEdge R740",
-        "128 (2.8 vCPUs per core)",
-        "2 TiB",
-        "11.51 TiB of data",
-    ]
     project = with_answers(project, {"existing.servers": ()})
     allocated, used = SIZER.explore(project, SIZER.size(project, DAY, offered_only=True)).exploration.bases
     assert allocated.figures.total_net == assessment.chosen.price.total_net

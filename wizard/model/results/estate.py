@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass
 from fractions import Fraction
 from typing import NamedTuple
@@ -11,12 +11,9 @@ from wizard.model.imported.measured import describe_measurement, host_cpu_load, 
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, default_site_name, with_site_settings_in_groups
 from wizard.model.inputs.workload import GuestGroup
-from wizard.model.labels.names import abbreviate_names, join_texts
+from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.servers import Datastore, Server
-from wizard.model.results.current_clusters import CurrentCluster, current_clusters
-from wizard.model.results.design import Design
 from wizard.model.results.loads import used_share
-from wizard.model.results.pools import describe_pools, stated_pools
 from wizard.model.values.text import Text
 from wizard.model.values.units import percent_to_share
 
@@ -123,78 +120,8 @@ def project_estate(project: Project) -> Estate:
 
 
 class ComparedFigure(NamedTuple):
-    """A figure today and in the proposal; None if it is not known."""
+    """A figure today and in the proposal; None if it is not known. Only scripts still use it."""
 
     label: Text
     today: Text | None
     proposed: Text | None
-
-
-def compare_with_today(project: Project, design: Design) -> tuple[ComparedFigure, ...]:
-    """Return today's hosts beside the nodes of a design; nothing unless there are both."""
-    return tuple(_compared_figures(project, design)) if project.existing.servers and design.has_nodes else ()
-
-
-def _describe_usable(design: Design) -> Text | None:
-    capacity = Text("{size:size} usable per site") if counts_storage_of_one_site(design) else Text("{size:size} usable")
-    return describe_pools(stated_pools(design.storage), capacity) if design.storage.specified else None
-
-
-def counts_storage_of_one_site(design: Design) -> bool:
-    """Return whether the usable capacity is that of one site, because the sites hold each other's VMs."""
-    total = sum(site.count * site.design.storage.usable_bytes for site in design.active_sites)
-    return design.storage.usable_bytes < total
-
-
-def _with_proposal(today: Iterable[Text | None], design: Design, vcpus: int) -> Iterator[ComparedFigure]:
-    """Yield servers, cores, memory and storage. Standby servers add no capacity."""
-    nodes = design.active_nodes
-    standby = sum(node_set.count for node_set in design.standby_nodes)
-    count = Text("{n:node|nodes} with Proxmox VE", n=sum(node_set.count for node_set in nodes))
-    proposed = (
-        (Text("Servers"), join_texts((count, Text("plus {n} on standby", n=standby))) if standby else count),
-        (Text("Cores"), _describe_cores(sum(node_set.count * node_set.cores for node_set in nodes), vcpus)),
-        (Text("Memory"), Text("{size:size}", size=sum(node_set.count * node_set.memory_bytes for node_set in nodes))),
-        (Text("Storage"), _describe_usable(design)),
-    )
-    return (ComparedFigure(label, before, after) for before, (label, after) in zip(today, proposed, strict=True))
-
-
-def _compared_figures(project: Project, design: Design) -> Iterator[ComparedFigure]:
-    today = project_estate(project)
-    groups = with_site_settings_in_groups(project).workload.groups
-    vcpus = sum(group.count * group.vcpus for group in groups if not group.disks_only)
-    cores = _describe_cores(today.cores, today.vcpus)
-    memory = Text("{size:size}", size=today.memory_bytes)
-    yield from _compared_layout(current_clusters(project), design)
-    yield from _with_proposal((today.models, cores, memory, _describe_storage(today)), design, vcpus)
-
-
-def _compared_layout(clusters: Sequence[CurrentCluster], design: Design) -> Iterator[ComparedFigure]:
-    """Yield the number of clusters and sites, unless there is and will be only one."""
-    planned = [cluster for cluster in clusters if cluster.target != "exclude"]
-    today = sum(cluster.count for cluster in planned)
-    proposed = sum(cluster.count for cluster in design.clusters)
-    if today > 1 or proposed > 1:
-        text = Text("{n:number} at {sites:site|sites}")
-        sites = sum({cluster.site: cluster.count for cluster in planned if cluster.site}.values()) or 1
-        sites_after = design.active_site_count + bool(design.standby_nodes)
-        yield ComparedFigure(
-            Text("Clusters"), text.filled(n=today, sites=sites), text.filled(n=proposed, sites=sites_after)
-        )
-
-
-def _describe_cores(cores: int, vcpus: int) -> Text:
-    if not (cores and vcpus):
-        return Text("{n:number}", n=cores)
-    return Text("{n:number} ({ratio:vCPU|vCPUs} per core)", n=cores, ratio=round(Fraction(vcpus, cores), 1))
-
-
-def _describe_storage(estate: Estate) -> Text | None:
-    """Return the VMs' data if it is known, since today's capacity may be raw while the proposed one is usable."""
-    if estate.data_bytes is not None:
-        return Text("{size:size} of data", size=estate.data_bytes)
-    parts = [Text("{size:size}", size=estate.storage_bytes)] if estate.storage_bytes else []
-    if estate.used_bytes is not None:
-        parts.append(Text("{size:size} used", size=estate.used_bytes))
-    return join_texts(parts) if parts else None

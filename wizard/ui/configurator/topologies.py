@@ -27,7 +27,6 @@ from wizard.ui.widgets.base import (
     suspend_layout_and_painting,
 )
 from wizard.ui.widgets.collapsible import CollapsibleSection
-from wizard.ui.widgets.glossary import GlossaryButton
 from wizard.ui.widgets.priced_choices import format_difference
 from wizard.ui.widgets.results.price import format_amount
 
@@ -47,8 +46,6 @@ class _TopologyRow(QWidget):
         self._reasons = create_label("", "quiet", wrap=True)
         self._price = create_label("", "amount")
         self._offered = create_label(tr("offered"), "caption")
-        self._glossary_button = GlossaryButton()
-        self._glossary_button.setAccessibleDescription(self._name.text())
         self.select_button = create_button(tr("Select"), "link", name=f"take-{topology}")
         self.select_button.setAccessibleName(tr("Select: {name}", name=self._name.text()))
         self.select_button.setProperty("topology", str(topology))
@@ -58,7 +55,6 @@ class _TopologyRow(QWidget):
         row.setSpacing(16)
         row.addWidget(_column(_NAME_WIDTH, Qt.AlignmentFlag(0), self._name, self._size, self._verdict))
         row.addWidget(self._reasons, 1, Qt.AlignmentFlag.AlignTop)
-        row.addWidget(self._glossary_button, 0, Qt.AlignmentFlag.AlignTop)
         row.addWidget(
             _column(_PRICE_WIDTH, Qt.AlignmentFlag.AlignRight, self._price, self._offered, self.select_button)
         )
@@ -90,7 +86,6 @@ class _TopologyRow(QWidget):
             self._reasons.setText(_describe_priced(priced, assessment))
         self._offered.setVisible(self.topology is offered)
         self.select_button.setVisible(can_choose and self.topology is not offered)
-        self._glossary_button.set_texts(TOPOLOGY_LABELS[self.topology], *(reason.text for reason in judged.reasons))
         # Give screen readers the row as one sentence; they would skip a reason already read for another topology.
         labels = (self._name, self._verdict, self._price)
         facts = ", ".join(label.text() for label in labels if not label.isHidden())

@@ -14,6 +14,7 @@ from wizard.documents.offer.plain_language import (
     describe_design_plainly,
     lost_time,
 )
+from wizard.flow.results.outcome import offered_solution
 from wizard.flow.self_assessment.result import SelectableResult, assess_choices, summarise_offer
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
@@ -23,7 +24,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.sales.self_assessment import SelfAssessment
 from wizard.model.values.text import Text
 from wizard.ui.guided.choices import ChoiceCards, ConcessionList
-from wizard.ui.pages.verdict import ResultPage
+from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.runtime.worker import WorkResult
 from wizard.ui.state.services import error_lines
@@ -31,12 +32,15 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, not_none, set_style_property
+from wizard.ui.widgets.results.findings import FindingList
 from wizard.ui.widgets.results.placeholder import MissingResultCard, explain_missing_result
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 
-class PlainResultPage(ResultPage):
+class PlainResultPage(Page):
     """Shows the project's design at once, and its alternatives when a worker has sized them."""
+
+    shows_assessment = True
 
     def __init__(self, session: Session) -> None:
         lead = Text("A first, non-binding estimate. It is not an offer.")
@@ -52,7 +56,9 @@ class PlainResultPage(ResultPage):
         """Yield the placeholder, the verdict, the choices and the summary of the selected one."""
         self.placeholder = MissingResultCard(self.session)
         self.placeholder.step_chosen.connect(self.step_requested)
-        yield self.placeholder
+        self.blockers = FindingList()
+        self.servers = create_label("", wrap=True)
+        yield from (self.placeholder, self.blockers, self.servers)
         self.budget_card = Card()
         self.budget_card.body.setSpacing(4)
         self._misses = create_label("", "label", wrap=True)
@@ -84,7 +90,11 @@ class PlainResultPage(ResultPage):
         """Show the latest result, or the reason why there is none."""
         yield from super().refresh_in_steps()
         session = self.session
+        design = offered_solution(session.assessment)
+        yield from self.blockers.refresh_in_steps(() if design is None else design.blockers)
         offer = self._offer_or_reason()
+        self.servers.setText("" if offer is None else localise(offer.server_decision))
+        self.servers.setVisible(bool(self.servers.text()))
         self.placeholder.setVisible(offer is None)
         for widget in (self.budget_card, self.choices, self.price_note, self.summary_card):
             widget.setVisible(offer is not None)

@@ -38,11 +38,10 @@ class VerdictView(QWidget):
         self._runway_table = RunwayTable()
         self._extension_cards = ExtensionCards(session)
         self._today_link = TodayLink(session, tr("What is kept is chosen on the Today step, with its price."))
-        self._today_link.setVisible(not session.plain)
         self._findings_section = CollapsibleSection("", name="server-findings")
         self._findings = FindingList()
         self._findings_section.body.addWidget(self._findings)
-        self.column = column = QVBoxLayout(self)
+        column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(CARD_GAP)
         column.addLayout(header)
@@ -65,10 +64,7 @@ class VerdictView(QWidget):
         self._runway_table.setVisible(bool(existing.lasting))
         self._runway_table.show_existing_assessment(assessment, existing, formatter)
         yield
-        if session.plain:  # its result page shows the extensions as its choices
-            self._extension_cards.hide()
-        else:
-            self._extension_cards.show_assessment(assessment)
+        self._extension_cards.show_assessment(assessment)
         yield
         open_findings = unaccepted_findings(project.offer, existing.findings)
         self._findings_section.set_title(tr("Warnings and advice for the unchanged servers: {n}", n=len(open_findings)))
@@ -76,5 +72,5 @@ class VerdictView(QWidget):
         if self._last_keep_nodes != project.existing.keep_nodes:
             # Collapse the findings for users who buy everything new; they only need the design.
             self._last_keep_nodes = project.existing.keep_nodes
-            self._findings_section.button.setChecked(self._last_keep_nodes and not session.plain)
+            self._findings_section.button.setChecked(self._last_keep_nodes)
         yield from self._findings.refresh_in_steps(open_findings)
