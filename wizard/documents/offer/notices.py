@@ -18,6 +18,7 @@ from wizard.documents.offer.self_assessment import budget_verdict_notes
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import LEVEL_LABELS
 from wizard.model.results.findings import Finding
+from wizard.model.results.ports import FREE_PORTS_KEY
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -53,7 +54,8 @@ def before_order_section(source: DocumentSource) -> Iterator[Block]:
         is_repeated = finding in stated or finding.rule in _RULES_OF_PAGE_ONE
         if finding.role == "prerequisite" and finding.rule in LINK_RULES:  # The links are listed one by one.
             continue
-        if (finding.level is Level.WARNING or finding.role in roles) and not is_repeated:
+        is_for_reader = finding.role in roles or (source.is_bill and finding.key == FREE_PORTS_KEY)
+        if (finding.level is Level.WARNING or is_for_reader) and not is_repeated:
             texts.append(source.format_sentence(finding.text))
     if source.is_bill:
         texts += (f"{fact.label}: {fact.value}" for fact in link_facts(source))

@@ -14,14 +14,14 @@ from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import BMC_NETWORK, CableRun
 from wizard.model.results.findings import Finding
 from wizard.model.results.location import at_locations
+from wizard.model.results.ports import FREE_PORTS_KEY
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
 ONE_CARD_RULE = "network.production_links"
 _TWO_SWITCHES_KEY = "network.production_gbps"
 _SLOWER_NETWORK_KEY = "network.uplinks_per_switch/slower-network"
-_FREE_PORTS_KEY = "network.uplinks_per_switch/free-ports"
-LAN_PORT_KEYS = (_TWO_SWITCHES_KEY, _SLOWER_NETWORK_KEY, _FREE_PORTS_KEY)
+LAN_PORT_KEYS = (_TWO_SWITCHES_KEY, _SLOWER_NETWORK_KEY, FREE_PORTS_KEY)
 
 
 def check_cable_runs(
@@ -94,7 +94,7 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
         key = _SLOWER_NETWORK_KEY
         yield context.finding(Level.ADVICE, key, text) if is_minor else context.advice("prerequisite", key, text)
     else:
-        yield context.finding(Level.ADVICE, _FREE_PORTS_KEY, text)
+        yield context.finding(Level.ADVICE, FREE_PORTS_KEY, text)
 
 
 def check_existing_array_ports(

@@ -14,6 +14,8 @@ from wizard.model.results.cabling import BMC_NETWORK, CableRun, PortEnd
 from wizard.model.results.design import Design, Network
 from wizard.model.values.text import Text
 
+FREE_PORTS_KEY = "network.uplinks_per_switch/free-ports"
+"""The key of the finding that counts the ports which the customer provides."""
 _UNKNOWN = Text("not known")
 _BMC_REASON = Text("It lets you manage the node remotely.")
 
