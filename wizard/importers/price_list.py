@@ -32,6 +32,7 @@ from wizard.importers.columns.rows import is_total_row, locate_header, repeats_h
 from wizard.importers.files import tables
 from wizard.importers.files.pdf_text import is_pdf
 from wizard.importers.files.tables import Cell, RawTable
+from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.imported.price_list import PriceList, PriceRow, PriceTable
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PART_ID_FIELDS, PriceField, PriceMapping
@@ -175,15 +176,11 @@ def _select_rows(table: RawTable, mapping: PriceMapping, is_wanted: RowFilter) -
         texts = []
         for column in columns:
             cell = cells[column] if column < width else ""
-            texts.append(cell if isinstance(cell, str) else _number_text(cell))
+            texts.append(cell if isinstance(cell, str) else cell_as_text(cell))
         part, number, ean, text = texts
         if is_wanted((part, number, ean), text):
             rows.append(row)
     return replace(table, rows=tuple(rows))
-
-
-def _number_text(cell: Cell) -> str:
-    return str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell)
 
 
 def _clean_text(text: str | None) -> str:

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple, TypeVar
 from wizard.checkpoint import checkpoint
 from wizard.importers.columns.numbers import Number, detect_decimal_mark, parse_cell_number
 from wizard.importers.files.tables import Cell, RawTable
+from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.values.numerals import parse_numbers
 from wizard.model.values.progress import iter_with_progress
 from wizard.model.values.text import Text
@@ -290,4 +291,4 @@ def column_texts(cells: Sequence[Cell]) -> list[str]:
 
 
 def _cell_text(cell: Cell) -> str:
-    return str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell).strip()
+    return cell_as_text(cell).strip()

@@ -136,8 +136,12 @@ class TableInterpretation:
 
 
 def cells_as_text(cells: Iterable[object]) -> tuple[str, ...]:
-    """Convert cells to text; a workbook stores 512 as 512.0, so whole floats lose their decimals."""
-    return tuple(str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell) for cell in cells)
+    return tuple(map(cell_as_text, cells))
+
+
+def cell_as_text(cell: object) -> str:
+    """Convert a cell to text; a workbook stores 512 as 512.0, so a whole float loses its decimals."""
+    return str(int(cell) if isinstance(cell, float) and cell.is_integer() else cell)
 
 
 def join_answers(answers: Iterable[tuple[str, str]]) -> dict[str, str]:

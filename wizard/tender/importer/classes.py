@@ -11,6 +11,7 @@ from dataclasses import dataclass
 
 from wizard.importers.columns.cells import normalise_heading, parse_bool
 from wizard.importers.files.tables import Cell
+from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.inputs.tender import RequirementClass
 
 _CLASS_KEYWORDS: Mapping[RequirementClass, str] = {
@@ -229,7 +230,7 @@ def find_class_columns(
 
 def _cell_text(cells: Sequence[Cell], column: int) -> str:
     value = cells[column] if column < len(cells) else ""
-    return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value).strip()
+    return cell_as_text(value).strip()
 
 
 def parse_tick(text: str) -> bool | None:

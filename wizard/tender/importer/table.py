@@ -16,6 +16,7 @@ from wizard.model.imported.column_meanings import (
     ColumnCertainty,
     ColumnMeaning,
     TableInterpretation,
+    cell_as_text,
     cells_as_text,
 )
 from wizard.model.inputs.tender import (
@@ -243,8 +244,7 @@ def _section_number(title: str) -> str:
 def _cell_text(cells: Sequence[Cell], column: int | None) -> str:
     if column is None or column >= len(cells):
         return ""
-    value = cells[column]
-    return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
+    return cell_as_text(cells[column])
 
 
 def _is_section_heading(content: str, text: str, *, numbered: bool) -> bool:
