@@ -9,9 +9,10 @@ from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.sizing_lines import sizing_lines
 from wizard.cli.summary import build_summary, describe_offer_total, finding_label
 from wizard.flow.results import verdict
-from wizard.flow.results.outcome import describe_standard, topology_verdict
+from wizard.flow.results.outcome import topology_verdict
 from wizard.model.imported.measured import total_measured_use
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.standard import STANDARD_LABELS
 from wizard.model.labels.names import POOL_LABELS, ROLE_LABELS, VERDICT_LABELS, join_texts
 from wizard.model.results.assessment import Assessment, JudgedTopology
 from wizard.model.results.bill import DesignPrice
@@ -20,7 +21,6 @@ from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment
 from wizard.model.results.findings import Finding
 from wizard.model.results.licence_notes import separate_licence_note, transfer_note, windows_method_note
-from wizard.model.results.loads import used_share
 from wizard.model.results.location import location_label
 from wizard.model.results.pools import Storage, describe_ceph_settings, stated_pools
 from wizard.model.results.runway import runway_label
@@ -155,7 +155,8 @@ def _recommendation_lines(assessment: Assessment, language: Language) -> Iterato
     yield Text("Recommended: {topology}", topology="–" if best is None else best.id).render(language)
     if best is not None and best.design is not None:
         yield f"  {assessment.recommendation.render(language)}"
-        yield from (f"  {text.render(language)}" for text in describe_standard(assessment))
+        if assessment.standard is not None and assessment.demand.guests:
+            yield "  " + Text("Design standard: {name}", name=STANDARD_LABELS[assessment.standard]).render(language)
         yield from (f"  {line}" for line in _design_lines(best.design, assessment, language))
     yield ""
 
@@ -189,7 +190,7 @@ def _design_lines(design: Design, assessment: Assessment, language: Language) ->
     has_guests = bool(assessment.demand.guests)
     if design.storage.specified:
         for pool in stated_pools(design.storage):
-            yield (_storage_line(pool) if has_guests else _capacity_line(pool)).render(language)
+            yield _capacity_line(pool).render(language)
     if (settings := describe_ceph_settings(design.storage)) is not None:
         yield settings.render(language)
     if not has_guests:
@@ -253,19 +254,6 @@ def _capacity_line(pool: Storage) -> Text:
         raw=pool.raw_bytes,
         usable=pool.usable_bytes,
         limit=pool.limited_by,
-    )
-
-
-def _storage_line(pool: Storage) -> Text:
-    template = Text("Storage: {raw:size} raw, {usable:size} usable, {needed:size} required; {limit}")
-    if pool.medium:
-        template = Text(
-            "{pool}: {raw:size} raw, {usable:size} usable, {needed:size} required ({share:percent}); {limit}",
-            pool=POOL_LABELS[pool.medium],
-            share=used_share(pool.needed_bytes, pool.usable_bytes),
-        )
-    return template.filled(
-        raw=pool.raw_bytes, usable=pool.usable_bytes, needed=pool.needed_bytes, limit=pool.limited_by
     )
 
 
