@@ -7,9 +7,10 @@ from decimal import Decimal
 
 import pytest
 
+from tests.support.drives import drive_bytes
 from wizard.assets import AssetKind, asset_folder
 from wizard.model.parts.catalogue import Catalogue, Part
-from wizard.model.values.units import GIB, drive_bytes
+from wizard.model.values.units import GIB
 from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, bundled_catalogue
 
 LABEL = (

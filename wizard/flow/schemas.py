@@ -16,7 +16,6 @@ _BILL_SCHEMAS: Mapping[str, Callable[[], dict[str, Any]]] = {
     "bill": lambda: {"$schema": projects.SCHEMA_DIALECT, **bill_schema()},
     "bill-csv": lambda: csv_schema(language("de")),
 }
-SCHEMA_NAMES = (*projects.SCHEMAS, *_BILL_SCHEMAS)
 
 
 def build_schema(name: str) -> dict[str, Any]:

@@ -256,7 +256,6 @@ def write_file(
     content: bytes,
     *,
     keep_previous: bool = True,
-    flush: bool = True,
     private: bool = False,
     expected_version: str | None = None,
 ) -> None:
@@ -272,8 +271,6 @@ def write_file(
         The complete content of the file.
     keep_previous
         Whether to keep the previous file as a backup.
-    flush
-        Whether to flush to disk. Turn it off for data that may be lost in a power cut.
     private
         Whether only the owner may read the file.
     expected_version
@@ -290,7 +287,7 @@ def write_file(
         target = path.resolve()
         mode = _replaceable_mode(target, path)
         with ExitStack() as cleanup:
-            staged = cleanup.enter_context(temporary_file(target, content, mode, private=private, flush=flush))
+            staged = cleanup.enter_context(temporary_file(target, content, mode, private=private))
             if mode is not None and (keep_previous or expected_version is not None):
                 previous = target.read_bytes()
                 if keep_previous:
@@ -309,8 +306,7 @@ def write_file(
         raise SaveFault(path, describe_os_error(error)) from error
     except ValueError as error:  # a null character in the name
         raise SaveFault(path, str(error)) from error
-    if flush:
-        flush_folder(target.parent)
+    flush_folder(target.parent)
     remove_abandoned_files(target.parent)
 
 

@@ -2,10 +2,11 @@
 
 import pytest
 
+from tests.support.drives import drive_bytes
 from wizard.engine.capacity.ceph_failure_bounds import CopyPlacement, bound_after_host_loss
 from wizard.engine.capacity.layout import calculate_layout_capacity
 from wizard.model.results.layout import LAYOUT_ADAPTER
-from wizard.model.values.units import TIB, drive_bytes, parse_size
+from wizard.model.values.units import TIB, parse_size
 from wizard.persistence.rulebook import bundled_rulebook
 
 FOUR_TIB = parse_size("4 TiB")

@@ -14,7 +14,6 @@ from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.offer import position_edits
 from wizard.flow.results.drill import build_drill, offer_with_drill_results
-from wizard.flow.results.outcome import describe_choice
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
@@ -104,7 +103,7 @@ def test_no_output_claims_every_requirement_beside_a_missed_one(is_reduced):
         project = position_edits.change_position(project, line, quantity=0)
     offer = offer_for(project)
     assert offer.design.missed_requirements
-    assert "meets every" not in f"{describe_choice(offer.assessment)} {offer_document(offer, ENGLISH).blocks}"
+    assert "meets every" not in f"{offer.design.explanation} {offer_document(offer, ENGLISH).blocks}"
 
 
 @pytest.mark.parametrize(("topology", "minutes"), [("two-node-replicated", 66), ("hci-ceph", 64)])

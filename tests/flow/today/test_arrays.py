@@ -16,6 +16,7 @@ from wizard.flow.inventory.places import MAIN_PLACE
 from wizard.flow.inventory.regrouping import with_inventory
 from wizard.flow.today.arrays import imported_arrays
 from wizard.flow.today.choices import with_basis
+from wizard.flow.today.cluster_places import ClusterPlaces
 from wizard.flow.today.hardware_ways import planned_clusters, with_ways
 from wizard.flow.today.plan import with_proposed_targets, with_proposed_ways, with_targets
 from wizard.flow.today.way_facts import describe_way, unlisted_datastores, way_title
@@ -88,7 +89,8 @@ def test_an_array_serves_every_cluster_that_mounts_it():
 
 def test_the_data_of_all_clusters_must_fit_together():
     def disks(cluster):
-        return sum(group.count * group.disk for group in cluster.groups)
+        places = ClusterPlaces(tight)
+        return sum(group.count * group.disk for group in tight.workload.groups if places.of(group) == cluster.place)
 
     main, dmz = planned_clusters(shared_san(60))
     tight = shared_san(60)

@@ -247,7 +247,7 @@ def test_an_implausible_total_shows_its_unit_and_is_questioned(open_window: Open
     assert "Did you mean 4 TiB?" in person.words()
     person.found(QPushButton, "sum-correct").click()
     assert sum(group.count * group.disk for group in person.session.project.workload.groups) == 4096 * GIB
-    assert "Data in total (TB): 4 TiB" in person.words()
+    assert disk.text() == "4 TB"
     assert "Did you mean" not in person.words()
 
 

@@ -180,12 +180,12 @@ def test_empty_columns_are_hidden_and_long_names_wrap(person, tab):
     def hidden():
         return {key for key, number in COLUMN_NUMBERS.items() if tab.grid.isColumnHidden(number)}
 
-    assert hidden() == {"number", "purchase_net", "margin_percent", "selling_discount_percent"}
+    assert hidden() == {"number", "margin_percent", "selling_discount_percent"}
     select(tab, 1, "selling_discount_percent")
     assert not hidden()
     type_values(person, "5")
     tab.columns_switch.setChecked(False)
-    assert hidden() == {"number", "purchase_net", "margin_percent"}
+    assert hidden() == {"number", "margin_percent"}
     height = tab.grid.rowHeight(1)
     select(tab, 1, "text")
     paste(person, "A long name " * 20)

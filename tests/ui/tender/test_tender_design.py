@@ -49,7 +49,7 @@ def test_one_click_turns_the_list_into_hardware(open_tool: Callable[[Project], P
     tool = current_tool(person := open_tool(EMPTY))
     assert "2 processors per node, 512 GiB of memory" in tool.advisor.proposal.label.text()
     assert (cell_text(tool, 3, "status"), tool.draft_button.isEnabled()) == ("not answered", False)
-    person.click(tool.advisor.proposal.button)
+    person.click(tool.advisor.proposal.buttons[0])
     wait_until_idle(person)
     assert [cell_text(tool, row, "status") for row in range(4)] == ["fulfilled"] * 4
     assert not tool.advisor.proposal.isVisible()
@@ -66,7 +66,7 @@ def test_a_missed_requirement_shows_its_fix(open_tool: Callable[[Project], Perso
     assert not tool.advisor.proposal.isVisible()
     tool.view.setCurrentIndex(tool.model.index(0, 0))
     assert "6 nodes per site. Extra cost" in tool.advisor.selected.label.text()
-    person.click(tool.advisor.selected.button)
+    person.click(tool.advisor.selected.buttons[0])
     wait_until_idle(person)
     assert cell_text(tool, 0, "status") == "fulfilled"
     person.press("Ctrl+Z")
@@ -81,7 +81,7 @@ def test_manual_answers_are_confirmed_again_after_a_fix(open_tool: Callable[[Pro
     choose_status(person, 1, "fulfilled")
     wait_until_idle(person)
     assert not tool.unconfirmed.isVisible()
-    person.click(tool.advisor.proposal.button)
+    person.click(tool.advisor.proposal.buttons[0])
     wait_until_idle(person)
     assert [cell_text(tool, row, "status") for row in (1, 2)] == ["fulfilled (to be confirmed)"] * 2
     assert not tool.write_button.isEnabled()
@@ -89,7 +89,7 @@ def test_manual_answers_are_confirmed_again_after_a_fix(open_tool: Callable[[Pro
     person.click(tool.actions_panel.confirm_button)
     wait_until_idle(person)
     assert "answered requirement 3." in tool.unconfirmed.label.text()
-    person.click(tool.unconfirmed.button)
+    person.click(tool.unconfirmed.buttons[0])
     wait_until_idle(person)
     assert [cell_text(tool, row, "status") for row in range(3)] == ["fulfilled"] * 3
 
@@ -117,7 +117,7 @@ def test_an_answer_without_hardware_notices_a_change_before_the_tool_opens(
 def test_the_bidder_decides_an_open_scope(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
     write_list(tmp_path, "At least 1 TB RAM")
     tool = current_tool(person := open_tool(PROJECT))
-    assert (cell_text(tool, 0, "status"), tool.advisor.proposal.button.isVisible()) == (
+    assert (cell_text(tool, 0, "status"), tool.advisor.proposal.buttons[0].isVisible()) == (
         "per server or in total?",
         False,
     )
@@ -126,7 +126,7 @@ def test_the_bidder_decides_an_open_scope(open_tool: Callable[[Project], Person]
         person.click(button)
         wait_until_idle(person)
         assert cell_text(tool, 0, "status") == status
-        assert tool.advisor.proposal.button.isVisible() == (status == "not met")
+        assert tool.advisor.proposal.buttons[0].isVisible() == (status == "not met")
 
 
 def test_every_sheet_is_answered_and_an_unclear_one_is_decided_once(
@@ -137,7 +137,7 @@ def test_every_sheet_is_answered_and_an_unclear_one_is_decided_once(
     tool = current_tool(person := open_tool(PROJECT))
     assert [cell_text(tool, row, "status") for row in range(4)] == ["fulfilled"] * 2 + ["which machine?"] * 2
     assert tool.view.columnWidth(0) > tool.view.fontMetrics().horizontalAdvance("HCI appliance/1")
-    person.click(tool.advisor.section.button)
+    person.click(tool.advisor.section.buttons[0])
     wait_until_idle(person)
     assert [cell_text(tool, row, "status") for row in range(4)] == ["fulfilled"] * 4
     choose_status(person, 2, "fulfilled")

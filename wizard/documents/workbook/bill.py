@@ -526,12 +526,10 @@ class _TotalsWriter:
         self.row = row
         self.label_format = book.cell_format(indent=1, align="left")
 
-    def add_total(self, label: Text, formula: str, value: Decimal, *, strong: bool = False) -> str:
+    def add_total(self, label: Text, formula: str, value: Decimal) -> str:
         """Write a total and return its cell."""
-        self.book.write_text(
-            self.sheet, self.row, BillColumn.DESCRIPTION, self.book.render(label), self._label_format(strong=strong)
-        )
-        return self._write_amount(formula, value, strong=strong)
+        self.book.write_text(self.sheet, self.row, BillColumn.DESCRIPTION, self.book.render(label), self.label_format)
+        return self._write_amount(formula, value, strong=False)
 
     def add_total_with_live_label(
         self,

@@ -324,7 +324,6 @@ def zfs_capacity(layout: ZfsLayout, rules: Rulebook) -> ZfsCapacity:
         vdev=vdev,
         vdevs=layout.vdevs,
         disk_bytes=layout.disk,
-        boot_reserve=layout.boot_reserve,
         volblock=layout.volblocksize_kib * KIB,
         block_on_disk=block,
         metadata=zvol_metadata_share(layout.volblocksize_kib, rules),

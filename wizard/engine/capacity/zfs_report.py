@@ -26,7 +26,6 @@ class ZfsFigures:
     vdev: Vdev
     vdevs: int
     disk_bytes: int
-    boot_reserve: int
     volblock: int
     block_on_disk: int
     metadata: Fraction

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
@@ -33,7 +32,6 @@ class Baseline:
     """The project's answers with defaults applied."""
     rules: Rulebook
     """The rulebook with the project's overrides."""
-    on: date
     summary: DesignSummary | None
     """Key figures of the chosen design."""
     closest_match: bool = False
@@ -81,7 +79,7 @@ def build_baseline(runner: ScenarioRunner, rulebook: Rulebook, assessment: Asses
     relaxed_rules = assessment.budget_relaxation.lowered if assessment.budget_relaxation else NOTHING_LOWERED
     answers = replace(resolve_answers(runner.project, rules, relaxed_rules), budget_net=assessment.budget_net)
     summary = summarise_design(runner.baseline, runner.baseline_total)
-    return Baseline(runner, answers, rules, assessment.priced_on, summary, is_closest_match(assessment))
+    return Baseline(runner, answers, rules, summary, is_closest_match(assessment))
 
 
 def summarise_design(design: Design | None, total: Decimal | None) -> DesignSummary | None:

@@ -135,7 +135,6 @@ class Demand:
     largest_memory_bytes: int
     largest_required_memory_bytes: int
     largest_disk_bytes: int
-    largest_guest: str
     vcpus_per_core: Fraction
     core_speed: CoreSpeed
     load_cores: Fraction | None
@@ -282,7 +281,6 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         largest_memory_bytes=guests.largest.memory if guests.largest else 0,
         largest_required_memory_bytes=max((guest.required_memory_bytes for guest in classes), default=0),
         largest_disk_bytes=guests.max_disk_bytes,
-        largest_guest=guests.largest.name if guests.largest else "",
         vcpus_per_core=vcpus_per_core,
         reserve_percent=answers.reserve_percent,
         core_speed=core_speed,

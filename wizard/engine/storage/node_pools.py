@@ -75,11 +75,6 @@ class StorageOption:
         """Whether any pool uses hard disks."""
         return any(pool.drive.kind == "hdd" for pool in self.pools)
 
-    @property
-    def usable_bytes(self) -> int:
-        """Usable capacity of all nodes together [bytes]."""
-        return sum(pool.usable_bytes for pool in self.pools)
-
     def guest_cores(self, cpu: Cpu, sockets: int) -> int:
         """Return the physical cores that a node with these processors provides to guests."""
         cores = cpu.full_cores

@@ -136,7 +136,7 @@ class ExtensionSearch:
         shapes = pinned_shapes(kind, replace(self.context, answers=unpinned))
         return (shape for shape in distribute_over_racks(shapes, self.context) if meets_rto(shape, self.context))
 
-    def owned_cluster(self, shape: Shape, *, adds_nodes: bool = False) -> ClusterConfiguration | None:
+    def owned_cluster(self, shape: Shape) -> ClusterConfiguration | None:
         """Return the owned hardware as it would be used in a shape's topology; None if it cannot be."""
         if self.built is not None:
             return self.built if shape.sites == self.built.rooms else None
@@ -155,7 +155,7 @@ class ExtensionSearch:
         return ClusterConfiguration.model_construct(
             topology=shape.topology,
             groups=tuple(group if shape.sites > 1 else group.changed(site=None) for group in groups),
-            storage_specified=self._is_storage_specified(shape, adds_nodes=adds_nodes),
+            storage_specified=self._is_storage_specified(shape, adds_nodes=False),
             tie_breaker=witness and witness.changed(count=1, site=None),
         )
 

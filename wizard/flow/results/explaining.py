@@ -6,7 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
 from wizard.flow.results.changes import figure_loads, storage_figure_key
-from wizard.flow.results.outcome import describe_choice
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment
@@ -36,7 +35,7 @@ class FigureExplanation:
 
 
 def explain_figure(assessment: Assessment, figure: str) -> FigureExplanation:
-    """Return the derivation of a panel figure of the chosen design (``nodes``, ``cores``, ``price`` and so on)."""
+    """Return the derivation of a panel figure of the chosen design (``cores``, ``price`` and so on)."""
     design = assessment.chosen
     if design is None:
         return FigureExplanation(None, ())
@@ -48,7 +47,7 @@ def explain_figure(assessment: Assessment, figure: str) -> FigureExplanation:
         if figure == storage_figure_key(pool.medium):
             return _explain_pool(assessment, design, pool)
     return FigureExplanation(
-        _summary_sentence(assessment, design, figure),
+        _summary_sentence(design, figure),
         _explanation_steps(assessment, design.calculations, _values_for_figure(design, figure)),
     )
 
@@ -149,10 +148,7 @@ def explanation_step(
 
 def _values_for_figure(design: Design, figure: str) -> tuple[object, ...]:
     """Return the values behind a named panel figure, and related ones."""
-    quorum = design.quorum
     match figure:
-        case "nodes" if not design.per_site:  # in a fleet each cluster has its own quorum
-            return quorum.votes, quorum.needed, quorum.node_failures_tolerated
         case "cores" | "memory":
             load = figure_loads(design)[figure]
             return load.needed, load.there
@@ -177,9 +173,5 @@ def describe_capacity_limit(storage: Storage) -> Text | None:
     return Text("Capacity limited by: {limit}", limit=storage.limited_by) if str(storage.limited_by) else None
 
 
-def _summary_sentence(assessment: Assessment, design: Design, figure: str) -> Text | None:
-    if figure == "nodes" and assessment.configured is not None:
-        return describe_choice(assessment)
-    if figure == "nodes" and assessment.offers_recommendation and assessment.best is not None:
-        return design.explanation
+def _summary_sentence(design: Design, figure: str) -> Text | None:
     return design.compute.placement_after_failure if figure == "cores" and not design.blockers else None

@@ -7,12 +7,11 @@ from decimal import Decimal
 from math import ceil
 from typing import TYPE_CHECKING
 
-from wizard.model.inputs.standard import STANDARD_LABELS
-from wizard.model.labels.names import TOPOLOGY_LABELS, describe_budget_excess, join_texts
+from wizard.model.labels.names import describe_budget_excess, join_texts
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design_names import design_headline
-from wizard.model.sales.offer import SPECIFIED_NOTICE, default_solution, solution_title
+from wizard.model.sales.offer import default_solution, solution_title
 from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
@@ -40,25 +39,6 @@ def offered_headline(assessment: Assessment) -> Text | None:
     if design is None or not design.has_nodes or assessment.extension is not None:
         return offered_solution_name(assessment)
     return design_headline(design)
-
-
-def describe_choice(assessment: Assessment) -> Text | None:
-    """Return how the chosen design was selected: by the user, by the existing servers or by the search."""
-    if assessment.configured is not None:
-        return SPECIFIED_NOTICE if assessment.is_specified else None
-    if (extension := assessment.extension) is None:
-        return assessment.recommendation
-    if extension.topology is None:
-        return None
-    return Text("Calculated for: {topology}.", topology=TOPOLOGY_LABELS[extension.topology])
-
-
-def describe_standard(assessment: Assessment) -> Iterator[Text]:
-    """Yield the design standard and, if the budget relaxed it, the design that meets it."""
-    if assessment.standard is not None and assessment.demand.guests:
-        yield Text("Design standard: {name}", name=STANDARD_LABELS[assessment.standard])
-    if (text := describe_standard_design(assessment)) is not None:
-        yield text
 
 
 def describe_standard_design(assessment: Assessment) -> Text | None:

@@ -16,7 +16,6 @@ from wizard.model.inputs.design_parts import BACKUP_PART, parts_of
 from wizard.model.inputs.project import ExternalStorage, Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import HardwareWay
-from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import NO_HARDWARE
 from wizard.model.parts.servers import Server
 from wizard.model.parts.topology import cluster_key
@@ -29,7 +28,6 @@ class PlannedCluster:
 
     place: Place
     label: Text
-    groups: tuple[GuestGroup, ...]
     servers: tuple[Server, ...]
     arrays: tuple[ExternalStorage, ...]
     """The listed storage systems, or else those that the shared datastores stand for."""
@@ -67,12 +65,11 @@ def planned_clusters(project: Project) -> list[PlannedCluster]:
         return []
     places = ClusterPlaces(project)
     standby = [Place(site.name) for site in project.sites if site.role == "standby"]
-    groups: dict[Place, list[GuestGroup]] = {MAIN_PLACE: []}
-    for group in project.workload.groups:
-        groups.setdefault(places.of(group), []).append(group)
+    # The main cluster comes first.
+    used = sorted(map(places.of, project.workload.groups), key=lambda place: place != MAIN_PLACE)
     imported = imported_arrays(project)
     clusters = []
-    for place in dict.fromkeys((*(place for place in groups if groups[place]), *standby)):
+    for place in dict.fromkeys((*used, *standby)):
         servers = tuple(server for server in existing.servers if places.of(server) == place)
         listed = tuple(array for array in existing.storage if places.of(array) == place)
         way: HardwareWay = "new-servers" if any(array.keep for array in listed) else "new"
@@ -81,7 +78,7 @@ def planned_clusters(project: Project) -> list[PlannedCluster]:
         arrays = listed or tuple(array for array in imported if places.of(array) == place)
         label = _label(place, is_standby=place in standby)
         if servers or arrays:
-            clusters.append(PlannedCluster(place, label, tuple(groups.get(place, ())), servers, arrays, way))
+            clusters.append(PlannedCluster(place, label, servers, arrays, way))
     return clusters if project.workload.groups else []
 
 
@@ -93,7 +90,7 @@ def reusable_clusters(project: Project) -> list[PlannedCluster]:
         return planned_clusters(project)
     way: HardwareWay = "keep" if existing.keep_nodes else "new"
     label = TARGET_LABELS["main"]
-    return [PlannedCluster(MAIN_PLACE, label, project.workload.groups, existing.servers, (), way, is_running=True)]
+    return [PlannedCluster(MAIN_PLACE, label, existing.servers, (), way, is_running=True)]
 
 
 def _label(place: Place, *, is_standby: bool) -> Text:

@@ -186,20 +186,6 @@ def percent_to_share(percent: int | Fraction | Decimal) -> Fraction:
     return Fraction(percent) / 100
 
 
-def drive_bytes(label_tb: Decimal | int | str) -> int:
-    """Return the bytes of a drive sold as ``label_tb`` terabytes, by the IDEMA formula.
-
-    Source: IDEMA LBA1-03; facts/ceph section 2. 3.84 TB is 3,840,755,982,336 bytes.
-
-    Examples
-    --------
-    >>> drive_bytes("3.84")
-    3840755982336
-    """
-    gigabytes = Fraction(str(label_tb)) * 1000
-    return floor_exact(97_696_368 + 1_953_504 * (gigabytes - 50)) * SECTOR_BYTES
-
-
 def _validate_size(value: Any) -> int:
     return parse_size(value)
 

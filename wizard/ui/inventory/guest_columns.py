@@ -37,7 +37,7 @@ def _ha_options(project: Project) -> list[CellOption]:
     return [(None, tr("default")), (True, tr("yes")), (False, tr("no"))]
 
 
-def _yes_no_options(project: Project) -> list[CellOption]:
+def yes_no_options(project: Project) -> list[CellOption]:
     return [(True, tr("yes")), (False, tr("no"))]
 
 
@@ -82,18 +82,18 @@ def guest_columns() -> tuple[EditableColumn, ...]:
         EditableColumn("kind", Text("Kind"), TextCodec(), 88, options=_kind_options),
         EditableColumn("ha", Text("HA"), TextCodec(), 92, options=_ha_options),
         EditableColumn("apart", Text("Anti-affinity"), TextCodec(optional=True), 92),
-        EditableColumn("migratable", Text("Migratable"), TextCodec(), 102, options=_yes_no_options),
+        EditableColumn("migratable", Text("Migratable"), TextCodec(), 102, options=yes_no_options),
         EditableColumn(
             "disks_only",
             Text("Disks only"),
             TextCodec(),
             102,
-            options=_yes_no_options,
+            options=yes_no_options,
             is_visible=_may_have_stopped_vms,
         ),
         EditableColumn("site", Text("Site"), TextCodec(), 120, options=_site_options, is_visible=_has_sites),
         EditableColumn("cluster", Text("Own cluster"), TextCodec(optional=True), 110),
-        EditableColumn("standby", Text("Standby"), TextCodec(), 88, options=_yes_no_options, is_visible=_has_standby),
+        EditableColumn("standby", Text("Standby"), TextCodec(), 88, options=yes_no_options, is_visible=_has_standby),
         EditableColumn(
             "disk_used",
             Text("Used / VM"),

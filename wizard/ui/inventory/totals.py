@@ -111,7 +111,7 @@ class TotalsEditor(QWidget):
         if doubt := find_doubtful_total(self._session.project):
             edit = self.edits[doubt.field]
             edit.setFocus(Qt.FocusReason.OtherFocusReason)  # the button disappears
-            edit.setText(GUEST_SIZE_CODEC.to_text(doubt.likelier, i18n.current_language()))
+            edit.setText(self._entries[doubt.field].to_text(doubt.likelier, i18n.current_language()))
             self._apply_totals(doubt.field)
             self._session.end_edit()
 

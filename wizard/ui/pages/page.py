@@ -90,9 +90,9 @@ class Page(ScrollPage):
         self.column.addStretch(1)
         self.is_built = True
 
-    def add_card(self, widget: QWidget, stretch: int = 0) -> None:
+    def add_card(self, widget: QWidget) -> None:
         """Append a card to the page."""
-        self.column.addWidget(widget, stretch)
+        self.column.addWidget(widget)
         apply_style_sheet(widget)
         show_immediately(widget)
 

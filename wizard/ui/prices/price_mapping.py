@@ -65,11 +65,6 @@ class PriceMappingForm(QWidget):
         """The current mapping."""
         return self._mapping
 
-    @property
-    def table(self) -> PriceTable | None:
-        """The open list."""
-        return self._table
-
     def show_table(self, table: PriceTable) -> None:
         """Show a price list with its proposed mapping."""
         self._table = table

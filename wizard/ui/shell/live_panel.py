@@ -15,7 +15,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.offer.server_prices import has_example_prices
 from wizard.flow.results.changes import figure_loads, price_change, storage_figure_key
-from wizard.flow.results.outcome import describe_choice, offered_headline, offered_solution
+from wizard.flow.results.outcome import offered_headline, offered_solution
 from wizard.flow.results.verdict import (
     unpriced_items_note,
 )
@@ -26,7 +26,7 @@ from wizard.model.results.findings import Finding
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.results.loads import used_share
 from wizard.model.results.pools import stated_pools
-from wizard.model.sales.offer import blocker_notice
+from wizard.model.sales.offer import SPECIFIED_NOTICE, blocker_notice
 from wizard.model.sales.priced_servers import describe_changed_price
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
@@ -229,7 +229,7 @@ class SizingPanel(ScrollArea):
         self.terms_button.set_texts(*((name, *_FIGURE_LABELS.values()) if name is not None else ()))
         if assessment is not None and name is not None:
             self.topology.setText(localise(name))
-            notes = [describe_choice(assessment) if assessment.configured else None]
+            notes = [SPECIFIED_NOTICE if assessment.is_specified else None]
             if (design := assessment.chosen) is not None:
                 notes += design.missed_requirements
                 notes.append(Text("Loads are those of the fullest cluster.") if design.is_fleet else None)

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from PySide6.QtCore import QObject
-
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import SHEET_SEPARATOR, Answer
 from wizard.model.values.text import Text
@@ -51,8 +49,8 @@ def answer_columns(*, has_sheets: bool = False) -> tuple[EditableColumn, ...]:
 class TenderAnswersModel(EditableRecordsModel[Answer]):
     """One row per requirement. Manual answers override the proposed ones."""
 
-    def __init__(self, session: Session, parent: QObject | None = None) -> None:
-        super().__init__(session, "tender.answer", answer_columns(), parent)
+    def __init__(self, session: Session) -> None:
+        super().__init__(session, "tender.answer", answer_columns())
         self.suggester = AnswerSuggester(session.project, ())
         self.hardware = design_digest(None)
         """Digest of the hardware that the shown answers were checked against; an edit is made for it."""

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import chain
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton
+from PySide6.QtWidgets import QFrame, QHBoxLayout
 
 from wizard.model.inputs.tender import Requirement, RequirementList, SectionMachine, StatedScope
 from wizard.model.labels.names import abbreviate_names
@@ -44,11 +44,6 @@ class ActionRow(QFrame):
             button.clicked.connect(action)
             row.addWidget(button, 0, Qt.AlignmentFlag.AlignVCenter)
         self.hide()
-
-    @property
-    def button(self) -> QPushButton:
-        """The first button."""
-        return self.buttons[0]
 
     def show_text(self, text: str, *, with_buttons: bool = True) -> None:
         """Show a sentence, or hide the row if it is empty."""

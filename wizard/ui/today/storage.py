@@ -14,6 +14,7 @@ from wizard.model.inputs.site_settings import further_clusters
 from wizard.model.labels.names import STORAGE_LABELS
 from wizard.model.values.text import Text
 from wizard.model.values.units import TIB
+from wizard.ui.inventory.guest_columns import yes_no_options
 from wizard.ui.inventory.place_columns import PLACE_COLUMNS
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.state.session import Session
@@ -32,12 +33,8 @@ def _kind_options(project: Project) -> list[CellOption]:
     return [(kind, localise(STORAGE_LABELS[kind])) for kind in _STORAGE_KINDS]
 
 
-def _yes_no_options(project: Project) -> list[CellOption]:
+def _yes_no_unknown_options(project: Project) -> list[CellOption]:
     return [(value, localise(text)) for value, text in YES_NO_UNKNOWN]
-
-
-def _boolean_options(project: Project) -> list[CellOption]:
-    return [(True, tr("yes")), (False, tr("no"))]
 
 
 def _has_several_sites(project: Project) -> bool:
@@ -51,22 +48,22 @@ def _has_further_clusters(project: Project) -> bool:
 def _storage_columns() -> tuple[EditableColumn, ...]:
     return (
         EditableColumn("kind", Text("Access"), TextCodec(), 200, options=_kind_options),
-        EditableColumn("keep", Text("Keep"), TextCodec(), 70, options=_boolean_options),
+        EditableColumn("keep", Text("Keep"), TextCodec(), 70, options=yes_no_options),
         *PLACE_COLUMNS,
         EditableColumn("usable", Text("Usable"), SizeCodec(), 100, numeric=True),
         EditableColumn(
             "system", Text("Shared system"), TextCodec(optional=True), 130, is_visible=_has_further_clusters
         ),
         EditableColumn("other_data", Text("Other data"), SizeCodec(), 110, numeric=True),
-        EditableColumn("redundant", Text("Dual controller"), TextCodec(), 130, options=_yes_no_options),
-        EditableColumn("snapshots", Text("Snapshots"), TextCodec(), 110, options=_yes_no_options),
-        EditableColumn("live_migration", Text("Live migration"), TextCodec(), 120, options=_yes_no_options),
+        EditableColumn("redundant", Text("Dual controller"), TextCodec(), 130, options=_yes_no_unknown_options),
+        EditableColumn("snapshots", Text("Snapshots"), TextCodec(), 110, options=_yes_no_unknown_options),
+        EditableColumn("live_migration", Text("Live migration"), TextCodec(), 120, options=_yes_no_unknown_options),
         EditableColumn(
             "mirrored",
             Text("Mirrored across sites"),
             TextCodec(),
             180,
-            options=_boolean_options,
+            options=yes_no_options,
             is_visible=_has_several_sites,
         ),
     )

@@ -67,8 +67,8 @@ _MIN_TILE_WIDTH: Final = 130
 class SiteLayoutCard(Card):
     """One choice of three layouts, and a tick for branches."""
 
-    def __init__(self, session: Session, heading: str = "", hint: str = "") -> None:
-        super().__init__(heading, hint)
+    def __init__(self, session: Session, heading: str = "") -> None:
+        super().__init__(heading)
         self._session = session
         self._removed: tuple[Project, Text | None] | None = None
         self.tiles: dict[MainLayout, PricedTile] = {}

@@ -165,13 +165,13 @@ class OfferGrid(EditableRecordsView):
 
     # --- moving -------------------------------------------------------------------------------------------------------
 
-    def reveal(self, key: str, column: int = _ITEM) -> bool:
+    def reveal(self, key: str) -> bool:
         """Make a row current, and open its server; return whether the offer has the row."""
         if servers := {top.key for top in self._model.top_rows for part in top.parts if part.key == key}:
             self._model.open_keys |= servers
             self._show_rows()
         if (row := self._next_row(-1, lambda row: row.key == key)) is not None:
-            self._select(row, column)
+            self._select(row, _ITEM)
         return row is not None
 
     def select_first_example(self) -> None:

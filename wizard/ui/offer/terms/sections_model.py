@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any, get_args
 
-from PySide6.QtCore import QObject
-
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.position_edits import change_group, group_terms
 from wizard.model.inputs.offer_terms import OfferGroup
@@ -49,8 +47,8 @@ def _section_columns(view: OfferView) -> tuple[EditableColumn, ...]:
 class OfferSectionsModel(EditableRecordsModel[BillGroup]):
     """One row per section of the offer. The internal view shows the markup and margin."""
 
-    def __init__(self, session: Session, view: OfferView, parent: QObject | None = None) -> None:
-        super().__init__(session, f"offer.heading-{view}", _section_columns(view), parent)
+    def __init__(self, session: Session, view: OfferView) -> None:
+        super().__init__(session, f"offer.heading-{view}", _section_columns(view))
         self._formatter = Formatter(i18n.current_language(), "EUR")
 
     def set_formatter(self, formatter: Formatter) -> None:

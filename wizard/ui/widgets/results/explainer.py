@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import replace
 
 from PySide6.QtCore import QObject
@@ -25,44 +24,41 @@ class FigureExplainer(QObject):
         self._session = session
         self._owner = owner
         self.popup: ExplanationPopup | None = None
-        self._explained: tuple[QWidget, str, Callable[[], str]] | None = None
+        self._explained: FigureButton | None = None
         session.replaced.connect(self._on_replaced)
 
     def attach(self, figure: FigureButton) -> None:
         """Explain a figure whenever it is clicked."""
         figure.clicked.connect(self._on_figure_clicked)
 
-    def toggle(self, anchor: QWidget, key: str, title: Callable[[], str]) -> None:
-        """Open the explanation of the figure with this key beside a widget, or close it if it is open there."""
-        if self.popup is None:
-            self.popup = ExplanationPopup(self._owner.parentWidget() or self._owner)
-            self._dimmer = Dimmer(self._session, self.popup)
-        if self._explained is not None and self._explained[0] is anchor and self.popup.isVisible():
-            self.popup.dismiss()
-            return
-        self._explained = anchor, key, title
-        self._show(self.popup, key, title())
-        self.popup.open_beside(anchor)
-
     def refresh(self) -> None:
         """Show the latest figures in an open explanation."""
         if self.popup is not None and self._explained is not None and self.popup.isVisible():
-            _, key, title = self._explained
-            self._show(self.popup, key, title())
+            self._show(self.popup, self._explained)
 
-    def _show(self, popup: ExplanationPopup, key: str, title: str) -> None:
+    def _on_figure_clicked(self) -> None:
+        figure = self.sender()
+        assert isinstance(figure, FigureButton)
+        if self.popup is None:
+            self.popup = ExplanationPopup(self._owner.parentWidget() or self._owner)
+            self._dimmer = Dimmer(self._session, self.popup)
+        if self._explained is figure and self.popup.isVisible():
+            self.popup.dismiss()
+            return
+        self._explained = figure
+        self._show(self.popup, figure)
+        self.popup.open_beside(figure)
+
+    def _show(self, popup: ExplanationPopup, figure: FigureButton) -> None:
         assessment = self._session.assessment
         if assessment is None or assessment.chosen is None:
             return
-        explanation = explain_figure(assessment, key)
-        if key == "price":
+        explanation = explain_figure(assessment, figure.key)
+        if figure.key == "price":
             explanation = replace(explanation, sentence=self._session.explain_total_difference())
+        title = f"{figure.name.text()}: {figure.value.text()}"
         popup.show_explanation(title, explanation, Formatter(i18n.current_language(), assessment.currency))
         self._dimmer.refresh()
-
-    def _on_figure_clicked(self) -> None:
-        if isinstance(figure := self.sender(), FigureButton):
-            self.toggle(figure, figure.key, lambda: f"{figure.name.text()}: {figure.value.text()}")
 
     def _on_replaced(self) -> None:
         if self.popup is not None:

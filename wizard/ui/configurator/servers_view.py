@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
-
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.verdict import verdict_question
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.existing import ExistingAssessment
+from wizard.ui.configurator.details import DetailView
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
-from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import CARD_GAP, create_label
+from wizard.ui.widgets.base import create_label, not_none
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.priced_choices import TodayLink
 from wizard.ui.widgets.results.extension_cards import ExtensionCards
@@ -21,43 +18,35 @@ from wizard.ui.widgets.results.findings import FindingList
 from wizard.ui.widgets.results.runway import RunwayTable
 
 
-class VerdictView(QWidget):
+class ServersView(DetailView):
     """The verdict on existing servers with its reason, the runway, the extension options and the findings."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__()
-        self._session = session
-        self._last_keep_nodes: bool | None = None
+        super().__init__(session)
         self._question = create_label("", "lead", wrap=True)
         self.answer = create_label("", "title", wrap=True)
         self._reason = create_label("", wrap=True)
-        header = QVBoxLayout()
-        header.setSpacing(4)
-        for text_label in (self._question, self.answer, self._reason):
-            header.addWidget(text_label)
         self._runway_table = RunwayTable()
         self._extension_cards = ExtensionCards(session)
         self._today_link = TodayLink(session, tr("What is kept is chosen on the Today step, with its price."))
         self._findings_section = CollapsibleSection("", name="server-findings")
         self._findings = FindingList()
         self._findings_section.body.addWidget(self._findings)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.setSpacing(CARD_GAP)
-        column.addLayout(header)
         for widget in (
+            self._question,
+            self.answer,
+            self._reason,
             self._runway_table,
             self._extension_cards,
             self._today_link,
             self._findings_section,
         ):
-            column.addWidget(widget)
+            self.add(widget)
 
-    def refresh_in_steps(self, assessment: Assessment, existing: ExistingAssessment) -> WorkSteps:
+    def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
         """Show a verdict in event-loop steps."""
-        session = self._session
-        formatter = Formatter(i18n.current_language(), assessment.currency)
-        project = session.assessed_project or session.project
+        existing = not_none(assessment.existing)
+        project = self.session.assessed_project or self.session.project
         self._question.setText(localise(verdict_question(project)))
         self.answer.setText(localise(existing.answer))
         self._reason.setText(localise(existing.because))
@@ -69,8 +58,4 @@ class VerdictView(QWidget):
         open_findings = unaccepted_findings(project.offer, existing.findings)
         self._findings_section.set_title(tr("Warnings and advice for the unchanged servers: {n}", n=len(open_findings)))
         self._findings_section.setVisible(bool(open_findings))
-        if self._last_keep_nodes != project.existing.keep_nodes:
-            # Collapse the findings for users who buy everything new; they only need the design.
-            self._last_keep_nodes = project.existing.keep_nodes
-            self._findings_section.button.setChecked(self._last_keep_nodes)
         yield from self._findings.refresh_in_steps(open_findings)
