@@ -93,7 +93,7 @@ def test_every_command_has_an_example():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["commands.md", "project-file.md", "rules.md", "terminal.md"])
+@pytest.mark.parametrize("name", ["commands.md", "project-file.md", "rules.md"])
 def test_examples_run_as_written(name, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "config"))

@@ -186,5 +186,5 @@ def test_exceeded_budget_is_reported(person: Person) -> None:
     person.wait()
     step = person.step(StepId.DESIGN)
     assert step.state == "question"
-    assert step.note.startswith("Budget: ")
+    assert step.note.endswith("EUR over budget")
     assert "over the budget of 1,000\xa0EUR" in person.window.view.panel.price_remark.text()

@@ -57,7 +57,7 @@ def test_the_terminal_states_each_pool_and_no_sum(offer):
 
 
 def test_the_guided_result_names_both_pools(offer):
-    flash, disk = (ENGLISH.sold_size(pool.usable_bytes) for pool in offer.design.storage.pools)
+    flash, disk = (ENGLISH.size(pool.usable_bytes) for pool in offer.design.storage.pools)
     assert f"{flash} on flash and {disk} on hard disks" in " ".join(map(str, describe_consequences(offer.design)))
 
 

@@ -157,7 +157,7 @@ def test_relaxation_lists_its_consequences(growing):
     assert assessment.best.design.recovery.rpo_minutes == 0
     data_loss, recovery_time = (str(text) for text in given_up.consequences)
     assert data_loss == "possible data loss of 24 h instead of 0 min"
-    assert "VM recovery time" in recovery_time
+    assert recovery_time.startswith("an outage of about")
 
 
 def test_relaxing_ha_also_applies_to_groups_that_request_it(catalogue, rules):

@@ -109,7 +109,7 @@ CASES = [
     (
         "workload.size_by",
         "Cores are sized for the CPU load plus 30 %, with at most 8 vCPUs each. "
-        "Every VM keeps its memory. What was not measured counts in full.",
+        "Every VM keeps its memory. Without a measurement, we size for what is allocated.",
         with_groups(MEASURED_GROUP, size_by="measured"),
         with_groups(MEASURED_GROUP),
     ),

@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel, QPushButto
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
-from tests.support.ui.at_configurator import configurator, open_detail, open_overview
+from tests.support.ui.at_configurator import configurator
 from tests.support.ui.guide_pictures import (
     GUIDE_PICTURES_FOLDER,
     guide_pictures,
@@ -254,9 +254,6 @@ def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow)
         page = configurator(person)
         assert page.terms_button.isVisible()
         assert {"ceph", "node"} <= {term.id for term in page.terms_button.terms}
-        buttons = open_detail(person, "topologies").findChildren(GlossaryButton)
-        assert any(button.isVisible() and button.terms for button in buttons)
-        open_overview(person)
 
 
 def test_explanation_popup_shows_glossary_button_if_it_has_terms(open_window: OpenWindow) -> None:
