@@ -88,7 +88,7 @@ class Quorum:
 _SCHEMES_BY_STORED_TEXT: Mapping[str, RedundancyScheme] = {
     "LACP bond across both switches, which act as one partner (MLAG)": "lacp",
     "active-backup bond across both switches: LACP across both would require MLAG": "active-backup",
-    "bond to two switches that you provide; active-backup unless they act as one LACP partner": "lan-bond",
+    "bond to the existing switches; active-backup unless they act as one LACP partner": "lan-bond",
     "multipath over two paths, one direct cable to each controller": "direct-multipath",
     "multipath over two paths through separate switches, not bonded": "switched-multipath",
 }
