@@ -41,7 +41,7 @@ def offered_headline(assessment: Assessment) -> Text | None:
     return design_headline(design)
 
 
-def describe_standard_design(assessment: Assessment) -> Text | None:
+def _describe_price_without_budget(assessment: Assessment) -> Text | None:
     """Return the price within the standard, if the budget relaxed the recommendation."""
     relaxation = assessment.budget_relaxation
     if relaxation is None or not relaxation.changes_design or relaxation.standard_total_net is None:
@@ -72,7 +72,7 @@ def describe_budget_effect(assessment: Assessment) -> Text | None:
         text = Text("The simplest design for these answers needs a budget of {total:number} {currency}.")
         return text.filled(total=ceil(lowest), currency=assessment.currency)
     concessions = describe_concessions(assessment.chosen, relaxation)
-    sentences = list(filter(None, (concessions, describe_standard_design(assessment))))
+    sentences = list(filter(None, (concessions, _describe_price_without_budget(assessment))))
     return join_texts(sentences, " ") if sentences else None
 
 

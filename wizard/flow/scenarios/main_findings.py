@@ -74,10 +74,11 @@ def is_mended_on_availability(finding: Finding, design: Design) -> bool:
 
 def summarise_deviations(assessment: Assessment) -> Text | None:
     """Return the most important deviations from the standard, except those for the budget."""
-    deviations = assessment.chosen.deviations if assessment.chosen else ()
-    texts = [deviation.text for deviation in reversed(deviations) if deviation.cause != "budget"]
-    findings = assessment.chosen.findings if assessment.chosen else ()
-    warned = [finding.text for finding in findings if finding.level is Level.WARNING]
+    design = assessment.chosen
+    if design is None:
+        return None
+    warned = [finding.text for finding in design.findings if finding.level is Level.WARNING]
+    texts = [deviation.text for deviation in reversed(design.deviations) if deviation.cause != "budget"]
     texts = [text for text in texts if text not in warned]
     if further := texts[_MAX_DEVIATIONS:]:
         texts[_MAX_DEVIATIONS:] = [Text("The bill names {n:more deviation|more deviations}.", n=len(further))]

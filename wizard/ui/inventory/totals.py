@@ -67,10 +67,10 @@ class TotalsEditor(QWidget):
         self.message = create_label("", "error", wrap=True)
         self.message.hide()
         grid.addWidget(self.message, 2, 0, 1, len(self._names))
-        self._reading = create_label("", "caption", wrap=True)
-        self._reading.setObjectName("sum-reading")
-        self._reading.hide()
-        grid.addWidget(self._reading, 3, 0, 1, len(self._names))
+        self._doubt = create_label("", "caption", wrap=True)
+        self._doubt.setProperty("level", "warning")
+        self._doubt.hide()
+        grid.addWidget(self._doubt, 3, 0, 1, len(self._names))
         self._correct_button = create_button(tr("Correct the unit"), "link", name="sum-correct")
         self._correct_button.clicked.connect(self._on_correct)
         self._correct_button.hide()
@@ -95,16 +95,15 @@ class TotalsEditor(QWidget):
         self.message.setVisible(bool(drafts))
         self._branch_note.setVisible(has_branch_guests(project))
         self._show_placeholders(sized_totals(project))
-        self._show_reading(is_valid=not drafts)
+        self._show_doubt(is_valid=not drafts)
 
-    def _show_reading(self, *, is_valid: bool) -> None:
+    def _show_doubt(self, *, is_valid: bool) -> None:
         """Question a size that is implausible."""
         project = self._session.project
         doubt = find_doubtful_total(project)
-        self._reading.setText(localise(doubt.question) if doubt else "")
-        set_style_property(self._reading, "level", "warning" if doubt else "")
-        self._reading.setVisible(is_valid and bool(self._reading.text()))
-        self._correct_button.setAccessibleDescription(self._reading.text())
+        self._doubt.setText(localise(doubt.question) if doubt else "")
+        self._doubt.setVisible(is_valid and bool(self._doubt.text()))
+        self._correct_button.setAccessibleDescription(self._doubt.text())
         self._correct_button.setVisible(is_valid and doubt is not None and doubt.field in self.edits)
 
     def _on_correct(self) -> None:
