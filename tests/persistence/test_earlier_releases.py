@@ -9,6 +9,7 @@ import pytest
 from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
+from wizard.persistence.brands import read_brand
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import plain_project, read_layout, read_project
 from wizard.persistence.recovery import read_recovery
@@ -17,7 +18,7 @@ from wizard.persistence.settings import read_settings
 from wizard.persistence.tender_history import read_answer_history
 
 RELEASES = Path(__file__).parents[1] / "data" / "releases"
-VERSIONS = {"318c5045": "0.3.0", "96e591b6": "0.4.0", "a4f85c43": "0.5.0"}
+VERSIONS = {"318c5045": "0.3.0", "96e591b6": "0.4.0", "a4f85c43": "0.5.0", "babf0f50": "0.6.0"}
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
 
@@ -37,7 +38,7 @@ def test_projects_lose_no_value(path):
     assert contains_stored_values(plain_project(read_project(path)), json.loads(path.read_bytes()))
 
 
-@pytest.mark.parametrize("release", ["0f5372f", "76cffc3", "029217c1", "318c5045", "96e591b6", "a4f85c43"])
+@pytest.mark.parametrize("release", ["0f5372f", "76cffc3", "029217c1", *VERSIONS])
 def test_stored_files_open(release, monkeypatch):
     folder = RELEASES / release
     project = read_project(folder / "sent.rackwright")
@@ -65,6 +66,22 @@ def test_a_supplier_layout_is_remembered():
     assert (layout.headings[1], len(layout.listed)) == ("mpn", 18)
 
 
+def test_row_names_options_and_a_quoted_server_open():
+    project = read_project(RELEASES / "babf0f50" / "sent.rackwright")
+    assert {vm.row_name for vm in project.inventory.vms} == {"Web servers", "Databases", "File server"}
+    (option,) = project.options
+    assert (option.name, option.automatic) == ("More memory", ("backup",))
+    (cluster,) = read_project(RELEASES / "babf0f50" / "pdf-quote.rackwright").configuration.clusters
+    assert "AS-1115CS-TNR" in cluster.groups[0].chassis.part.name
+
+
+def test_a_branding_opens():
+    brand = read_brand(RELEASES / "babf0f50" / "branding")
+    details = brand.particulars("de")
+    assert (details.vendor, details.payment, details.number_prefix) == ("Example Systems Ltd", "14 Tage netto", "EX")
+    assert brand.words("en") == ("Our general terms apply.\n",)
+
+
 def test_a_layout_opens():
     assert len(read_layout(RELEASES / "76cffc3" / "layout.json").hosts) == 3
 
@@ -75,7 +92,7 @@ def test_saved_tender_answers_open(monkeypatch):
     assert (manual.status, linked.link.value) == ("fulfilled", 64 * 2**30)
 
 
-@pytest.mark.parametrize("release", ["76cffc3", "029217c1", "318c5045", "96e591b6", "a4f85c43"])
+@pytest.mark.parametrize("release", ["76cffc3", "029217c1", *VERSIONS])
 def test_sent_files_are_restored(release, tmp_path):
     path = RELEASES / release / "sent.rackwright"
     (written,) = restore_sent_files(path, read_project(path).revisions[0], tmp_path)
