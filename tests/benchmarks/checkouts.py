@@ -6,8 +6,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-BASELINE_COMMIT = "a4f85c43"
-"""Version 0.5.0: the baseline unless ``--against`` names a checkout."""
+BASELINE_COMMIT = "babf0f50"
+"""Version 0.6.0: the baseline unless ``--against`` names a checkout."""
 
 
 def start_script(checkout, settings_folder, name, *arguments):
