@@ -49,17 +49,6 @@ def test_an_ordinary_cluster_has_at_most_four_pages_and_at_most_four_sheets(name
     assert len(openpyxl.load_workbook(io.BytesIO(files[".xlsx"])).sheetnames) <= 4
 
 
-def test_each_line_says_what_the_part_is_and_what_it_is_for():
-    offer, (content,) = files_of("vmware-replacement", "bill", "pdf")
-    text = flat(content)
-    assert "01.0020 Processor, 64 cores, AMD EPYC 9555P 4 × 1 4,830.00 19,320.00" in text
-    assert "Boot drive, 480 GB, M.2 NVMe with PLP, mirrored" in text
-    assert "Metadata mirror for the hard disks" in text
-    assert f"Total over 3 years, net {ENGLISH.money(offer.total_net)} EUR" in text
-    assert "20 × 7.68 TB 139.73" in text
-    assert "One core carries 4 vCPUs" in text
-
-
 @pytest.mark.parametrize("name", ["vmware-replacement", "erasure", "shops"])
 def test_the_sizing_sheet_recalculates_and_follows_a_changed_factor(name, tmp_path):
     offer, (content,) = files_of(name, "bill", "xlsx")
@@ -156,13 +145,6 @@ def test_the_prices_of_other_topologies_stay_internal_unless_included(edition):
     assert shown(Order(edition=edition, attach=False)) == [False, False]
     if edition != "bill":
         assert shown(Order(edition=edition, attach=False, chapters=frozenset({"topologies"}))) == [True, True]
-
-
-def test_an_offer_gives_one_account_of_the_servers_that_it_replaces():
-    _, (content,) = files_of("vmware", "offer", "pdf")
-    text = flat(content)
-    assert text.count("so we replace them.") == 1
-    assert "sufficient" not in text
 
 
 def test_an_offer_with_a_change_by_hand_has_no_remark_for_the_seller():

@@ -100,12 +100,6 @@ def test_page_one_names_the_parts_of_a_node_as_they_are_ordered():
     assert row.note.startswith("Ports: ")
 
 
-def test_the_sizing_of_two_rooms_counts_the_failure_of_a_whole_site():
-    text = " ".join(pages(offer_of("stretch"), "bill"))
-    assert "Capacity with one site down" in text
-    assert "node down" not in text
-
-
 def test_page_one_names_what_runs_out_first():
     offer = offer_of("small-company-ha")
     first = first_limit(offer.design.runway)

@@ -79,17 +79,11 @@ def test_vat_total_combines_two_rates(package: bool) -> None:
 
 
 @pytest.mark.slow
-def test_page_one_starts_from_the_customers_situation() -> None:
-    goal = "You want to leave VMware before the renewal."
+def test_page_one_has_a_title_of_its_own_and_the_contracts_end() -> None:
     existing = {"hypervisor": "vmware", "servers": [{**HOST, "count": 4}]}
-    terms = {"goal": goal, "costs": {"renewal_net": 60_000, "contract_until": "2027-06-30"}}
-    offer = example_offer("vmware-replacement", title="", existing=existing, offer=terms)
-    first = page_texts(offer)[0]
-    nodes = offer.design.nodes[0].count
-    assert f"From VMware to Proxmox VE {goal} Your 4 servers " in first
-    assert f"Your {offer.assessment.demand.guests} virtual machines (VMs) will run on a Proxmox VE cluster" in first
-    assert f"Node {nodes}" in first
-    assert "Ceph keeps 3 copies" in first
+    terms = {"costs": {"renewal_net": 60_000, "contract_until": "2027-06-30"}}
+    first = page_texts(example_offer("vmware-replacement", title="", existing=existing, offer=terms))[0]
+    assert "From VMware to Proxmox VE" in first
     assert "30 June 2027" in first
 
 

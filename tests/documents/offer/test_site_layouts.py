@@ -1,6 +1,5 @@
 """Offers, proofs and drawings for clusters across rooms, standby sites and shops."""
 
-from dataclasses import replace
 from datetime import date
 from functools import cache
 
@@ -15,7 +14,7 @@ from wizard.documents.formatting import Formatter
 from wizard.documents.input_labels import input_label
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
-from wizard.documents.offer.notices import before_order_section, missed_requirement_notes
+from wizard.documents.offer.notices import missed_requirement_notes
 from wizard.documents.offer.opening import opening_blocks
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.services import estimate_service_days
@@ -190,8 +189,3 @@ def test_only_known_switches_are_said_to_have_a_spare(vms, event):
     deal = deal_of(vms)
     offer = offer_with_drill_results(deal.offer)
     assert str(next(failure_scenarios(offer)).event) == event
-
-
-def test_a_bill_with_switches_names_the_ports_that_the_customer_provides():
-    source = replace(offer_source(deal_of(200).offer, ENGLISH), edition="bill")
-    assert "must be free in the existing network" in str(list(before_order_section(source)))

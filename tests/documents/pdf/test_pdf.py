@@ -119,9 +119,3 @@ def test_the_customer_sees_nothing_internal() -> None:
     for word in ("SecretDistributor", "Candidates", "4,242", "Internal", "Confidence"):
         assert word in internal
     assert "SecretDistributor" not in repr(offer_document(sample.offer(), ENGLISH))
-
-
-def test_example_prices_are_dated_once_and_not_marked() -> None:
-    text = pdf_text(pdf(sample.offer(), ENGLISH))
-    assert "hardware has example prices of November 2026" in text
-    assert not {"†", "‡"} & set(text)

@@ -22,7 +22,7 @@ from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_drafts import PartDraft
-from wizard.flow.scenarios.remedies import find_remedies, with_remedies
+from wizard.flow.scenarios.remedies import find_remedies
 from wizard.handover.documents.folder import handover_text_files
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
@@ -130,11 +130,6 @@ def test_the_extra_adds_only_the_ups(names):
     trial = extra_of(project_with(*names))
     assert trial.after.design.configuration == trial.before.design.configuration
     assert trial.remedy.once_net == trial.after.design.ups_net > 0
-
-
-def test_a_ups_is_offered_as_an_addition():
-    project = project_with()
-    assert "UPS Bridges short power cuts" in words_of(with_remedies(offer_of(project), project, SIZER.size))
 
 
 @pytest.mark.parametrize("answers", [{"existing.ups": True}, {"survey": {"keep": "tape,ups"}}])

@@ -115,7 +115,7 @@ def test_answers_are_stored_in_the_project_undone_and_written(person: Person, tm
     person.click(tool.tabs[1])
     lines = [label.text() for label in tool.checklist.findChildren(QLabel) if label.isVisible()]
     assert any(line.startswith("✕") and "the price is an example" in line for line in lines), lines
-    assert not any(line.startswith("✕ exclusion") for line in lines), lines
+    assert not any(line.casefold().startswith("✕ exclusion") for line in lines), lines
     assert any(line.startswith("☐") for line in lines)
     assert tool.write_button.isEnabled(), "prices are settled in the review"
 
