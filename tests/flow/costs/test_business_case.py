@@ -165,6 +165,14 @@ def test_licences_that_do_not_move_never_raise_the_saving():
     assert lines(bought)[MICROSOFT] < lines(moving).get(MICROSOFT, 0) <= 0
 
 
+def test_licences_in_the_offer_count_after_its_discount():
+    base = with_answers(WINDOWS, {"licences.windows_moves": "no", "licences.in_offer": True})
+    offer = offer_with(base=base, terms={"offer.discount_percent": 10})
+    list_price = sum(line.net for line in offer.lines if line.group == "licences")
+    [moving] = [row.total for row in offer.costs.rows if row.key == "microsoft"]
+    assert moving == list_price * Decimal("0.9") > 0
+
+
 def test_planning_amounts_are_converted_or_missing():
     offer = offer_with(terms={"offer.currency": {"code": "SEK", "rate": "11", "date": DAY}})
     assert values(offer, "renewal") == [64 * 170 * 11]

@@ -49,6 +49,12 @@ def test_discounts_freight_and_options(tmp_path, rows, prices):
     assert check_total(blocks).is_met
 
 
+def test_the_net_total_is_the_gross_total_less_the_tax_at_every_rate(tmp_path):
+    manuals = ("Printed manuals", 1, 1000, "", 1000)
+    sums = [("Subtotal", 11_000), ("VAT 19 %", 1900), ("VAT 7 %", 70), ("Total", 12_970)]
+    assert check_total(blocks_of(tmp_path, SERVER, manuals, *sums)).is_met
+
+
 @pytest.mark.parametrize(
     ("rows", "words"),
     [
