@@ -69,7 +69,7 @@ def describe_age(servers: Sequence[Server], project: Project, on: date) -> Text 
     if is_dated or not ages:
         return _describe_due(servers, project, on)
     if not all(server.year for server in servers):
-        return Text("up to {n:year|years} old, judging by the model", n=max(ages))
+        return Text("up to {n:year|years} old (judging by the model)", n=max(ages))
     if months_until_due(servers, project, on):
         return _describe_due(servers, project, on)
     if min(ages) < max(ages):

@@ -27,7 +27,6 @@ from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import RunningCosts
-from wizard.model.values.money import to_cents
 from wizard.model.values.text import ENGLISH
 
 HOSTS = {
@@ -126,10 +125,13 @@ def test_other_platforms_are_compared_only_by_entered_amounts(hypervisor):
     assert (lines(offer)["Proxmox VE"] == 0) == (hypervisor == "proxmox")
 
 
-def test_an_entered_refresh_compares_the_months_of_use():
-    offer = offer_with(hosts=[HOSTS | {"year": 2022}], refresh_net=84_000)
-    [hardware] = values(offer, "hardware_once")
-    assert lines(offer)[HARDWARE] == 24_000 - to_cents(hardware * 60 / 84)
+@pytest.mark.parametrize(("year", "staying"), [(2018, 84_000), (2022, 48_000), (2026, 24_000)])
+def test_a_price_for_staying_changes_only_stay(year, staying):
+    """The hosts are due now, after 36 of the hardware's 84 months, and after the 60 that are compared."""
+    assumed, entered = (offer_with(hosts=[HOSTS | {"year": year}], refresh_net=net) for net in (None, 84_000))
+    assert entered.costs.rows[0].total == entered.once_net
+    assert entered.costs.total == assumed.costs.total
+    assert entered.costs.today[0].total == staying
 
 
 @pytest.mark.parametrize(
@@ -152,7 +154,7 @@ def test_entered_rows_replace_the_estimates():
         today=[{"name": "VMware", "per_year_net": 9000}, {"name": "Hosts", "once_net": 21_000, "in_year": 2}]
     )
     assert (CONTRACT in lines(offer), lines(offer)["VMware"]) == (False, 36_000)
-    assert [row.total for row in offer.costs.today if row.key == "hardware"] == [12_000], "four of seven years"
+    assert [row.total for row in offer.costs.today if row.key == "hardware"] == [18_000], "bought a year later"
     assert lines(offer)["Backup fees"] == 0
     assert lines(offer_with(today=[{"name": "VMware and Veeam", "per_year_net": 9000}]))["Backup fees"] < 0
 
@@ -168,7 +170,8 @@ def test_licences_that_do_not_move_never_raise_the_saving():
 def test_licences_in_the_offer_count_after_its_discount():
     base = with_answers(WINDOWS, {"licences.windows_moves": "no", "licences.in_offer": True})
     offer = offer_with(base=base, terms={"offer.discount_percent": 10})
-    list_price = sum(line.net for line in offer.lines if line.group == "licences")
+    payments = {"once": 1, "year": offer.costs.years}
+    list_price = sum(line.net * payments[line.per] for line in offer.lines if line.group == "licences")
     [moving] = [row.total for row in offer.costs.rows if row.key == "microsoft"]
     assert moving == list_price * Decimal("0.9") > 0
 
@@ -231,7 +234,8 @@ def offered_part(offer):
 def test_both_views_start_with_the_offer_and_a_higher_price_saves_no_more(seed):
     choose = random.Random(seed).choice
     hosts = [HOSTS | {"year": choose([2018, 2021, 2024])}]
-    costs = {name: choose([None, 3000, 40_000]) for name in ("renewal_net", "backup_net", "host_support_net")}
+    entries = ("renewal_net", "backup_net", "host_support_net", "refresh_net")
+    costs = {name: choose([None, 3000, 40_000]) for name in entries}
     assessment = SIZER.size(BASE, DAY, offered_only=True)
     project = offer_with(hosts=hosts, **costs).project
     days = estimate_service_days(project, assessment.chosen.configuration, SIZER.rulebook)

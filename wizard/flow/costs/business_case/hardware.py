@@ -1,15 +1,14 @@
-"""The hardware line: the offered hardware, against the same at a later date or against an entered price."""
+"""The hardware line: the offered hardware, against what staying buys when today's is due."""
 
 from __future__ import annotations
 
-from decimal import Decimal
-from typing import Final
+from collections.abc import Iterator
+from typing import Final, NamedTuple
 
 from wizard.flow.costs.business_case.inputs import CaseInputs
 from wizard.flow.costs.current_hosts import kept_hosts
-from wizard.flow.costs.schedule import RowPlan, once
+from wizard.flow.costs.schedule import Payment, RowPlan, once
 from wizard.model.labels.names import join_texts
-from wizard.model.values.money import round_to_whole
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 
@@ -27,14 +26,31 @@ def has_entered_refresh(inputs: CaseInputs) -> bool:
     return inputs.costs.refresh_net is not None or bool(inputs.purchases)
 
 
+class _Purchase(NamedTuple):
+    """An entered amount that staying pays for hardware."""
+
+    name: str
+    """The input that has the amount."""
+    wait_formula: str
+    wait_months: int
+    """The months that pass before it is bought."""
+
+
 def hardware_line(inputs: CaseInputs) -> RowPlan:
-    """Return the hardware of both sides; with an entered refresh, each side's price for the months that it is used."""
+    """Return the hardware of both sides. Move has the offer's price; Stay buys later, which is deducted."""
     kept = sum(host.count * host.cores for host in kept_hosts(inputs.offer))
     inputs.set_share("kept_share", kept, sum(cluster.cores for cluster in inputs.clusters))
     if kept and inputs.value("refresh_month") < inputs.value("months"):
         inputs.exclusions.append(Text("Replacing the kept servers is not counted, since it falls due either way."))
     if has_entered_refresh(inputs):
-        return _compared_hardware(inputs)
+        staying, note = _entered_hardware(inputs)
+    else:
+        staying, note = _assumed_hardware(inputs)
+    return RowPlan("hardware", Text("New hardware"), staying, [once("hardware_once")], note)
+
+
+def _assumed_hardware(inputs: CaseInputs) -> tuple[list[Payment], Text]:
+    """Return what staying pays for the same hardware as the offer's, and the calculation."""
     # The backup's hardware is only bought early if today's backup is part of the comparison.
     early = ["servers_once", "backup_once"] if inputs.has_backup_cost else ["servers_once"]
     early_net = sum(map(inputs.rounded, early))
@@ -48,53 +64,65 @@ def hardware_line(inputs: CaseInputs) -> RowPlan:
             life=MONTHS_PER_YEAR * inputs.whole("life"),
             amount=early_net,
         )
-    staying = [once("hardware_once"), *(once(f"-{name} * {EARLY_SHARE}") for name in early)]
-    return RowPlan("hardware", Text("New hardware"), staying, [once("hardware_once")], note)
+    return [once("hardware_once"), *(once(f"-{name} * {EARLY_SHARE}") for name in early)], note
 
 
-def _compared_hardware(inputs: CaseInputs) -> RowPlan:
-    life = MONTHS_PER_YEAR * inputs.whole("life")
-    months = inputs.whole("months")
-    purchases = []  # the input of each amount, and the formula and value of the months before it is bought
-    if inputs.purchases:
-        for number, item in enumerate(inputs.costs.today, start=1):
-            if item.once_net:
-                inputs.set(f"item{number}_once", item.once_net)
-                inputs.set(f"item{number}_due", item.in_year)
-                before = MONTHS_PER_YEAR * (item.in_year - 1)
-                purchases.append((f"item{number}_once", f"(12 * item{number}_due - 12)", before))
-    else:
-        inputs.set("stay_hardware", inputs.costs.refresh_net)
-        purchases.append(("stay_hardware", "refresh_month", inputs.whole("refresh_month")))
+def _entered_hardware(inputs: CaseInputs) -> tuple[list[Payment], Text]:
+    """Return what staying pays for hardware at the entered prices, and the calculation."""
     # What the offer keeps, leaves behind or gives up is not replaced by it.
     replaced = "max(1 - kept_share - old_share - dropped_share, 0)"
+    purchases = list(_entered_purchases(inputs))
     staying = []
-    terms = []
-    for name, formula, before in purchases:
-        staying.append(once(f"{name} * {replaced} * max(months - {formula}, 0) / (12 * life)", f"{formula} + 1"))
-        terms.append(_describe_use(inputs.value(name), max(months - before, 0), life))
-    avoided = join_texts(terms, " + ")
-    if not_replaced := min(sum(inputs.value(name) for name in ("kept_share", "old_share", "dropped_share")), 1):
-        text = Text("{amounts} (less {share:exact} % that this offer does not replace)")
-        avoided = text.filled(amounts=avoided, share=100 * not_replaced)
-    offered = _describe_use(inputs.value("hardware_once"), months, life)
-    note = Text("{staying} if you stay, {moving} if you move", staying=avoided, moving=offered)
+    for purchase in purchases:
+        early_share = f"min({purchase.wait_formula}, months) / (12 * life)"
+        staying.append(once(f"{purchase.name} * {replaced} * max(1 - {early_share}, 0)"))
+    sentences = [_describe_purchase(inputs, purchase) for purchase in purchases]
+    not_replaced = min(sum(inputs.value(name) for name in ("kept_share", "old_share", "dropped_share")), 1)
+    if not_replaced:
+        text = Text("We leave out the {share:exact} % of it that this offer does not replace.")
+        sentences.append(text.filled(share=100 * not_replaced))
     design = inputs.offer.design
     if design.uses_owned_storage or design.backup is None:
-        text = Text("The entered refresh counts in full, even if it covers storage or backup that this offer lacks.")
+        text = Text("The price for staying also counts for storage or backup that this offer lacks.")
         inputs.notes.append(text)
-    return RowPlan("hardware", Text("New hardware"), staying, [once("hardware_once * months / (12 * life)")], note)
+    return staying, join_texts(sentences, " ")
 
 
-def _describe_use(net: Decimal | int, months: int, life: int) -> Text:
-    return Text("{amount:number} × {n} ÷ {life:month|months}", amount=round_to_whole(Decimal(net)), n=months, life=life)
+def _entered_purchases(inputs: CaseInputs) -> Iterator[_Purchase]:
+    """Set the inputs of the customer's own list, or else that of the price for staying, and yield each purchase."""
+    if not inputs.purchases:
+        inputs.set("stay_hardware", inputs.costs.refresh_net)
+        yield _Purchase("stay_hardware", "refresh_month", inputs.whole("refresh_month"))
+        return
+    for number, item in enumerate(inputs.costs.today, start=1):
+        if item.once_net:
+            inputs.set(f"item{number}_once", item.once_net)
+            inputs.set(f"item{number}_due", item.in_year)
+            yield _Purchase(f"item{number}_once", f"12 * item{number}_due - 12", MONTHS_PER_YEAR * (item.in_year - 1))
+
+
+def _describe_purchase(inputs: CaseInputs, purchase: _Purchase) -> Text:
+    amount = inputs.rounded(purchase.name)
+    if not purchase.wait_months:
+        return Text("If you stay, you buy hardware for {amount:number} now.", amount=amount)
+    life = MONTHS_PER_YEAR * inputs.whole("life")
+    return Text(
+        "If you stay, you buy hardware for {amount:number} in {n:month|months}. It lasts {life:month|months}, "
+        "so we deduct {early}/{life} of that.",
+        amount=amount,
+        n=purchase.wait_months,
+        early=min(purchase.wait_months, inputs.whole("months"), life),
+        life=life,
+    )
 
 
 def describe_assumed_purchase(inputs: CaseInputs) -> Text | None:
     """Return the condition on the hardware under which the saving holds; None if no side buys any."""
     months = inputs.value("refresh_month")
+    if inputs.purchases or inputs.costs.refresh_net:
+        return Text("Staying would need new hardware too.")
     if has_entered_refresh(inputs):
-        return Text("We count new hardware only for the months in which it is used.")
+        return Text("Staying needs no new hardware.")
     if inputs.offer.design.has_nodes and not inputs.offer.design.storage.specified:
         return Text("We assume that moving needs no new storage, and that you would buy any offered hardware anyway.")
     if not inputs.value("hardware_once"):
