@@ -23,6 +23,7 @@ from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     INTEGER_FORMAT,
     MONEY_FORMAT,
+    NUMBER_FORMAT,
     WorkbookWriter,
     Worksheet,
     cell_ref,
@@ -219,7 +220,7 @@ def write_table(
     sheet: Worksheet,
     titles: Sequence[Text],
     rows: Sequence[Sequence[Cell | date]],
-    number_format: str = "#,##0.####",
+    number_format: str = NUMBER_FORMAT,
     input_column: int | None = None,
 ) -> None:
     """Write a table with filters. The sheet is protected, unless a column of numbers is meant to be edited."""

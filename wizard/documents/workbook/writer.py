@@ -39,10 +39,15 @@ __all__ = [
 
 MONEY_FORMAT = "#,##0.00"
 INTEGER_FORMAT = "#,##0"
-NUMBER_FORMAT = "#,##0.####"
+NUMBER_FORMAT = "General"
+"""A number with the decimals that it has. Excel prints the point of ``0.##`` even after a whole number."""
+FONT = "Arial"
+"""A workbook embeds no font, so it uses one that Windows and macOS have."""
+_DECIMAL_FORMAT = "#,##0.0###"
+_FIRST_GROUPED_NUMBER = 1000
 INPUT_STYLE: dict[str, Any] = {"font_color": PALETTE["blue"], "locked": False}
 """Style of the cells that the reader may edit."""
-_LOCALISED_FORMATS = (MONEY_FORMAT, INTEGER_FORMAT, NUMBER_FORMAT, "#,##0.##", "0.0 %")
+_LOCALISED_FORMATS = (MONEY_FORMAT, INTEGER_FORMAT, _DECIMAL_FORMAT, "0.0 %")
 """Number formats whose separators follow the document's locale."""
 _PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True, "sort": True, "autofilter": True}
 """Actions allowed on a protected sheet."""
@@ -94,7 +99,7 @@ class WorkbookWriter:
                 if name in properties:
                     colour = properties[name]
                     properties[name] = self._brand_colours.get(colour, colour)
-            defaults = {"font_name": "Inter", "font_size": 9, "valign": "vcenter", "font_color": PALETTE["ink"]}
+            defaults = {"font_name": FONT, "font_size": 9, "valign": "vcenter", "font_color": PALETTE["ink"]}
             self._formats[key] = self.file.add_format({**defaults, **properties})
         return self._formats[key]
 
@@ -232,7 +237,7 @@ class WorkbookWriter:
         **style: Any,
     ) -> None:
         """Write a number; ``None`` leaves the cell blank."""
-        style = {"num_format": number_format, "align": "right", **style}
+        style = {"num_format": _fitted_format(number_format, value or 0), "align": "right", **style}
         if value is None:
             sheet.write_blank(row, column, None, self.cell_format(**style))
         else:
@@ -242,7 +247,8 @@ class WorkbookWriter:
         self, sheet: Worksheet, row: int, column: int, formula: str, value: Decimal | Fraction | int, **style: Any
     ) -> None:
         """Write a trusted formula with its current value."""
-        style = {"num_format": MONEY_FORMAT, "align": "right", **style}
+        number_format = _fitted_format(style.pop("num_format", MONEY_FORMAT), value)
+        style = {"num_format": number_format, "align": "right", **style}
         sheet.write_formula(row, column, formula, self.cell_format(**style), to_cell_number(value))
 
     def write_live_text(
@@ -310,6 +316,15 @@ class WorkbookWriter:
         formula = f"={cell}" if unit == 1 else f"={cell}/{unit}"
         link_style = {"font_color": PALETTE["accent"], **style}
         self.write_formula(sheet, row, column, formula, value_in_unit, num_format=number_format, **link_style)
+
+
+def _fitted_format(number_format: str, value: int | Fraction | Decimal) -> str:
+    """Return the format for a value. ``General`` neither groups thousands nor limits the decimals."""
+    if number_format != NUMBER_FORMAT:
+        return number_format
+    if value % 1:
+        return _DECIMAL_FORMAT
+    return INTEGER_FORMAT if abs(value) >= _FIRST_GROUPED_NUMBER else NUMBER_FORMAT
 
 
 def absolute_cell(row: int, column: int) -> str:
