@@ -194,6 +194,15 @@ def test_the_pictures_are_saved_for_slides():
             assert ElementTree.fromstring(content).findall("{http://www.w3.org/2000/svg}text")
 
 
+@pytest.mark.parametrize("edition", ["offer", "bill"])
+def test_the_saved_picture_shows_where_the_vms_run(edition):
+    offer = make_offer(*assess_example(PATHS["vmware"]), on=DAY)
+    overview, *_ = order_contents(offer, ENGLISH, Order(kinds=("svg",), edition=edition)).values()
+    labels = [label.text for label in ElementTree.fromstring(overview).iter("{http://www.w3.org/2000/svg}text")]
+    placed = [int(label.split()[0]) for label in labels if re.fullmatch(r"\d+\sVMs", label)]
+    assert sum(placed) == offer.assessment.demand.guests
+
+
 @pytest.mark.parametrize("flags", [(), ("--annex",)])
 def test_a_bid_has_at_most_ten_pages_and_one_total(flags, tmp_path):
     requirements = PATHS["bid"].with_name("bid-requirements.csv")

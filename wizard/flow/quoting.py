@@ -283,6 +283,7 @@ def _render_files(
 ) -> dict[FileKind, FileContents]:
     report = progress or (lambda percent: None)
     report(0)
+    offer = _with_failures(offer, kinds, paper.edition)
     contents: dict[FileKind, FileContents] = {}
     for kind, on_progress in zip(kinds, _progress_callbacks(kinds, report), strict=True):
         edition = _edition_in_name(kind, paper.edition)
@@ -329,10 +330,7 @@ def file_content(
     FileFault
         If the branding cannot be used.
     """
-    if kind not in ("csv", "json") and not is_bill(paper.edition):
-        offer = offer_with_drill_results(offer)
-    elif kind in ("pdf", "docx", "svg", "png") and paper.edition == "bill" and not offer.sized.failures:
-        offer = replace(offer, placement=normal_operation(offer.project, offer.sized))
+    offer = _with_failures(offer, (kind,), paper.edition)
     match kind:
         case "pdf":
             return _render_pdf(offer, regional(offer, language), paper, tender=tender, on_progress=tell)
@@ -351,6 +349,17 @@ def file_content(
         case "svg" | "png":
             _, first_picture = next(_render_pictures(offer, regional(offer, language), paper, kind))
             return first_picture
+
+
+def _with_failures(offer: Offer, kinds: Sequence[FileKind], edition: Edition) -> Offer:
+    """Return the offer with what these files show of the failure drill. A bill only shows where the VMs run."""
+    if not is_bill(edition):
+        has_failures = any(kind not in ("csv", "json") for kind in kinds)
+        return offer_with_drill_results(offer) if has_failures else offer
+    has_picture = edition == "bill" and any(kind in ("pdf", "docx", "svg", "png") for kind in kinds)
+    if not has_picture or offer.sized.failures or offer.placement is not None:
+        return offer
+    return replace(offer, placement=normal_operation(offer.project, offer.sized))
 
 
 def regional(offer: Offer, speech: Language) -> Language:
