@@ -5,7 +5,7 @@ Text in blocks is already translated; numbers stay typed until a renderer format
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -329,6 +329,22 @@ def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:
                 return language.money(cell)
             return language.money(Decimal(cell.numerator) / cell.denominator)
     return language.number(cell)
+
+
+def plain_widths(table: Table, width: float, figure_width: Callable[[int], float]) -> list[float]:
+    """Divide a width by the columns' weights. The widest text column yields to figures that would wrap.
+
+    ``figure_width`` returns what the longest figure of a column needs.
+    """
+    total_weight = sum(column.weight for column in table.columns)
+    widths = [width * column.weight / total_weight for column in table.columns]
+    text_columns = [index for index, column in enumerate(table.columns) if column.kind == "text"]
+    for index, column in enumerate(table.columns):
+        if text_columns and column.kind in ("money", "number"):
+            missing = max(figure_width(index) - widths[index], 0.0)
+            widths[max(text_columns, key=lambda other: widths[other])] -= missing
+            widths[index] += missing
+    return widths
 
 
 def group_anchor(key: str) -> str:

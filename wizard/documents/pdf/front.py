@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from wizard.documents import fonts
 from wizard.documents.blocks import (
     LetterOpening,
     PriceBox,
@@ -101,25 +102,36 @@ class FrontPageLayout:
         """Lay out the total at the right, its parts or its label at the left, and the tax below."""
         width = TEXT_WIDTH - 2 * _BOX_PADDING
         cells = []
-        for number, part in enumerate(block.parts):
-            x = _BOX_PADDING + number * _PART_WIDTH
-            cells.append(self._text_cell(x, _PART_WIDTH, self.parent, (part.label, "cell"), (part.value, "amount")))
+        x = _BOX_PADDING
+        for part in block.parts:
+            part_width = max(_PART_WIDTH, self._amount_width(part.value, "amount"))
+            cells.append(self._text_cell(x, part_width, self.parent, (part.label, "cell"), (part.value, "amount")))
+            x += part_width
         total = [(block.total.value, "total")]
         if block.parts:
             total.insert(0, (block.total.label, "value-right"))
         else:
             cells.append(self._text_cell(_BOX_PADDING, width / 2, self.parent, (block.total.label, "amount")))
             cells[0].y_offset = 8  # to the baseline of the larger figure
-        cells.append(self._text_cell(TEXT_WIDTH / 2, width / 2, self.parent, *total))
+        total_cell = self._text_cell(TEXT_WIDTH / 2, width / 2, self.parent, *total)
+        if x + self._amount_width(block.total.value, "total") > TEXT_WIDTH:
+            total_cell.y_offset = cells[0].height()
+        cells.append(total_cell)
         bottom = cells[-1].height() + 2
+        tax_width = max((_TAX_WIDTH, *(self._amount_width(fact.value, "value-right") for fact in block.taxes)))
         for fact in block.taxes:
-            label = self._text_cell(_BOX_PADDING, width - _TAX_WIDTH, self.parent, (fact.label, "value-right"))
-            value = self._text_cell(label.x + label.width, _TAX_WIDTH, self.parent, (fact.value, "value-right"))
+            label = self._text_cell(_BOX_PADDING, width - tax_width, self.parent, (fact.label, "value-right"))
+            value = self._text_cell(label.x + label.width, tax_width, self.parent, (fact.value, "value-right"))
             label.y_offset = value.y_offset = bottom
             cells += (label, value)
             bottom = max(label.height(), value.height())
         row = LayoutRow(cells, space_above=7, space_below=8, fill=self.look.colour("accent-soft"), radius=6)
         return RowsFlowable([row], TEXT_WIDTH, space_before=4, space_after=8)
+
+    def _amount_width(self, amount: str, style_name: str) -> float:
+        """Return the width that keeps an amount on one line, with a gap to its neighbour."""
+        style = self.look.style(style_name)
+        return fonts.text_width(amount, style.fontName, style.fontSize) + _BOX_PADDING
 
     def build_signature(self, block: SignatureBlock) -> RowsFlowable:
         """Lay out the declaration and its signature lines, kept on one page."""

@@ -5,9 +5,21 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
+from functools import partial
 
 from wizard.documents import fonts
-from wizard.documents.blocks import CHECKBOX, Block, Column, ColumnKind, Derivation, Heading, Row, Table, format_cell
+from wizard.documents.blocks import (
+    CHECKBOX,
+    Block,
+    Column,
+    ColumnKind,
+    Derivation,
+    Heading,
+    Row,
+    Table,
+    format_cell,
+    plain_widths,
+)
 from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.formatting import truncate_line
 from wizard.documents.page_theme import CELL_PADDING, MIN_TEXT_HEIGHT, TEXT_HEIGHT, TEXT_WIDTH, PageTheme
@@ -224,8 +236,7 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
     A column of short texts gets no more than the width of its longest text.
     """
     if block.plain:
-        total_weight = sum(column.weight for column in block.columns)
-        return [width * column.weight / total_weight for column in block.columns]
+        return plain_widths(block, width, partial(_figure_width, block, language, look))
     natural = [_natural_width(block, index, column, language, look) for index, column in enumerate(block.columns)]
     widths = [need if column.kind != "text" else 0.0 for need, column in zip(natural, block.columns, strict=True)]
     open_columns = [index for index, column in enumerate(block.columns) if column.kind == "text"]
@@ -258,6 +269,15 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
         open_columns = [index for index in open_columns if index not in fitting]
     total = sum(widths)
     return [column_width * width / total for column_width in widths] if total else widths
+
+
+def _figure_width(block: Table, language: Language, look: PageTheme, index: int) -> float:
+    """Return the width of a column's longest figure. A line may break at a space between two figures."""
+    size = look.style("cell").fontSize
+    texts = _column_texts(block, index, block.columns[index].kind, language)
+    figures = {figure for text in texts for figure in text.split(" ")}
+    longest = max((fonts.text_width(figure, look.faces["tabular-semibold"], size) for figure in figures), default=0.0)
+    return longest + 2 * CELL_PADDING + 1
 
 
 def _longest_word_width(block: Table, index: int, language: Language, look: PageTheme) -> float:

@@ -8,7 +8,7 @@ from typing import Any
 from docx.shared import Pt
 
 from wizard.documents import fonts
-from wizard.documents.blocks import Column, Row, Table, format_cell
+from wizard.documents.blocks import Column, Row, Table, format_cell, plain_widths
 from wizard.documents.page_theme import BODY_SIZE, CELL_PADDING, TEXT_WIDTH
 from wizard.documents.word.styles import RULED_TABLE, add_styled_text, xml_element
 from wizard.model.values.text import Language
@@ -93,18 +93,20 @@ def _cell_style(column: Column, row: Row) -> str:
 
 def _column_widths(block: Table, texts: Sequence[Sequence[str]]) -> list[float]:
     """Fit each column to its longest word or number; wrapping columns share the rest by weight."""
-    if block.plain:
-        return [column.weight for column in block.columns]
     min_widths = []
     weights = []
     for number, column in enumerate(block.columns):
         cell_texts = {row[number] for row in texts if len(row) == len(block.columns)}
-        unbreakable = {word for text in cell_texts for word in text.split(" ")} if column.kind == "text" else cell_texts
+        unbreakable = cell_texts
+        if column.kind == "text" or block.plain:
+            unbreakable = {word for text in cell_texts for word in text.split(" ")}
         word_widths = (
             fonts.measure_label(word[:_MAX_WORD_LENGTH], BODY_SIZE, "semibold")
             for word in (*unbreakable, *column.title.split(" "))
         )
         min_widths.append(max(word_widths) * (1 if column.kind == "text" else _FONT_WIDTH_MARGIN) + 3 * CELL_PADDING)
         weights.append(0 if unbreakable == cell_texts else column.weight)
+    if block.plain:
+        return plain_widths(block, TEXT_WIDTH, lambda number: min_widths[number])
     width_per_weight = max(TEXT_WIDTH - sum(min_widths), 0) / (sum(weights) or 1)
     return [width + width_per_weight * weight for width, weight in zip(min_widths, weights, strict=True)]
