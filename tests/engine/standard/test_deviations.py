@@ -39,7 +39,7 @@ PINNED = [
         "bays",
         "A server has 0 free bays; we recommend 2.",
     ),
-    (120, {"platform": "dl145-g11"}, "servers", "is an edge or tower server; we recommend these for up to 3"),
+    (170, {"platform": "dl145-g11"}, "servers", "is an edge or tower server; we recommend these for up to 3"),
     (
         28,
         {"drive": "ssd-sata-ri-1.92tb", "drives_per_node": 4, "nodes_per_site": 3},

@@ -52,7 +52,7 @@ def cluster_deviations(
             "bays": _check_bays(cluster, limits),
             "drives": _check_drives(cluster, limits),
             "switches": _check_switches(cluster, limits, context),
-            "servers": _check_servers(cluster, limits),
+            "servers": _check_servers(cluster, limits, context),
             "zfs": _check_raid(cluster, limits),
             "array": _check_array(cluster, limits, context),
             "capacity": _check_capacity(cluster, storage, limits),
@@ -163,12 +163,18 @@ def _check_bays(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
             yield text.filled(n=free, least=limits.free_bays)
 
 
-def _check_servers(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+def _check_servers(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
+    # What a budget or a waiver allowed the search is always named.
+    is_lowered = lowered_level("servers", context.answers) is not None
+    added_nodes = 0 if is_lowered else context.rules.whole("standard.edge_nodes_added")
     for group in _new_groups(cluster):
         if group.chassis is None:
             continue
         platform = group.chassis.part
-        if not limits.allows_platform(platform, cluster.shape.nodes):
+        nodes = cluster.shape.nodes
+        if platform.form != "tower":
+            nodes -= added_nodes
+        if not limits.allows_platform(platform, nodes):
             text = Text("{server} is an edge or tower server; we recommend these for up to {n:node|nodes}.")
             yield text.filled(server=part_text(platform), n=limits.max_nodes_of(platform))
 
