@@ -1,11 +1,18 @@
 """A sound design has upgrades instead of warnings, and each is the same change as that choice anywhere else."""
 
+import random
+
 import pytest
 
-from tests.support.deals import SIZER, deal_of, vm_groups
+from tests.support.days import DAY
+from tests.support.deals import SIZER, Deal, deal_of, vm_groups
+from tests.support.flow.sent_examples import RELEASES
+from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.design_prices import further_prices
-from wizard.flow.scenarios.topology_prices import price_topology
+from wizard.flow.scenarios.remedies import with_remedies
+from wizard.flow.scenarios.topology_prices import price_topology, server_alternatives
 from wizard.model.parts.topology import Topology
+from wizard.persistence.projects import read_project
 
 FIBRE_CHANNEL = {"kind": "fc", "usable": "30 TiB", "redundant": True}
 STATES = {
@@ -32,24 +39,67 @@ def test_two_sites_warn_only_of_backups_at_one_site(feature):
     assert [warning.key for warning in warnings] == ["backup.offsite_copies/one-room"]
 
 
-def test_a_mesh_can_have_switches_a_node_a_copy_and_a_ups():
-    found = upgrades(deal_of(30))
+def test_a_small_mesh_can_have_switches_an_equal_node_a_copy_and_a_ups():
+    deal = deal_of(workload__groups=vm_groups((12, 2, 8, 100)))
+    found = upgrades(deal)
     assert list(found) == ["switches", "healing", "offsite", "ups"]
-    assert str(found["healing"].title) == "A fourth node, with switches"
+    fourth = found["healing"]
+    assert str(fourth.title) == "A fourth node, with switches"
+    assert fourth.design.cluster_nodes[0].platform == deal.design.cluster_nodes[0].platform
+    assert (fourth.design.warnings, fourth.design.deviations) == ((), ())
 
 
-@pytest.mark.parametrize("state", ["automatic", "by hand", "priced"])
+@pytest.mark.parametrize("state", ["automatic", "budget", "by hand", "priced"])
 def test_switches_cost_the_same_as_on_alternatives(state):
     deal = STATES[state](deal_of(30))
     assert upgrades(deal)["switches"].total_net == price_topology(Topology.HCI_CEPH, SIZER, deal.pricer).total_net
 
 
-@pytest.mark.parametrize("state", ["automatic", "budget"])
-def test_a_fourth_node_sizes_automatic_servers_again_within_the_standard(state):
-    fourth = upgrades(STATES[state](deal_of(50)))["healing"]
-    assert fourth.design.cluster_nodes == deal_of(50, preferences__nodes_per_site=4).design.cluster_nodes
-    assert fourth.design.deviations == ()
-    assert "Each node then has 32 cores" in str(fourth.details)
+@pytest.mark.parametrize("state", ["automatic", pytest.param("budget", marks=pytest.mark.slow)])
+def test_four_smaller_nodes_that_cost_less_than_an_equal_one_are_an_alternative(state):
+    deal = STATES[state](deal_of(50))
+    assert "healing" not in upgrades(deal)
+    (four,) = server_alternatives(deal.pricer)
+    assert str(four.title) == "4 nodes instead of 3"
+    assert four.design.cluster_nodes == deal_of(50, preferences__nodes_per_site=4).design.cluster_nodes
+    assert four.design.deviations == ()
+    assert "Each node then has 32 cores" in str(four.details)
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 8))])
+def test_an_upgrade_only_adds_and_costs_the_same_in_every_view(seed):
+    dice = random.Random(seed)
+    rows = [(dice.randint(4, 30), dice.choice([2, 4]), dice.choice([4, 8, 16]), dice.choice([80, 400])) for _ in "ab"]
+    deal = deal_of(workload__groups=vm_groups(*rows))
+    if seed % 2 == 0:
+        deal.answer({"budget.net": round(deal.total * dice.choice([101, 90]) / 100)})
+    offer = with_remedies(make_offer(deal.project, deal.assessment, on=DAY), deal.project, SIZER.size)
+    printed = {remedy.key: remedy for remedy in offer.remedies if not remedy.is_alternative}
+    before = deal.design
+    for key, upgrade in upgrades(deal).items():
+        after = Deal(upgrade.project)
+        assert after.total - deal.total == upgrade.difference_net >= 0
+        assert upgrade.difference_net == printed[key].once_net + offer.years * printed[key].per_year_net
+        old, new = before.cluster_nodes[0], after.design.cluster_nodes[0]
+        assert new.count >= old.count
+        assert (new.platform, new.cpu, new.memory_bytes, new.drives) == (
+            old.platform,
+            old.cpu,
+            old.memory_bytes,
+            old.drives,
+        )
+        assert after.design.storage.usable_bytes >= before.storage.usable_bytes
+
+
+@pytest.mark.slow
+def test_optional_items_of_release_0_6_keep_their_meaning():
+    deal = Deal(read_project(RELEASES / "babf0f50" / "optional-items.rackwright"))
+    remedies = {remedy.key: remedy for remedy in with_remedies(deal.offer, deal.project, SIZER.size).remedies}
+    node, switches = remedies["healing"], remedies["switches"]
+    assert (node.once_net, node.is_alternative, str(node.title)) == (23_752, True, "4 nodes instead of 3")
+    assert (switches.once_net, switches.is_alternative) == (4646, False)
+    assert node.positions
+    assert switches.positions
 
 
 @pytest.mark.parametrize("change", [STATES["by hand"], STATES["priced"], lambda deal: deal.send()])
@@ -72,7 +122,7 @@ def test_a_second_card_changes_nothing_else_and_stays(state):
 
 def test_more_memory_and_then_switches_leave_the_drives_and_the_standard_alone():
     deal = deal_of(workload__groups=vm_groups((18, 4, 12, 150), (3, 8, 48, 600), (2, 4, 16, 1500)))
-    assert "Usable storage falls from 16.43 TiB to 10.58 TiB." in str(upgrades(deal)["healing"].details)
+    assert "Usable storage falls from 16.43 TiB to 10.58 TiB." in str(next(server_alternatives(deal.pricer)).details)
     (before,) = deal.plus("memory_per_node").design.cluster_nodes
     assert deal.design.deviations == ()
     found = upgrades(deal)

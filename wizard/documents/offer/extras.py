@@ -28,7 +28,8 @@ class OfferChoice:
     per_year: str
     orderable: bool = True
     """Whether it can be ordered with this offer."""
-    remedy: Remedy | None = None
+    is_alternative: bool = False
+    """Whether it takes the place of something that is offered."""
 
 
 def list_choices(source: DocumentSource) -> list[OfferChoice]:
@@ -65,7 +66,7 @@ def _remedy_choice(source: DocumentSource, remedy: Remedy) -> OfferChoice:
         once=format_amount(remedy.once_net),
         per_year=format_amount(remedy.per_year_net),
         orderable=bool(remedy.positions),
-        remedy=remedy,
+        is_alternative=remedy.is_alternative,
     )
 
 
@@ -101,17 +102,32 @@ def _option_choice(source: DocumentSource, line: OfferLine) -> OfferChoice:
         once=amount if is_one_off else "",
         per_year="" if is_one_off else amount,
         orderable=not line.on_request,
+        is_alternative=base is not None,
     )
 
 
 def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Iterator[Block]:
-    """Yield the additions with their surcharges. An offer that is signed has a tick box for those that it sells."""
-    if not choices:
-        return
+    """Yield the additions, then the alternatives, with what each changes in the price."""
     render = source.formatter.render
-    yield Heading(
-        2, render(Text("You can add")), CHOICES_ANCHOR, front_matter=True, aside=render(Text("Change in price, net"))
+    additions = [choice for choice in choices[:MAX_CHOICES] if not choice.is_alternative]
+    alternatives = [choice for choice in choices[:MAX_CHOICES] if choice.is_alternative]
+    sections = (
+        (Text("You can add"), CHOICES_ANCHOR, additions),
+        (Text("You can choose instead"), "alternative-choices" if additions else CHOICES_ANCHOR, alternatives),
     )
+    for title, anchor, listed in sections:
+        if listed:
+            yield Heading(2, render(title), anchor, front_matter=True, aside=render(Text("Change in price, net")))
+            yield _choice_table(source, listed)
+    omitted = len(choices) - MAX_CHOICES
+    if omitted > 0:
+        text = Text("The bill of materials has {n:more optional item|more optional items}.", n=omitted)
+        yield Paragraph(render(text), "small")
+
+
+def _choice_table(source: DocumentSource, choices: Sequence[OfferChoice]) -> Table:
+    """Return a row for each choice. An offer that is signed has a tick box for those that it sells."""
+    render = source.formatter.render
     has_tick_boxes = source.offer.mode == "binding" and not source.is_self_assessment
     columns = [
         Column("", weight=124, strong=True),
@@ -121,14 +137,10 @@ def choice_blocks(source: DocumentSource, choices: Sequence[OfferChoice]) -> Ite
     if has_tick_boxes:
         columns.append(Column("", weight=18))
     rows = []
-    for choice in choices[:MAX_CHOICES]:
+    for choice in choices:
         yearly = choice.per_year and render(Text("{amount} a year", amount=choice.per_year))
         # A line may break only between the two amounts.
         price = ", ".join(amount.replace(" ", NBSP) for amount in (choice.once, yearly) if amount) or UNKNOWN_MARK
         cells = (choice.title, choice.note, price, CHECKBOX if choice.orderable else "")
         rows.append(Row(cells[: len(columns)], links=(None, None, "bill" if choice.orderable else "findings")))
-    yield Table(tuple(columns), tuple(rows), keep_together=True, heading_column=0, plain=True)
-    omitted = len(choices) - MAX_CHOICES
-    if omitted > 0:
-        text = Text("The bill of materials has {n:more optional item|more optional items}.", n=omitted)
-        yield Paragraph(render(text), "small")
+    return Table(tuple(columns), tuple(rows), keep_together=True, heading_column=0, plain=True)

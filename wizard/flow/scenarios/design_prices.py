@@ -11,6 +11,7 @@ from wizard.engine.pipeline.saving_hints import saving_hints
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.suggestions import OwnDesign
 from wizard.flow.configurator.tabs import design_tabs, is_own_design, with_automatic_design
+from wizard.flow.offer.remedy_options import RemedyTrial
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios.budget_ways import find_ways_out
 from wizard.flow.scenarios.conflicts import find_conflicts
@@ -64,10 +65,11 @@ def further_prices(
     for tab in design_tabs(project, pricer.assessment):
         if not tab.is_offered:
             yield (prices := replace(prices, tabs={**prices.tabs, tab.key: pricer.price(tab.change)}))
-    remedies: list[PricedChange] = []
+    trials: list[RemedyTrial] = []
     with suppress(InputFault):
-        remedies += _remedies(pricer)
-    yield (prices := replace(prices, fixes=(*prices.fixes, *remedies), upgrades=_upgrades_among(remedies)))
+        trials += _remedy_trials(pricer)
+    remedies = [trial.change for trial in trials]
+    yield (prices := replace(prices, fixes=(*prices.fixes, *remedies), upgrades=_upgrades_among(trials)))
     if design is not None and design.missed_requirements:
         yield (prices := replace(prices, way_out=next(find_ways_out(pricer, language), None)))
     yield (prices := replace(prices, hints=tuple(saving_hints(pricer, project_rules(project)))))
@@ -87,15 +89,17 @@ def _own_design(pricer: ChangePricer, load_sizer: Callable[[], Sizer], scope: Pi
     return OwnDesign(pricer, design, recommended, scope, load_sizer().change_context(project, pricer.on))
 
 
-def _upgrades_among(remedies: Iterable[PricedChange]) -> tuple[PricedChange, ...]:
+def _upgrades_among(trials: Iterable[RemedyTrial]) -> tuple[PricedChange, ...]:
     """Return the upgrades in their order. One that resolves a warning stands beside that warning instead."""
-    by_key = {
-        remedy.key: remedy for remedy in remedies if all(finding.level is Level.ADVICE for finding in remedy.mends)
-    }
+    by_key = {}
+    for trial in trials:
+        mends_warning = any(finding.level is not Level.ADVICE for finding in trial.remedy.mends)
+        if not (mends_warning or trial.remedy.is_alternative):
+            by_key[trial.change.key] = trial.change
     return tuple(by_key[key] for key in _UPGRADE_KEYS if key in by_key)
 
 
-def _remedies(pricer: ChangePricer) -> Iterator[PricedChange]:
+def _remedy_trials(pricer: ChangePricer) -> Iterator[RemedyTrial]:
     """Yield the fixes and upgrades that are chosen on this step."""
     solution = default_solution(pricer.assessment)
     design = feasible_design(pricer.assessment)
@@ -103,4 +107,5 @@ def _remedies(pricer: ChangePricer) -> Iterator[PricedChange]:
         return
     rules = [rule for rule in REMEDY_RULES if rule.key in _UPGRADE_KEYS or not rule.is_chosen_on_availability(design)]
     for trial in find_remedies(pricer.project, solution, pricer.size, pricer.on, rules):
-        yield replace(trial.change, key=trial.remedy.key, total_before=pricer.assessment.offer_total_net, basis=pricer)
+        total = pricer.assessment.offer_total_net
+        yield replace(trial, change=replace(trial.change, key=trial.remedy.key, total_before=total, basis=pricer))

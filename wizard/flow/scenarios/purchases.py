@@ -13,6 +13,7 @@ from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.project import Project
+from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.design import Design
 from wizard.model.results.scenario import without_budget_relaxation
@@ -100,6 +101,29 @@ def _main_parts(design: Design) -> Counter[str]:
     for line in design.bill:
         if any(source.path[-1] in _MAIN_PARTS for source in line.sources):
             counts[line.part] += line.quantity
+    return counts
+
+
+def keeps_nodes(before: Design, after: Design) -> bool:
+    """Return whether a design has every node of another, each with its processors, memory and drives."""
+    later = {cluster.key: cluster for cluster in after.configuration.clusters}
+    for cluster in before.configuration.clusters:
+        groups = later[cluster.key].groups if cluster.key in later else ()
+        for group in cluster.groups:
+            parts = _node_parts(group)
+            equal_or_larger = sum(other.count for other in groups if parts <= _node_parts(other))
+            if equal_or_larger < group.count:
+                return False
+    return True
+
+
+def _node_parts(group: NodeGroup) -> Counter[str]:
+    """Return the parts of one machine that give it its capacity."""
+    drives = (drives for pool in group.pools for drives in pool.components)
+    counts = Counter[str]()
+    for component in (group.chassis, group.cpus, *group.memory, *drives, *group.gpus):
+        if component is not None:
+            counts[component.part.id] += component.count
     return counts
 
 

@@ -20,9 +20,9 @@ from wizard.flow.offer.remedy_options import (
 from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, achieved_failure_level
-from wizard.flow.scenarios.purchases import Purchase, replaces_hardware
+from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule
-from wizard.flow.scenarios.upgrades import describe_smaller_nodes, further_node_title
+from wizard.flow.scenarios.upgrades import describe_other_nodes, further_node_title
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.inputs.project import Project
@@ -122,7 +122,9 @@ def _try_remedy(remedy_rule: RemedyRule, offer: Offer, pricer: ChangePricer) -> 
         return
     # A new copy would also add the one that a fixed backup lacks, which has a fix of its own.
     is_incomplete = offer.sized.backup is not None and any(finding.omits_request for finding in offer.sized.findings)
-    for purchase in remedy_rule.purchases:
+    taken = option_basis(offer.project, remedy_rule.key)
+    stored = [purchase for purchase in remedy_rule.withdrawn if taken is not None and taken.purchase == purchase.key]
+    for purchase in stored or remedy_rule.purchases:
         change = purchase.change(pricer, offer.sized)
         if change is None or (is_incomplete and purchase.addition is with_requested_backup):
             continue
@@ -194,7 +196,6 @@ def _sized_quantities(offer: Offer) -> dict[str, int]:
 
 
 def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offer) -> Remedy:
-    replaced = replaces_hardware(before.sized, after.sized)
     title = purchase.title
     if purchase.key == "takeover":
         title = LEVEL_TITLES[achieved_failure_level(after.sized)]
@@ -203,15 +204,15 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
     effect = _describe_effect(key, purchase.effect, after)
     if key == "healing":
         title = further_node_title(before.sized, after.sized)
-    smaller = describe_smaller_nodes(before.sized, after.sized) if key in _UPGRADES_OF_NODES else None
-    if smaller is not None:
-        effect = join_texts((effect, smaller), " ")
-    elif replaced:
+    is_alternative = not _only_adds(before, after)
+    if is_alternative and key in _UPGRADES_OF_NODES:
+        effect = join_texts((effect, describe_other_nodes(before.sized, after.sized)), " ")
+    elif key not in _UPGRADES_OF_NODES and replaces_hardware(before.sized, after.sized):
         effect = join_texts((effect, *_describe_side_effects(before.sized, after.sized)), " ")
     return Remedy(
         key=key,
         title=title,
-        is_alternative=replaced,
+        is_alternative=is_alternative,
         effect=effect,
         mends=(),
         once_net=after.once_net - before.once_net,
@@ -221,6 +222,13 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
             line.price_stale or line.price_estimated or line.price_indicative for line in added_lines(before, after)
         ),
     )
+
+
+def _only_adds(before: Offer, after: Offer) -> bool:
+    """Return whether an offer keeps the nodes of another, with no less storage and at no lower total."""
+    if after.total_net < before.total_net or not keeps_nodes(before.sized, after.sized):
+        return False
+    return after.sized.storage.usable_bytes >= before.sized.storage.usable_bytes
 
 
 def _describe_side_effects(before: Design, after: Design) -> Iterator[Text]:

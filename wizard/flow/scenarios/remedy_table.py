@@ -57,6 +57,8 @@ class RemedyRule:
     """Whether advice counts too, because the customer may already have what it asks for."""
     is_availability: bool = False
     """Whether the Availability step asks for it, so that the Design step only links there."""
+    withdrawn: tuple[Purchase, ...] = ()
+    """Purchases that are no longer proposed, but that a stored optional item may stand for."""
 
     def is_for(self, finding: Finding) -> bool:
         """Return whether a finding is serious enough for this remedy."""
@@ -254,7 +256,14 @@ REMEDY_RULES = (
             may_redesign=True,
         ),
     ),
-    _remedy(("cluster.mesh_nodes_recommended",), upgrades.SWITCHES, max_sites=1, for_advice=True),
+    RemedyRule(
+        "switches",
+        ("cluster.mesh_nodes_recommended",),
+        (upgrades.SWITCHES,),
+        max_sites=1,
+        for_advice=True,
+        withdrawn=(upgrades.RESIZED_WITH_SWITCHES,),
+    ),
     _remedy(("network.production_gbps",), upgrades.VM_SWITCHES, max_sites=_FEW_SITES, for_advice=True),
     _remedy(
         ("ups.units",),
@@ -282,3 +291,9 @@ REMEDY_RULES = (
     ),
 )
 """Ordered by severity, most severe first."""
+
+ALTERNATIVE_RULES = (
+    RemedyRule("healing", NO_REBUILD_RULES, (upgrades.RESIZED_WITH_FURTHER_NODE,), max_sites=1),
+    RemedyRule("cards", (ONE_CARD_RULE,), (upgrades.SECOND_CARD_IN_LARGER_SERVER,), max_sites=1),
+)
+"""The purchases above that replace the servers of a sound design."""

@@ -12,14 +12,19 @@ from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.tabs import keeping_own_design
 from wizard.flow.scenarios.failure_levels import achieved_failure_level, describe_outage, main_site_design
+from wizard.flow.scenarios.purchases import price_purchase
+from wizard.flow.scenarios.remedies import find_remedies
+from wizard.flow.scenarios.remedy_table import ALTERNATIVE_RULES
+from wizard.flow.scenarios.upgrades import SWITCHES
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.design import Design
 from wizard.model.results.findings import ASSUMED_LOSS_REASON, NO_REBUILD_RULES
+from wizard.model.sales.offer import default_solution
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -42,7 +47,9 @@ def topology_prices(pricer: ChangePricer, sizer: Sizer) -> Iterator[PricedChange
 def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> PricedChange:
     """Return the total that the offer has once a topology is chosen, with what that very design gains and loses."""
     offered = pricer.assessment.chosen
-    priced = pricer.price(topology_change(topology, offered, sizer, pricer.on))
+    priced = _price_added_switches(topology, pricer)
+    if priced is None:
+        priced = pricer.price(topology_change(topology, offered, sizer, pricer.on))
     if priced.design is None:
         return replace(priced, details=priced.obstacle)
     offered = offered or priced.design
@@ -50,6 +57,31 @@ def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> Pr
     if priced.design.storage_system is not None and offered.storage_system is None:
         texts += _describe_avoided_array(topology, pricer.assessment)
     return replace(priced, details=join_texts(dict.fromkeys(filter(None, texts)), " ") if any(texts) else None)
+
+
+def _price_added_switches(topology: Topology, pricer: ChangePricer) -> PricedChange | None:
+    """Return the upgrade, if the topology is the offered mesh with switches. So it has one price in every view."""
+    offered = pricer.assessment.chosen
+    if offered is None or offered.keeps_servers:
+        return None
+    if (offered.topology, topology) != (Topology.HCI_CEPH_MESH, Topology.HCI_CEPH):
+        return None
+    priced = price_purchase(SWITCHES, pricer)
+    if priced.design is None or priced.design.topology is not topology:
+        return None
+    return replace(priced, key=str(topology), title=TOPOLOGY_LABELS[topology])
+
+
+def server_alternatives(pricer: ChangePricer) -> Iterator[PricedChange]:
+    """Yield the designs that remove a limit of the offered one with other servers, such as four smaller nodes."""
+    offered = feasible_design(pricer.assessment)
+    solution = default_solution(pricer.assessment)
+    if offered is None or solution is None:
+        return
+    with suppress(InputFault):
+        for trial in find_remedies(pricer.project, solution, pricer.size, pricer.on, ALTERNATIVE_RULES):
+            if trial.remedy.is_alternative:
+                yield replace(trial.change, total_before=pricer.assessment.offer_total_net, basis=pricer)
 
 
 def _describe_avoided_array(topology: Topology, assessment: Assessment) -> Iterator[Text]:

@@ -1,7 +1,8 @@
-"""Upgrades of a sound cluster. Each gives the same design as that choice in the hardware or on Alternatives."""
+"""Upgrades of a sound cluster, which only add to it, and the alternatives that reach the same with other servers."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from wizard.engine.fixed_parts.sources import given_parts
@@ -14,7 +15,7 @@ from wizard.engine.hardware_changes.additions import (
 )
 from wizard.flow.project.stored_hardware import relaxed_rules
 from wizard.flow.scenarios.failure_levels import main_site_design
-from wizard.flow.scenarios.purchases import Purchase, replaces_hardware
+from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import Project
@@ -38,7 +39,7 @@ def _nodes_per_site(cluster: ClusterDesign | Design) -> int:
 
 
 def _servers_stay(project: Project, design: Design) -> bool:
-    """Return whether the servers are owned, fixed, priced or sent, so that an upgrade only adds to them."""
+    """Return whether the servers are owned, fixed, priced or sent, so that no alternative replaces them."""
     given = given_parts(project)
     is_given = given.state(DesignPart("servers", None)) not in ("automatic", "kept")
     return design.keeps_servers or is_given or bool(given.priced_models)
@@ -54,8 +55,8 @@ def _ask_for_further_node(project: Project, design: Design) -> AnswerChanges | N
     return answers
 
 
-def _ask_for_equal_node(project: Project, design: Design) -> AnswerChanges | None:
-    return lift_node_limit(project, design) if _servers_stay(project, design) else None
+def _ask_for_switches(_project: Project, _design: Design) -> AnswerChanges:
+    return {"preferences.topology": Topology.HCI_CEPH}
 
 
 def _keeps_class(before: Design, after: Design) -> bool:
@@ -65,7 +66,8 @@ def _keeps_class(before: Design, after: Design) -> bool:
 
 def _only_adds(before: Design, after: Design) -> bool:
     is_changed = after.configuration != before.configuration
-    return is_changed and _keeps_class(before, after) and not replaces_hardware(before, after)
+    keeps_parts = keeps_nodes(before, after) and not replaces_hardware(before, after)
+    return is_changed and keeps_parts and _keeps_class(before, after)
 
 
 def _ask_for_vm_switches(_project: Project, design: Design) -> AnswerChanges | None:
@@ -79,9 +81,15 @@ def _has_switches(_before: Design, after: Design) -> bool:
     return main_site_design(after).topology is Topology.HCI_CEPH
 
 
+def _adds_switches(before: Design, after: Design) -> bool:
+    return _has_switches(before, after) and _only_adds(before, after)
+
+
 def further_node_title(before: Design, after: Design) -> Text:
-    """Return what the upgrade with a further node adds to a design."""
+    """Return the name of a design with a further node: what it adds, or what it has in place of the offered nodes."""
     old = main_site_design(before)
+    if not keeps_nodes(before, after):
+        return Text("{n:node|nodes} instead of {before}", n=main_site_design(after).node_count, before=old.node_count)
     if old.rooms:
         return Text("One more node at each site")
     title = Text("A fourth node") if old.node_count == _MESH_NODES else Text("One more node")
@@ -89,15 +97,14 @@ def further_node_title(before: Design, after: Design) -> Text:
     return Text("{node}, with switches", node=title) if gains_switches else title
 
 
-def describe_smaller_nodes(before: Design, after: Design) -> Text | None:
-    """Say what each node has after an upgrade, if that is less than before."""
-    old = main_site_design(before).cluster_nodes[0]
+def describe_other_nodes(before: Design, after: Design) -> Text:
+    """Say what each node of an alternative has, and if its usable storage is smaller."""
     new = main_site_design(after).cluster_nodes[0]
-    new_drives = _data_drive_bytes(new)
-    if new.cores >= old.cores and new.memory_bytes >= old.memory_bytes and new_drives >= _data_drive_bytes(old):
-        return None
     text = Text("Each node then has {cores:core|cores}, {memory:size} and {drives:sold} of drives.")
-    text = text.filled(cores=new.cores, memory=new.memory_bytes, drives=new_drives)
+    drive_bytes = _data_drive_bytes(new)
+    if not drive_bytes:
+        text = Text("Each node then has {cores:core|cores} and {memory:size}.")
+    text = text.filled(cores=new.cores, memory=new.memory_bytes, drives=drive_bytes)
     usable_before = main_site_design(before).storage.usable_bytes
     usable = main_site_design(after).storage.usable_bytes
     if usable >= usable_before:
@@ -116,16 +123,18 @@ RESIZED_WITH_FURTHER_NODE = Purchase(
     "healing", Text("One more node"), _REBUILDS, _ask_for_further_node, accepts=_keeps_class, may_redesign=True
 )
 EQUAL_NODE = Purchase(
-    "healing", Text("One more node"), _REBUILDS, _ask_for_equal_node, with_one_more_node, has_answer=False
+    "equal-node", Text("One more node"), _REBUILDS, lift_node_limit, with_one_more_node, has_answer=False
 )
 SWITCHES = Purchase(
-    "switches",
+    "added-switches",
     Text("Two switches"),
     Text("More nodes can join without recabling."),
-    lambda _project, _design: {"preferences.topology": Topology.HCI_CEPH},
+    _ask_for_switches,
     partial(with_topology, Topology.HCI_CEPH_MESH, Topology.HCI_CEPH),
-    _has_switches,
+    _adds_switches,
 )
+RESIZED_WITH_SWITCHES = replace(SWITCHES, key="switches", accepts=_has_switches)
+"""What an optional item of release 0.6.0 was priced for."""
 SECOND_CARD = Purchase(
     "cards",
     Text("A second network card"),

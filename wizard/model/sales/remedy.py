@@ -49,7 +49,7 @@ class Remedy:
     positions: tuple[str, ...] = ()
     """Numbers of the optional positions for the remedy; without them it cannot be ordered from this offer."""
     is_alternative: bool = False
-    """Whether it replaces some of the offered hardware, instead of only adding to it."""
+    """Whether it replaces offered servers or lowers the total or the storage, instead of only adding."""
 
 
 @dataclass(frozen=True, slots=True)
