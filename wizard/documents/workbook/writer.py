@@ -324,7 +324,7 @@ def _fitted_format(number_format: str, value: int | Fraction | Decimal) -> str:
         return number_format
     if value % 1:
         return _DECIMAL_FORMAT
-    return INTEGER_FORMAT if abs(value) >= _FIRST_GROUPED_NUMBER else NUMBER_FORMAT
+    return INTEGER_FORMAT if abs(int(value)) >= _FIRST_GROUPED_NUMBER else NUMBER_FORMAT
 
 
 def absolute_cell(row: int, column: int) -> str:

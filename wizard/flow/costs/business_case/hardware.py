@@ -7,8 +7,9 @@ from typing import Final, NamedTuple
 
 from wizard.flow.costs.business_case.inputs import CaseInputs
 from wizard.flow.costs.current_hosts import kept_hosts
-from wizard.flow.costs.schedule import Payment, RowPlan, once
+from wizard.flow.costs.schedule import RowPlan, once
 from wizard.model.labels.names import join_texts
+from wizard.model.sales.running_costs import Payment
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR
 
