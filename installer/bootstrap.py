@@ -409,7 +409,6 @@ def check_commands(*, slow: bool = False) -> dict[str, list[str]]:
         "--max-worker-restart=0",
         "--dist=loadfile",
         "--no-loadscope-reorder",
-        "--ignore=tests/benchmarks",
     ]
     if slow:
         # The tests with Ceph mostly wait, so they get a process of their own.

@@ -395,9 +395,16 @@ def test_checks_run_offscreen_and_skip_nothing_in_ci(
 def test_benchmarks_are_excluded_from_the_checks(boot: ModuleType) -> None:
     """Timings depend on the machine, so benchmarks are a separate command and not part of the checks."""
     steps = boot.check_commands()
-    assert "--ignore=tests/benchmarks" in steps["tests"]
     assert not any("tests/benchmarks" in command for command in steps.values())
     assert "tests/benchmarks" in boot.benchmark_command()
+
+
+@pytest.mark.slow
+def test_plain_pytest_collects_no_benchmark() -> None:
+    others = [f"--ignore={path}" for path in (ROOT / "tests").iterdir() if path.name != "benchmarks"]
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-p", "no:cacheprovider", *others]
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert result.returncode == pytest.ExitCode.NO_TESTS_COLLECTED, result.stdout
 
 
 def test_benchmarks_can_be_compared_with_another_checkout(
