@@ -6,7 +6,8 @@
 
 Each string is listed under the section where it first occurs: a module or a data file. Existing translations are kept,
 new strings are left empty and unused ones are removed; a regional variant holds only its own differences. The command
-then lists the untranslated strings. Sibling files such as ``mine.fr.json`` fill in empty entries.
+then lists the untranslated strings, and each translation that it removed, so that a reworded sentence can take it over.
+Sibling files such as ``mine.fr.json`` fill in empty entries.
 """
 
 from __future__ import annotations
@@ -42,7 +43,7 @@ LocaleContent = dict[str, dict[str, Any]]
 
 
 def main(arguments: list[str]) -> int:
-    """Rewrite the translation files and list the untranslated strings."""
+    """Rewrite the translation files and list the untranslated strings and the dropped translations."""
     sys.path.insert(0, str(ROOT))
     sections = collect_strings()
     for tag in arguments or sorted(path.stem for path in LOCALE_DIR.glob("*.json") if "." not in path.stem):
@@ -62,6 +63,9 @@ def main(arguments: list[str]) -> int:
             if not translation
         ]
         print(f"{path.relative_to(ROOT)}: {len(untranslated)} to translate", *untranslated, sep="\n")
+        for english, translation in _known_translations({**supplements, **content}).items():
+            if english not in sections:
+                print(f"  dropped: {english}\n           {translation}")
     return 0
 
 
@@ -79,18 +83,22 @@ def sync_translations(
     complete
         Whether to include every string, rather than only a regional variant's differences.
     """
-    known = {
+    known = _known_translations(content)
+    updated: LocaleContent = {HEADER_KEY: dict(content[HEADER_KEY])}
+    for english, section in sections.items():
+        if english in known or (complete and _needs_translation(english, section)):
+            updated.setdefault(section, {})[english] = known.get(english, "")
+    return updated
+
+
+def _known_translations(content: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
+    return {
         english: translation
         for section, translations in content.items()
         if section != HEADER_KEY
         for english, translation in translations.items()
         if translation
     }
-    updated: LocaleContent = {HEADER_KEY: dict(content[HEADER_KEY])}
-    for english, section in sections.items():
-        if english in known or (complete and _needs_translation(english, section)):
-            updated.setdefault(section, {})[english] = known.get(english, "")
-    return updated
 
 
 def serialise_locale(content: LocaleContent) -> str:

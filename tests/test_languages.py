@@ -26,6 +26,23 @@ _SAME_IN_GERMAN = {"Uplink", "Word", "ideal", "nearfull"}
 """Words that are identical in German and occur in no other message."""
 _NOT_PLURAL_NOUNS = {"answers", "times"}
 """Words that also follow a number or a name without being a plural noun."""
+_DOCUMENT_SECTIONS = (
+    "catalogue",
+    "documents/",
+    "engine/",
+    "flow/costs/",
+    "flow/scenarios/",
+    "flow/self_assessment/",
+    "model/labels/names",
+    "model/results/",
+    "model/sales/",
+    "rulebook",
+    "sources",
+    "statements",
+)
+"""The sections whose sentences a customer's document can print."""
+_NOT_IN_DOCUMENTS = ("documents/files", "documents/offer/source")
+"""File names, and errors for the seller."""
 _WORD = re.compile(r"[^\W\d_]{2,}")
 
 
@@ -166,6 +183,38 @@ def test_translate_command_creates_a_new_locale_file(
     assert locale["language"]["name"] == ""
     assert capsys.readouterr().out == "fr.json: 1 to translate\n  ui/panel: Guests\n"
     assert [path.name for path in tmp_path.iterdir()] == ["fr.json"]
+
+
+def test_translate_command_reports_the_translations_that_it_drops(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(translate, "ROOT", tmp_path)
+    monkeypatch.setattr(translate, "LOCALE_DIR", tmp_path)
+    monkeypatch.setattr(translate, "collect_strings", lambda: {"Our offer": "cover", "Nodes": "cover"})
+    before = {"language": {}, "titles": {"The offer": "Die Offerte", "Nodes": "Knoten", "Never translated": ""}}
+    (tmp_path / "de-CH.json").write_text(json.dumps(before), encoding="utf-8")
+    assert translate.main([]) == 0
+    assert capsys.readouterr().out == "de-CH.json: 0 to translate\n  dropped: The offer\n           Die Offerte\n"
+
+
+@pytest.mark.parametrize(
+    ("code", "country", "other_term"),
+    [
+        ("de", "CH", r"angebot(?!en(e[mnrs]?)?\b)"),  # the noun, but not „angeboten“
+        ("en", "GB", r"(?<!to )(?<!not )\boffers?\b|budgetary quote\b"),  # the noun, but not the verb
+    ],
+)
+def test_a_country_has_its_own_term_for_the_offer_in_every_document(
+    code: str, country: str, other_term: str, places: dict[str, str]
+) -> None:
+    printed = {
+        english
+        for english, section in places.items()
+        if section.startswith(_DOCUMENT_SECTIONS) and section not in _NOT_IN_DOCUMENTS
+    }
+    sentences = map(language(code, country).translate, sorted(printed))
+    leaks = [text for text in sentences if re.search(other_term, re.sub(r"\{\w+", "", text), re.IGNORECASE)]
+    assert leaks == [], f"add these to resources/locale/{code}-{country}.json"
 
 
 def test_languages_are_listed_by_their_native_names() -> None:
