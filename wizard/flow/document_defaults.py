@@ -66,6 +66,12 @@ def resolve_column_layout(order: Order) -> str:
     return read_settings().columns if order.columns is None else order.columns
 
 
+def save_chosen_chapters(order: Order, mode: OfferMode) -> None:
+    """Save the chapters that were chosen for an order, unless it is a bid's; raises like :func:`save_edition`."""
+    if order.chapters is not None and mode != "tender":
+        save_edition(order.edition or "offer", order.chapters)
+
+
 def save_column_layout(columns: str) -> None:
     """Save a column layout for future offers; raises like :func:`save_edition`."""
     update_settings(lambda settings: settings.model_copy(update={"columns": columns}))

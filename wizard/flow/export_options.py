@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, get_args
 
-from wizard.documents.offer.editions import is_bill
+from wizard.documents.offer.editions import document_of, is_bill
+from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
-    from wizard.documents.offer.editions import Edition
+    from wizard.documents.offer.editions import DocumentKind, Edition
     from wizard.model.inputs.offer_terms import OfferMode
     from wizard.model.parts.topology import Topology
 
@@ -17,6 +18,9 @@ FileKind = Literal["pdf", "xlsx", "csv", "json", "docx", "svg", "png"]
 FILE_KINDS: tuple[FileKind, ...] = get_args(FileKind)
 REQUEST_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx", "csv", "docx")
 """The formats of a request to a supplier. JSON is defined with amounts, and the pictures name the customer's sites."""
+BID_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx")
+"""The formats that a bid with answers always has: the answers cite the pages of its PDF."""
+_PICTURE_KINDS = frozenset(("svg", "png"))
 
 
 @dataclass(frozen=True)
@@ -81,3 +85,29 @@ EVERYTHING = ExportNeeds()
 DEFAULT_ORDER = Order()
 SELF_ASSESSMENT_ORDER = Order(kinds=("pdf",), edition="self-assessment", plain=True, columns="")
 """The report that customers create themselves. No partner has reviewed it, so it is unbranded."""
+
+
+def order_for_document(order: Order, document: DocumentKind) -> Order:
+    """Return an order for a document, without the options that this document cannot have."""
+    order = replace(order, edition=document)
+    if document != "annex":
+        order = replace(order, chapters=None)
+    if document == "request":
+        kinds = tuple(kind for kind in order.kinds if kind in REQUEST_KINDS)
+        return Order(kinds, document, columns="")
+    return order
+
+
+def order_for_bid(order: Order) -> Order:
+    """Return the order for a bid with answers, of which only the further formats can be chosen."""
+    kinds = tuple(kind for kind in FILE_KINDS if kind in BID_KINDS or kind in order.kinds)
+    return Order(kinds, columns="")
+
+
+def describe_missing_offer(order: Order) -> Text | None:
+    """Return why the ordered files cannot be a sent revision; None if they contain the offer."""
+    if document_of(order.edition or "offer") != "offer":
+        return Text("Only the offer can be sent as a revision. Write the other documents without --send.")
+    if _PICTURE_KINDS.issuperset(order.kinds):
+        return Text("Choose a format that contains the offer, such as PDF.")
+    return None

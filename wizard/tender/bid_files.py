@@ -25,9 +25,10 @@ from wizard.documents.pdf.document import pdf, render_pdf
 from wizard.documents.workbook.document import price_sheet
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
+from wizard.flow.export_options import Order
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.send_checks import group_remarks_by_reason
-from wizard.flow.quoting import regional
+from wizard.flow.quoting import order_contents, regional
 from wizard.flow.results.drill import offer_with_drill_results
 from wizard.model.inputs.brand import Brand
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS
@@ -102,6 +103,7 @@ def build_bid_bundle(
     run: TaskRunner = run_in_process,
     *,
     with_annex: bool = False,
+    further_files: Order | None = None,
 ) -> BidBundle:
     """Build a bid from a project and a buyer's requirement list.
 
@@ -127,6 +129,8 @@ def build_bid_bundle(
         Runs the rendering of the documents.
     with_annex
         Whether the technical annex is added as a file of its own.
+    further_files
+        The formats in which the bid is added, beside its PDF and its price sheet.
 
     Raises
     ------
@@ -150,8 +154,8 @@ def build_bid_bundle(
         defaults=EMPTY_PARTICULARS if brand is None else brand.particulars(language.code),
     )
     progress(40)
-    render = partial(_render_bid, offer, bid, requirements, requirement_list, language, brand, with_annex=with_annex)
-    return run(render, progress)
+    render = partial(_render_bid, offer, bid, requirements, requirement_list, language, brand)
+    return run(partial(render, with_annex=with_annex, further_files=further_files), progress)
 
 
 def _render_bid(
@@ -164,6 +168,7 @@ def _render_bid(
     progress: Callable[[int], None],
     *,
     with_annex: bool,
+    further_files: Order | None,
 ) -> BidBundle:
     """Render the files of a bid."""
     # The folder, not a stamp, tells a draft from the bid.
@@ -187,6 +192,10 @@ def _render_bid(
     if with_annex:
         name = f"{stem}_{len(files) + 1:02}_{_file_label('annex', language)}.pdf"
         files += (BidFile(name, pdf(offer, locale, None, "annex", brand)),)
+    if further_files is not None:
+        for name, further_content in order_contents(offer, language, further_files).items():
+            portal_name = f"{stem}_{len(files) + 1:02}_{_file_label('offer', language)}{Path(name).suffix}"
+            files += (BidFile(portal_name, further_content),)
     offer_blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
     blockers = (*offer_blockers, *check_answers(bid_answers))
     missing = (
@@ -209,7 +218,7 @@ def _answered_lists(
         files.append(BidFile(_buyer_file_name(stem, path, language), filled.content))
     if others := answers_on((sheet for sheet in listed.sheets if not sheet.is_fillable), answers):
         name = f"{stem}_{3 + len(files):02}_{_file_label('answers', language)}.xlsx"
-        files.append(BidFile(name, write_answer_sheet(offer, others, language).content))
+        files.append(BidFile(name, write_answer_sheet(offer, others, regional(offer, language)).content))
     return files, filled
 
 

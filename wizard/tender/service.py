@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, get_args
 
-from wizard.flow.export_options import DEFAULT_ORDER, Order
+from wizard.flow.export_options import BID_KINDS, DEFAULT_ORDER, Order
 from wizard.model.imported.column_mappings import RequirementMapping
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.inputs.tender import SHEET_SEPARATOR, RequirementField
@@ -232,10 +232,11 @@ class TenderService:
         *,
         with_annex: bool = False,
     ) -> BidBundle:
-        """Build the bid and its documents, branded like an offer; only the branding of ``order`` is used."""
+        """Build the bid and its documents, in the branding and the further formats of ``order``."""
         from wizard.flow.quoting import brand_of
         from wizard.tender.bid_files import build_bid_bundle
 
+        further_kinds = tuple(kind for kind in order.kinds if kind not in BID_KINDS)
         return build_bid_bundle(
             project,
             opened.path,
@@ -247,6 +248,7 @@ class TenderService:
             brand_of(order),
             self._run,
             with_annex=with_annex,
+            further_files=replace(order, kinds=further_kinds, columns=""),
         )
 
     def write_bundle(

@@ -220,23 +220,3 @@ def test_pseudonymised_copy_writes_a_separate_key_file(person: Person, tmp_path:
     assert copy.customer.name == ""
     assert "keep copy-names.json" in person.window.view.status.text()
     assert person.session.project is project, "what is open stays as it is"
-
-
-@pytest.mark.slow
-def test_export_asks_for_the_document_and_remembers_it(open_window: OpenWindow, tmp_path: Path) -> None:
-    editions = []
-
-    def write(offer, directory, language, order, progress):
-        editions.append(order.edition)
-        return (directory / "bill.pdf",)
-
-    services = replace(fakes.services(), write_order=write)
-    person = open_window(services, fakes.Answers(directory=tmp_path, document="bill"))
-    for _ in range(2):
-        person.session.open(sample.project(), None)
-        person.wait()
-        person.press("Ctrl+E")
-        person.wait()
-    assert person.answers.selected_documents == ["offer", "bill"]
-    assert editions == ["bill", "bill"]
-    assert services.preferences.get("export_document") == "bill"

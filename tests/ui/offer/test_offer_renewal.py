@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.days import DAY
 from tests.support.flow.sent_examples import dearer_memory, sent_project
 from tests.support.ui.at_offer import EXAMPLE, open_review
-from tests.support.ui.fakes import Answers
+from tests.support.ui.fakes import Answers, write_pdf
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId
@@ -23,7 +23,13 @@ TODAY = date(2029, 3, 1)
 
 
 def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_window, tmp_path):
-    services = replace(build_services(), today=lambda: TODAY)
+    previewed = []
+
+    def preview(offer, language, order):
+        previewed.append((offer.revision, offer.date))
+        return write_pdf(offer, language, order)
+
+    services = replace(build_services(), today=lambda: TODAY, write_pdf=preview)
     draft = change_terms(read_project(EXAMPLE), vendor="Example IT Ltd")
     offer = services.make_offer(draft, services.size(draft, DAY), on=DAY, view="customer")
     person = open_window(services, Answers(directory=tmp_path))
@@ -33,6 +39,8 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     person.wait()
     open_review(person)
     assert "Revision A was valid until" in person.words()
+    person.qtbot.waitUntil(lambda: bool(previewed), timeout=30_000)
+    assert previewed[-1] == ("B", TODAY), "the preview shows what the button sends"
     person.click(person.found(QPushButton, "export"))
     person.wait()
     (exported,) = tmp_path.glob("*.json")

@@ -275,8 +275,6 @@ def test_the_window_exports_the_same_formats_as_the_quote_command(
         for combo in current_offer_page(person).findChildren(QComboBox)
         if combo.isVisible()
     }
-    combos["Document"].setFocus()
-    QTest.keyClick(combos["Document"], Qt.Key.Key_Down)
     combos["PDF"].setFocus()
     QTest.keyClick(combos["PDF"], Qt.Key.Key_Down)
     person.click(person.found(QPushButton, "export"))

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from enum import Enum, auto
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QColor, QDesktopServices
 from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit, QMessageBox, QWidget
 
-from wizard.documents.offer.editions import DocumentKind
+from wizard.model.values.text import Text
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
@@ -21,8 +21,15 @@ from wizard.ui.theme import apply_style_sheet
 if TYPE_CHECKING:
     from wizard.flow.export.conflicts import SaveConflict
     from wizard.flow.export.copies import CopyChoice
+    from wizard.flow.export_options import Order
+    from wizard.model.inputs.offer_terms import OfferMode
 
 PDF_SUFFIX = ".pdf"
+_ORDER_FILES: Final[dict[str, tuple[Text, str]]] = {
+    "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
+    "template": (Text("Your Excel template"), "*.xlsx"),
+    "columns": (Text("CSV for your ERP system"), "*.csv"),
+}
 
 
 class UnsavedChoice(Enum):
@@ -138,12 +145,20 @@ class Dialogs:
         box = CopyDialog(parent)
         return box.choice if box.exec() else None
 
-    def ask_document(self, parent: QWidget, selected: DocumentKind) -> DocumentKind | None:
-        """Ask which document to export; None if cancelled."""
-        from wizard.ui.files.document_dialog import DocumentDialog
+    def ask_export(self, parent: QWidget, order: Order, mode: OfferMode) -> Order | None:
+        """Ask which document to export and in which files, starting with ``order``; None if cancelled."""
+        from wizard.ui.files.export_dialog import ExportDialog
 
-        box = DocumentDialog(parent, selected)
-        return box.choice if box.exec() else None
+        box = ExportDialog(parent, order, mode, self.ask_order_file)
+        return box.order if box.exec() else None
+
+    def ask_order_file(self, parent: QWidget, option: str) -> dict[str, Any]:
+        """Ask for an order's certificate, template or columns; return the changed field, or none if cancelled."""
+        title, patterns = _ORDER_FILES[option]
+        path = self.ask_file(parent, localise(title), patterns)
+        if path is None:
+            return {}
+        return {option: str(path) if option == "columns" else path}
 
     def ask_colour(self, parent: QWidget, initial: str) -> str | None:
         """Ask for a colour; return it as hex, such as ``#0B6B63``."""

@@ -3,31 +3,33 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, Literal, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar, get_args
 
 from PySide6.QtCore import QObject, QTemporaryDir, Signal
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.files import offer_file_name, safe_file_stem
-from wizard.documents.offer.editions import DOCUMENTS, DocumentKind, document_of
-from wizard.flow.document_defaults import export_needs
+from wizard.documents.offer.editions import DocumentKind
+from wizard.flow.document_defaults import save_chosen_chapters
 from wizard.flow.export_options import SELF_ASSESSMENT_ORDER, Order
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.results.outcome import offered_solution
-from wizard.flow.self_assessment.result import with_self_assessment
+from wizard.model.values.faults import Fault
 from wizard.model.values.text import Text
 from wizard.persistence.projects import project_version
 from wizard.persistence.pseudonyms import write_pseudonym_key
 from wizard.persistence.reproducible import watch_kept_files
 from wizard.persistence.versions import back_up_version
 from wizard.ui.files.dialogs import PROJECT_SUFFIX, Dialogs
+from wizard.ui.files.ordered_offer import build_ordered_offer
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import tr
 
 if TYPE_CHECKING:
     from wizard.model.inputs.project import Project, Revision
@@ -42,16 +44,13 @@ _FOLDER_SETTING: Final = "export_folder"
 _DOCUMENT_SETTING: Final = "export_document"
 _MAX_STEM_LENGTH: Final = 60
 """Maximum length of a generated project file name."""
-OrderFileKind = Literal["certificate", "template", "columns"]
-_FILE_PICKERS: Final[dict[OrderFileKind, tuple[Text, str]]] = {
-    "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
-    "template": (Text("Your Excel template"), "*.xlsx"),
-    "columns": (Text("CSV for your ERP system"), "*.csv"),
-}
 
 
 class ExportController(QObject):
-    """Writes the documents selected in the session. Existing files stay until all new ones are complete."""
+    """Writes documents. Existing files stay until all new ones are complete.
+
+    Review and send writes the session's order, which is always the offer. Export keeps an order of its own here.
+    """
 
     exported = Signal(object)
     """Carries the written files, or None once they no longer match the project."""
@@ -70,18 +69,19 @@ class ExportController(QObject):
         self._window = window
         self.written_files: WrittenFiles | None = None
         self._print_dir: QTemporaryDir | None = None
-        self._last_folder: Path | None = None
-        """Folder of the most recent export."""
+        self._send_folder: Path | None = None
+        # The saved ERP columns belong to the offer.
+        self._export_order = Order(edition=self._remembered_document(), columns="")
         files.about_to_open.connect(self._clear_written_files)
         session.project_changed.connect(self._on_changed)
         session.replaced.connect(self._on_replaced)
 
     def export(self) -> None:
-        """Write the customer's files without sending them; in plain mode, the self-assessment report."""
-        is_plain = self._session.plain
-        title = tr("Report folder") if is_plain else tr("Output folder")
-        if self._ensure_offer_possible() and (folder := self._ask_folder(title)) is not None:
-            self._start_export(folder, "customer", SELF_ASSESSMENT_ORDER if is_plain else None)
+        """Write the offer as it is previewed, without sending it; in plain mode, the self-assessment report."""
+        if self._session.plain:
+            self._ask_folder_and_write(tr("Report folder"), "customer", SELF_ASSESSMENT_ORDER)
+        else:
+            self._ask_folder_and_write(tr("Output folder"), "customer", self._session.offer_order)
 
     def ask_and_export(self) -> None:
         """Ask which document is needed, starting with the one exported last, and write it."""
@@ -91,37 +91,37 @@ class ExportController(QObject):
             return
         if not self._ensure_offer_possible():
             return
-        selected = self._selected_document()
-        document = self._dialogs.ask_document(self._window, selected)
-        if document is None:
+        mode = session.project.offer.mode
+        order = self._dialogs.ask_export(self._window, self._export_order, mode)
+        if order is None:
             return
-        session.services.preferences.set(_DOCUMENT_SETTING, document)
-        # A request to a supplier, and the chapters, stay as they were set for this document.
-        if session.order.edition is None or document != selected:
-            session.set_order(edition=document, chapters=None)
-        self.export()
+        self._export_order = order
+        session.services.preferences.set(_DOCUMENT_SETTING, str(order.edition))
+        with suppress(Fault):  # if the settings cannot be saved, the choice still applies to this project
+            save_chosen_chapters(order, mode)
+        if order.edition == "offer":
+            # There is only one offer, so that a draft shows what will be sent.
+            order = replace(session.offer_order, kinds=order.kinds)
+        self._ask_folder_and_write(tr("Output folder"), "customer", order)
 
-    def _selected_document(self) -> DocumentKind:
-        order = self._session.order
-        if order.edition is not None:
-            return "bill" if order.is_bill else document_of(order.edition)
+    def _remembered_document(self) -> DocumentKind:
         remembered = self._session.services.preferences.get(_DOCUMENT_SETTING)
-        return next((document for document in DOCUMENTS if document == remembered), "offer")
+        documents: tuple[DocumentKind, ...] = get_args(DocumentKind)
+        return next((document for document in documents if document == remembered), "offer")
 
     def export_costing(self) -> None:
         """Write the vendor's own files, which show costs and margins."""
-        if self._ensure_offer_possible() and (folder := self._ask_folder(tr("Folder for internal files"))) is not None:
-            self._start_export(folder, "internal")
+        self._ask_folder_and_write(tr("Folder for internal files"), "internal", self._session.offer_order)
 
     def print_offer(self) -> None:
-        """Write the selected PDF and open it in the system viewer for printing."""
+        """Write the offer's PDF and open it in the system viewer for printing."""
         from wizard.flow.export.sending import with_sent_files
 
         if not self._ensure_offer_possible():
             return
         session = self._session
         plain = self._session.plain
-        order = replace(SELF_ASSESSMENT_ORDER if plain else session.order, certificate=None)
+        order = replace(SELF_ASSESSMENT_ORDER if plain else session.offer_order, certificate=None)
         code = session.project.customer.language
         language = i18n.current_language() if plain else session.services.language(code)
         if self._print_dir is None:
@@ -142,21 +142,21 @@ class ExportController(QObject):
     @property
     def send_folder(self) -> Path | None:
         """The folder for the files of a sent offer: the one chosen last for this project, or else its own."""
-        return self._last_folder or (None if self._session.path is None else self._session.path.parent)
+        return self._send_folder or (None if self._session.path is None else self._session.path.parent)
 
     def choose_send_folder(self) -> None:
         """Ask for the folder for the files of a sent offer."""
-        self._last_folder = self._ask_folder(tr("Output folder")) or self._last_folder
+        self._send_folder = self._ask_folder(tr("Output folder")) or self._send_folder
         self.folder_changed.emit(self.send_folder)
 
     def send(self) -> None:
         """Send the offer as the next revision, or renew an expired one."""
-        if self._session.order.is_bill:  # A revision is always an offer.
-            self._session.set_order(edition="offer", chapters=None)
         if not self._ensure_offer_possible():
             return
         folder = self.send_folder or self._ask_folder(tr("Output folder"))
-        if folder is not None and self._files.resolve_conflict() and (order := self._order_with_passphrase()):
+        if folder is None or not self._files.resolve_conflict():
+            return
+        if (order := self._with_passphrase(self._session.offer_order)) is not None:
             self._start_sending(folder, order)
 
     def _start_sending(self, folder: Path, order: Order) -> None:
@@ -168,7 +168,7 @@ class ExportController(QObject):
         path = self._project_file(folder)
         base = session.project
         language = services.language(session.project.customer.language)
-        bid = session.bid if base.offer.mode == "tender" else None
+        bid = session.bid_to_send
         expected_version = session.version if path == session.path else ""
 
         def write(offer: Offer, progress: PercentCallback) -> tuple[Project, WrittenFiles]:
@@ -273,12 +273,10 @@ class ExportController(QObject):
         """Cancel the export before the next page, sheet or sizing."""
         self._files.stop_writing()
 
-    def pick_order_file(self, kind: OrderFileKind) -> None:
-        """Ask for the certificate, template or column file that the export needs."""
-        title, patterns = _FILE_PICKERS[kind]
-        path = self._dialogs.ask_file(self._window, localise(title), patterns)
-        if path is not None:
-            self._session.set_order(**{kind: str(path) if kind == "columns" else path})
+    def pick_order_file(self, option: str) -> None:
+        """Ask for the certificate, template or column file of the offer."""
+        if changes := self._dialogs.ask_order_file(self._window, option):
+            self._session.set_order(**changes)
 
     def show_folder(self, path: Path) -> None:
         """Open an export's folder in the file manager, or one of its files in the default application."""
@@ -304,21 +302,21 @@ class ExportController(QObject):
             return False
         return True
 
-    def _start_export(self, folder: Path, view: OfferView, fixed_order: Order | None = None) -> None:
+    def _ask_folder_and_write(self, title: str, view: OfferView, order: Order) -> None:
+        if not self._ensure_offer_possible():
+            return
+        folder = self._ask_folder(title)
+        if folder is not None and (unlocked := self._with_passphrase(order)) is not None:
+            self._start_export(folder, view, unlocked)
+
+    def _start_export(self, folder: Path, view: OfferView, order: Order) -> None:
         from wizard.flow.export.sending import with_sent_files
 
-        order = self._order_with_passphrase() if fixed_order is None else fixed_order
-        if order is None:
-            return
         services = self._session.services
         project = self._session.project
         saved_at = self._session.path
         # A report is in the user's language, an offer in the customer's.
-        language = (
-            i18n.current_language()
-            if fixed_order is SELF_ASSESSMENT_ORDER
-            else services.language(project.customer.language)
-        )
+        language = i18n.current_language() if self._session.plain else services.language(project.customer.language)
 
         def write(offer: Offer, progress: PercentCallback) -> tuple[WrittenFiles, list[Path]]:
             with watch_kept_files(folder) as kept:
@@ -354,16 +352,7 @@ class ExportController(QObject):
                 self.progress_changed.emit(percent)
 
         def build_and_write() -> tuple[str, T]:
-            lists_topologies = renew or export_needs(order, project.offer.mode, view).topologies
-            assessment = services.size(project, today, offered_only=not lists_topologies)
-            if not order.explore:
-                assessment = replace(assessment, exploration=None)
-            elif assessment.exploration is None:
-                assessment = services.explore(project, assessment)
-            offer = services.make_offer(project, assessment, on=today, view=view, renew=renew)
-            offer = services.complete_offer(offer, project, None if renew else order)
-            if order.edition == "self-assessment":
-                offer = with_self_assessment(offer, project, assessment, services.size)
+            offer = build_ordered_offer(services, project, today, order, view, renew=renew)
             return offer.number, write(offer, report_progress)
 
         def on_written(result: tuple[str, T]) -> None:
@@ -377,8 +366,7 @@ class ExportController(QObject):
             tr("The files cannot be written."), tr("Writing …"), build_and_write, on_written, cancellable=False
         )
 
-    def _order_with_passphrase(self) -> Order | None:
-        order = self._session.order
+    def _with_passphrase(self, order: Order) -> Order | None:
         if order.certificate is None or "pdf" not in order.kinds:
             return replace(order, certificate=None)
         passphrase = self._dialogs.ask_passphrase(self._window, order.certificate.name)
@@ -391,10 +379,8 @@ class ExportController(QObject):
                 tr("Earlier files of the same name had other content and were kept: {names}", names=names)
             )
         if is_for_customer:
-            self._last_folder = paths[0].parent
-            self._session.services.preferences.set(_FOLDER_SETTING, str(self._last_folder.absolute()))
+            self._session.services.preferences.set(_FOLDER_SETTING, str(paths[0].parent.absolute()))
         self.written_files = paths
-        self.folder_changed.emit(self.send_folder)
         self.exported.emit(paths)
 
     def _on_sent(self, path: Path, base: Project, frozen: Project, paths: WrittenFiles) -> None:
@@ -410,12 +396,16 @@ class ExportController(QObject):
             numbered_offer = validated_copy(current.offer, number=frozen.offer.number)
             next_revision = current.model_copy(update={"offer": numbered_offer, "revisions": frozen.revisions})
             session.apply_change(next_revision, Text("Changes made while the files were being written"))
+        self._send_folder = paths[0].parent
+        self.folder_changed.emit(self.send_folder)
         self._on_exported(paths)
 
     def _on_replaced(self) -> None:
         # Do not propose the previous customer's folder for the next offer.
-        self._last_folder = None
+        self._send_folder = None
         self.folder_changed.emit(self.send_folder)
+        # The next annex has the saved chapters, or else those of a bid.
+        self._export_order = replace(self._export_order, chapters=None)
 
     def _on_changed(self) -> None:
         # Stop offering files that no longer match the project on screen.

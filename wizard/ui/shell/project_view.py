@@ -236,7 +236,7 @@ class ProjectView(QWidget):
         exports = self._exports
         review.files.export_requested.connect(exports.export)
         review.files.costing_requested.connect(exports.export_costing)
-        review.files.file_requested.connect(exports.pick_order_file)
+        review.files.options.file_requested.connect(exports.pick_order_file)
         review.sending.send_requested.connect(exports.send)
         review.sending.folder_choice_requested.connect(exports.choose_send_folder)
         review.revisions.reexport_requested.connect(exports.export_revision)

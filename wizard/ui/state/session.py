@@ -16,7 +16,8 @@ from PySide6.QtCore import QObject, QTimer, Signal
 
 from wizard.flow.configurator.keeping import pricer_of
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT
-from wizard.flow.export_options import DEFAULT_ORDER
+from wizard.flow.document_defaults import save_chosen_chapters, save_column_layout
+from wizard.flow.export_options import DEFAULT_ORDER, Order, order_for_bid
 from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.offer.currency import describe_conversion, entered_currency, with_entered_currency
@@ -28,7 +29,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.sales.server_shares import has_shares
 from wizard.model.values.exchange import MissingRate, MissingRateFault
-from wizard.model.values.faults import InputFault
+from wizard.model.values.faults import Fault, InputFault
 from wizard.model.values.progress import track_progress
 from wizard.model.values.text import Text
 from wizard.ui.runtime.worker import Worker, WorkResult
@@ -118,6 +119,7 @@ class Session(Undoable[Project, str], QObject):
         self.offer_tab = "items"
         """The offer page's tab, which outlasts rebuilding the window after a change of catalogue or language."""
         self.order = DEFAULT_ORDER
+        """The options of the offer's files, as set in Review and send. Export has an order of its own."""
         self.requirements_path: Path | None = None
         self.bid: PreparedBid | None = None
         """The tender requirement list that was opened last."""
@@ -240,9 +242,24 @@ class Session(Undoable[Project, str], QObject):
         """End the current edit, so that the next one is a separate undo step."""
         self._history.seal_step()
 
+    @property
+    def bid_to_send(self) -> PreparedBid | None:
+        """The answered requirement list that goes out with the offer, as long as that is a bid."""
+        return self.bid if self.project.offer.mode == "tender" else None
+
+    @property
+    def offer_order(self) -> Order:
+        """The files that Review and send previews and finalises."""
+        return self.order if self.bid_to_send is None else order_for_bid(self.order)
+
     def set_order(self, **changes: Any) -> None:
-        """Change the export options, which are not part of the project."""
+        """Change the options of the offer's files. Chapters and columns are saved for later offers."""
         self.order = replace(self.order, **changes)
+        with suppress(Fault):  # if the settings cannot be saved, the choice still applies to this offer
+            if "chapters" in changes:
+                save_chosen_chapters(self.order, self.project.offer.mode)
+            if "columns" in changes:
+                save_column_layout(changes["columns"])
         self.order_changed.emit()
 
     def store_offer_number(self, number: str) -> None:
@@ -330,6 +347,8 @@ class Session(Undoable[Project, str], QObject):
         self.project_before_edits = None
         self._clear_outdated()
         self.requirements_path = self.bid = self.conversion_note = None
+        # The next offer has the saved chapters, a bid its own, and a sent revision those that were sent.
+        self.order = replace(self.order, chapters=None)
         self.replaced.emit()
         self._after_change()
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 
-from wizard.flow.self_assessment.result import with_self_assessment
+from wizard.flow.offer.revision_labels import is_renewable
+from wizard.ui.files.ordered_offer import build_ordered_offer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
 from wizard.ui.widgets.graphics.preview import PdfPreview
@@ -12,7 +14,7 @@ from wizard.ui.widgets.results.dimmer import UPDATING
 
 
 class OfferPreview(PdfPreview):
-    """Shows what Export and Send write, and so never a cost."""
+    """Shows the offer that finalising writes, and so never a cost."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)
@@ -24,9 +26,11 @@ class OfferPreview(PdfPreview):
         """Render the pages again if the offer, its language or the export options have changed."""
         session = self._session
         services = session.services
+        today = services.today()
+        is_renewal = is_renewable(session.project, today)
         offer = None
         with suppress(*services.faults):
-            offer = session.make_offer()
+            offer = session.make_offer(renew=is_renewal)
         if session.is_result_outdated:
             self._clear_outdated()
             return
@@ -34,20 +38,16 @@ class OfferPreview(PdfPreview):
             self._clear()
             return
         language = services.language(session.project.customer.language)
-        order = session.order
+        order = session.offer_order
         project = session.assessed_project or session.project
         saved_at = session.path
-        today = services.today()
 
         def generate_pdf() -> bytes:
             from wizard.flow.export.sending import with_sent_files
 
-            assessment = services.size(project, today)
-            complete = services.make_offer(project, assessment, on=today, view="customer")
-            if not order.is_bill:
-                complete = services.complete_offer(complete, project, order)
-            if order.edition == "self-assessment":
-                complete = with_self_assessment(complete, project, assessment, services.size)
+            # The preview is a PDF, whichever formats are ticked.
+            pdf_order = replace(order, kinds=("pdf",))
+            complete = build_ordered_offer(services, project, today, pdf_order, "customer", renew=is_renewal)
             return services.write_pdf(complete, language, with_sent_files(order, offer, project, saved_at))
 
         if (key := (offer, language.code, order)) != self._key:

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export_options import describe_missing_offer
 from wizard.flow.offer.bid_terms import check_binding_date
 from wizard.flow.offer.revision_labels import is_last_sent_offer, is_renewable, with_next_revision
 from wizard.model.inputs.revisions import revision_with_kept_hardware
@@ -67,6 +68,7 @@ class SendCard(Card):
         self.body.addLayout(self._build_folder_row())
         self.gap_notice.checked.connect(self._on_gap_checked)
         session.state_changed.connect(self._update_blockers)
+        session.order_changed.connect(self._update_blockers)
         session.project_changed.connect(self._stop_waiting)
 
     def _build_next_revision_row(self) -> QWidget:
@@ -159,8 +161,8 @@ class SendCard(Card):
             sentences.append(
                 tr("Finalising fixes content, number and date, and marks the offer as sent. You then email the PDF.")
             )
-        bid = self._session.bid
-        if offer.mode == "tender" and bid is not None and bid.opened.requirement_list is not None:
+        bid = self._session.bid_to_send
+        if bid is not None and bid.opened.requirement_list is not None:
             from wizard.tender.answers import describe_unread_parts  # slow to import
 
             sentences.append(tr("The bid includes your answers to {name}.", name=bid.opened.path.name))
@@ -182,6 +184,8 @@ class SendCard(Card):
             )
         if self.gap_notice.gap is not None:
             blocking += (Text("Decide whether to use the cheaper example parts."),)
+        if (missing_offer := describe_missing_offer(self._session.offer_order)) is not None:
+            blocking += (missing_offer,)
         self.remark_list.show_offer(offer, blocking)
         can_send = offer.sendable and not blocking and not is_last_sent_offer(project, offer)
         self.send_button.setEnabled(can_send and not self._is_busy and not self._is_send_waiting)

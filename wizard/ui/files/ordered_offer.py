@@ -1,0 +1,33 @@
+"""Build the complete offer for an order. The preview and the written files share this, so that they agree."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from typing import TYPE_CHECKING
+
+from wizard.flow.document_defaults import export_needs
+from wizard.flow.self_assessment.result import with_self_assessment
+
+if TYPE_CHECKING:
+    from wizard.flow.export_options import Order
+    from wizard.model.inputs.project import Project
+    from wizard.model.sales.offer import Offer, OfferView
+    from wizard.ui.state.services import Services
+
+
+def build_ordered_offer(
+    services: Services, project: Project, today: date, order: Order, view: OfferView, *, renew: bool = False
+) -> Offer:
+    """Return the offer with what the ordered files show; with ``renew``, with all that a revision stores."""
+    lists_topologies = renew or export_needs(order, project.offer.mode, view).topologies
+    assessment = services.size(project, today, offered_only=not lists_topologies)
+    if not order.explore:
+        assessment = replace(assessment, exploration=None)
+    elif assessment.exploration is None:
+        assessment = services.explore(project, assessment)
+    offer = services.make_offer(project, assessment, on=today, view=view, renew=renew)
+    offer = services.complete_offer(offer, project, None if renew else order)
+    if order.edition == "self-assessment":
+        offer = with_self_assessment(offer, project, assessment, services.size)
+    return offer
