@@ -85,7 +85,7 @@ def test_values_are_truncated_after_forty_characters() -> None:
     assert sanitise_line("ab", 2) == "ab"
     assert sanitise_line("abc", 2) == "ab…"
     assert format_json_value(2**160 - 1) == str(2**160 - 1)[:40] + "…"
-    assert format_json_value(2**160) == "a very large number"
+    assert str(format_json_value(2**160)) == "a very large number"
 
 
 def test_a_file_of_exactly_the_largest_size_is_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

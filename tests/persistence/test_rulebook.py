@@ -31,7 +31,7 @@ def test_each_invalid_rule_is_reported(tmp_path: Path) -> None:
         read_rulebook(path)
     size, kind, short = caught.value.lines
     assert size.startswith(f'{path}: a.size: "4" is not a valid size')
-    assert kind == f"{path}: a.kind: 'hearsay' is not a valid RuleKind"
+    assert kind == f'{path}: a.kind: "hearsay" is not one of "vendor", "upstream", "derived", "practice"'
     assert short == f"{path}: a.short.unit: is missing"
 
 

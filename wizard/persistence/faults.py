@@ -15,11 +15,12 @@ from typing import Any
 from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
-from wizard.model.values.faults import Fault, sanitise_line
+from wizard.model.values.faults import AMBIGUOUS_VALUE, Fault, FieldFault, sanitise_line
 from wizard.model.values.faults import FileFault as FileFault  # re-exported
 from wizard.model.values.numerals import parse_numbers
 from wizard.model.values.text import Text
 from wizard.model.values.units import parse_size_input
+from wizard.model.values.validation import describe_rejection
 from wizard.persistence.model_fields import (
     JsonPath,
     field_annotations,
@@ -69,6 +70,9 @@ _MESSAGES = {
     "too_short": Text("has {actual_length:entry|entries}: the minimum is {min_length}"),
     "string_too_long": Text("is longer than {max_length:character|characters}"),
     "string_too_short": Text("is shorter than {min_length:character|characters}"),
+    "datetime_type": _NOT_DATE,
+    "datetime_parsing": _NOT_DATE,
+    "datetime_from_date_parsing": _NOT_DATE,
     "date_type": _NOT_DATE,
     "date_parsing": _NOT_DATE,
     "date_from_datetime_parsing": _NOT_DATE,
@@ -114,7 +118,7 @@ class OtherVersionFault(SaveFault):
         super().__init__(path, Text("it has since been saved elsewhere"))
 
 
-def format_json_value(value: object) -> str:
+def format_json_value(value: object) -> str | Text:
     """Format a value as it appears in the file, truncated to fit on a line."""
     match value:
         case None:
@@ -126,11 +130,11 @@ def format_json_value(value: object) -> str:
         case float() if not math.isfinite(value):
             return "NaN" if math.isnan(value) else "Infinity"
         case Mapping():
-            return "an object"
+            return Text("an object")
         case list() | tuple():
-            return "a list"
+            return Text("a list")
         case int() if value.bit_length() > 4 * MAX_SHOWN_CHARACTERS:
-            return "a very large number"  # Python refuses to format thousands of digits
+            return Text("a very large number")  # Python refuses to format thousands of digits
     return sanitise_line(str(value), MAX_SHOWN_CHARACTERS)
 
 
@@ -220,11 +224,11 @@ def _describe_error(kind: str, detail: ErrorDetails, location: JsonPath, schema:
             )
         case "string_pattern_mismatch":
             return with_location(location, _describe_pattern_mismatch(value, context["pattern"]))
-        case "value_error":
-            return with_location(location, Text("{message}", message=sanitise_line(str(context["error"]))))
+        case "value_error" if isinstance(fault := context["error"], FieldFault):
+            return with_location((*location, *fault.field.split(".")), fault.reason)
     if kind in _MESSAGES:
         return with_location(location, _MESSAGES[kind].filled(**{**_format_limits(context), "value": value}))
-    return with_location(location, Text("{message}", message=sanitise_line(detail["msg"])))
+    return with_location(location, describe_rejection(detail))
 
 
 def _format_limits(context: Mapping[str, Any]) -> dict[str, Any]:
@@ -250,11 +254,11 @@ def _describe_unknown_key(location: JsonPath, schema: Any) -> Text:
     return Text("unknown; expected one of {known}; a newer version may support it", known=quote_names(known))
 
 
-def _describe_invalid_choice(value: str, expected: str) -> Text:
+def _describe_invalid_choice(value: str | Text, expected: str) -> Text:
     allowed = re.findall(r"'([^']*)'", expected)
     if not allowed:  # numbers
         return Text("{value} is not one of {allowed}", value=value, allowed=", ".join(re.findall(r"\d+", expected)))
-    if similar := get_close_matches(value.strip('"'), allowed, n=1):
+    if similar := get_close_matches(str(value).strip('"'), allowed, n=1):
         return Text(
             '{value} is not one of {allowed}; did you mean "{near}"?',
             value=value,
@@ -264,7 +268,7 @@ def _describe_invalid_choice(value: str, expected: str) -> Text:
     return Text("{value} is not one of {allowed}", value=value, allowed=quote_names(allowed))
 
 
-def _describe_pattern_mismatch(value: str, pattern: str) -> Text:
+def _describe_pattern_mismatch(value: str | Text, pattern: str) -> Text:
     if letters := _LETTER_CODE_PATTERN.fullmatch(pattern):
         return Text("{value} is not a code of {n:capital letter|capital letters}", value=value, n=int(letters[1]))
     return Text("{value} does not match the pattern {pattern}", value=value, pattern=pattern)
@@ -294,8 +298,7 @@ def check_lax_values(data: Any, schema: Any) -> dict[JsonPath, Text]:
         elif (int in allowed or Fraction in allowed) and len(candidates := parse_numbers(value)) > 1:
             faults[location] = with_location(
                 location,
-                Text(
-                    "{value} could mean {first} or {second}: enter one of them",
+                AMBIGUOUS_VALUE.filled(
                     value=format_json_value(value),
                     first=f"{float(candidates[0]):g}",
                     second=f"{float(candidates[1]):g}",

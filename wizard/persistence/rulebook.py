@@ -14,7 +14,7 @@ from wizard.model.values.faults import InputFault, with_fault_source
 from wizard.model.values.processors import ProcessorScore, ProcessorScores
 from wizard.model.values.rulebook import Rule, Rulebook, RuleKind, parse_rule_value
 from wizard.model.values.text import Text
-from wizard.persistence.faults import with_location
+from wizard.persistence.faults import format_json_value, quote_names, with_location
 
 
 def read_rulebook(path: Path) -> Rulebook:
@@ -42,8 +42,8 @@ def _parse_rulebook(entries: list[Mapping[str, Any]]) -> Rulebook:
             rules += map(_parse_rule, _for_each_standard(entry))
         except KeyError as missing:
             faults.append(with_location((name, missing.args[0]), Text("is missing")))
-        except ValueError as error:
-            faults.append(with_location((name,), Text("{message}", message=str(error))))
+        except InputFault as error:
+            faults.append(with_location((name,), error.fault))
     id_counts = Counter(rule.id for rule in rules)
     faults += [Text('"{id}" occurs {n:time|times}', id=id, n=n) for id, n in id_counts.items() if n > 1]
     if faults:
@@ -68,6 +68,9 @@ def _for_each_standard(entry: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 
 def _parse_rule(entry: Mapping[str, Any]) -> Rule:
+    if entry["kind"] not in list(RuleKind):
+        value = format_json_value(entry["kind"])
+        raise InputFault(Text("{value} is not one of {allowed}", value=value, allowed=quote_names(RuleKind)))
     return Rule(
         id=entry["id"],
         value=parse_rule_value(entry["value"]),

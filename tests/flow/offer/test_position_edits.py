@@ -239,7 +239,7 @@ def test_a_self_assessment_cannot_be_binding():
         ({"quantity": D("-1")}, "quantity"),
         ({"quantity": D("1.234")}, "two decimals"),
         ({"discount_percent": D(101)}, "discount_percent"),
-        ({"markup_percent": D(1), "margin_percent": D(1)}, "cannot both be set"),
+        ({"markup_percent": D(1), "margin_percent": D(1)}, "either a markup or a margin, not both"),
         ({"colour": "red"}, "colour"),
     ],
 )

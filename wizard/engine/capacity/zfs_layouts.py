@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Literal
 
-from wizard.model.values.faults import InputFault
+from wizard.model.values.faults import FieldFault, InputFault
 from wizard.model.values.text import Text
 
 _RAIDZ_PATTERN = re.compile(r"raidz([1-3])?")
@@ -64,13 +64,14 @@ def parse_vdev(layout: str, disks: int | None) -> Vdev:
         parity = int(match[1] or 1)
         width = disks or 0
         if width <= parity:
-            raise InputFault(
+            raise FieldFault(
+                "disks",
                 Text(
-                    "disks: {layout} has parity level {parity} and needs more than {width:disk|disks}",
+                    "{layout} has parity level {parity} and needs more than {width:disk|disks}",
                     layout=layout,
                     parity=parity,
                     width=width,
-                )
+                ),
             )
         return Vdev("raidz", disks=width, data=width - parity, parity=parity)
     if match := _DRAID_PATTERN.fullmatch(layout):
@@ -95,13 +96,14 @@ def _parse_draid(layout: str, parity: int, options: str, disks: int | None) -> V
         )
     children = numbers.get("c", disks or 0)
     if disks is not None and children != disks:
-        raise InputFault(
+        raise FieldFault(
+            "disks",
             Text(
-                "disks: {layout} specifies {children:child|children}, but {disks:disk is|disks are} present",
+                "{layout} specifies {children:child|children}, but {disks:disk is|disks are} present",
                 layout=layout,
                 children=children,
                 disks=disks,
-            )
+            ),
         )
     data = numbers["d"]
     spares = numbers.get("s", 0)

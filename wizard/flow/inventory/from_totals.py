@@ -104,7 +104,7 @@ def _build_groups(sizes: Sequence[Mapping[str, int]], settings: Mapping[str, obj
     try:
         return [GuestGroup.model_validate({**settings, **size}) for size in sizes]
     except ValidationError as error:
-        raise InputFault(*describe_validation_errors(error, GuestGroup)) from None
+        raise InputFault(*describe_validation_errors(error, GuestGroup)) from error
 
 
 def _settings_of(group: GuestGroup) -> dict[str, object]:

@@ -17,7 +17,9 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from wizard.model.parts.article import Accessory
 from wizard.model.values.country import PaperSize
 from wizard.model.values.exchange import CurrencyCode, ExchangeRate, ExchangeRates, Rate
+from wizard.model.values.faults import FieldFault, sanitise_line
 from wizard.model.values.money import Markup, Money, SalesQuantity, TaxRate, TwoPlaceDecimal
+from wizard.model.values.text import Text
 
 FreeText = Annotated[str, Field(max_length=10_000)]
 PositionKey = Annotated[str, Field(min_length=1, max_length=300)]
@@ -84,7 +86,7 @@ class Pricing(_FrozenModel):
     @model_validator(mode="after")
     def _reject_markup_with_margin(self) -> Pricing:
         if self.markup_percent is not None and self.margin_percent is not None:
-            raise ValueError("a markup and a margin cannot both be set")
+            raise FieldFault("margin_percent", Text("enter either a markup or a margin, not both"))
         return self
 
 
@@ -138,7 +140,7 @@ class PositionTerms(Pricing):
     @model_validator(mode="after")
     def _reject_two_discounts(self) -> PositionTerms:
         if self.discount_percent is not None and self.selling_discount_percent is not None:
-            raise ValueError("an item can have only one discount")
+            raise FieldFault("discount_percent", Text("an item can have only one discount"))
         return self
 
 
@@ -543,9 +545,9 @@ class OfferTerms(Particulars, Pricing):
         ):
             duplicate = next((name for index, name in enumerate(names) if name in names[:index]), None)
             if duplicate is not None:
-                raise ValueError(f'{field_name}: "{duplicate[:40]}" occurs more than once')
+                raise FieldFault(field_name, Text('"{name}" occurs more than once', name=sanitise_line(duplicate[:40])))
         if self.self_assessment and self.mode != "indication":
-            raise ValueError("mode: a self-assessment can only be a budgetary quote (indication)")
+            raise FieldFault("mode", Text("a self-assessment can only be a budgetary quote"))
         return self
 
 

@@ -22,8 +22,10 @@ from wizard.model.parts.servers import Datastore, Server
 from wizard.model.parts.topology import Topology, cluster_key
 from wizard.model.parts.ups import UpsUnits
 from wizard.model.values.exchange import CurrencyCode
+from wizard.model.values.faults import FieldFault, InputFault, sanitise_line
 from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.money import Money
+from wizard.model.values.text import Text
 from wizard.model.values.units import CapacitySize, Exact
 
 PROJECT_FORMAT: Final = "rackwright-project/1"
@@ -85,13 +87,13 @@ class Site(InputModel):
     @model_validator(mode="after")
     def _validate_role(self) -> Site:
         if self.count > 1 and self.role != "branch":
-            raise ValueError("count: only a branch can stand for several identical sites")
+            raise FieldFault("count", Text("only a branch can stand for several identical sites"))
         if self.role == "witness" and self.preferences != NO_PINS:
-            raise ValueError("preferences: a witness site has no cluster to pin")
+            raise FieldFault("preferences", Text("a witness site has no cluster to pin"))
         if self.role in ("witness", "standby") and self.rpo_minutes is not None:
-            raise ValueError("rpo_minutes: only a data site or a branch has an RPO of its own")
+            raise FieldFault("rpo_minutes", Text("only a data site or a branch has an RPO of its own"))
         if self.preferences.topology is Topology.FLEET:
-            raise ValueError("preferences.topology: a site cannot be a fleet")
+            raise FieldFault("preferences.topology", Text("a site cannot be a fleet"))
         return self
 
 
@@ -448,7 +450,7 @@ class ComparedDesign(InputModel):
     @model_validator(mode="after")
     def _require_one_field(self) -> ComparedDesign:
         if (self.option is None) == (self.standard is None):
-            raise ValueError("specify either option or standard")
+            raise InputFault(Text("specify either option or standard"))
         return self
 
 
@@ -661,27 +663,31 @@ class Project(InputModel):
     @classmethod
     def _validate_option_names(cls, options: tuple[DesignOption, ...]) -> tuple[DesignOption, ...]:
         if len({option.name for option in options}) < len(options):
-            raise ValueError("two options have the same name")
+            raise InputFault(Text("two options have the same name"))
         return options
 
     @model_validator(mode="after")
     def _validate_site_names(self) -> Project:
         names = [site.name for site in self.sites]
         if len(set(names)) != len(names):
-            raise ValueError("sites: two sites have the same name")
+            raise FieldFault("sites", Text("two sites have the same name"))
         if any(site.count > 1 for site in self.sites) and all(site.role != "data" for site in self.sites):
-            raise ValueError("sites: several identical branches need a data site, such as the head office")
+            raise FieldFault("sites", Text("several identical branches need a data site, such as the head office"))
         for index, group in enumerate(self.workload.groups):
             if group.site is not None and group.site not in names:
-                raise ValueError(f'workload.groups.{index}.site: "{group.site[:40]}" is not one of the sites')
+                raise _unknown_site_fault(f"workload.groups.{index}.site", group.site)
         for index, cluster in enumerate(self.clusters):
             if cluster.site is not None and cluster.site not in names:
-                raise ValueError(f'clusters.{index}.site: "{cluster.site[:40]}" is not one of the sites')
+                raise _unknown_site_fault(f"clusters.{index}.site", cluster.site)
         for index, link in enumerate(self.site_links):
             for end in link.between:
                 if end not in names:
-                    raise ValueError(f'site_links.{index}.between: "{end[:40]}" is not one of the sites')
+                    raise _unknown_site_fault(f"site_links.{index}.between", end)
         return self
+
+
+def _unknown_site_fault(field: str, site: str) -> FieldFault:
+    return FieldFault(field, Text('"{name}" is not one of the sites', name=sanitise_line(site[:40])))
 
 
 def _predates_mail_gateway_vms(revision: object) -> bool:
@@ -718,7 +724,7 @@ class Revision(SentOffer):
     @model_validator(mode="after")
     def _reject_nested_revisions(self) -> Revision:
         if self.asked.revisions:
-            raise ValueError("asked: the project of a revision cannot contain revisions")
+            raise FieldFault("asked", Text("the project of a revision cannot contain revisions"))
         return self
 
 

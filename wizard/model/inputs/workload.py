@@ -10,7 +10,9 @@ from pydantic import Field, field_validator, model_validator
 
 from wizard.model.inputs.licences import Software
 from wizard.model.parts.servers import Statistic
+from wizard.model.values.faults import FieldFault, InputFault
 from wizard.model.values.input_model import InputModel, Name
+from wizard.model.values.text import Text
 from wizard.model.values.units import CapacitySize, Exact
 
 _FIRST_YEAR = 2000
@@ -63,7 +65,7 @@ class GpuNeed(InputModel):
     @model_validator(mode="after")
     def _validate_need(self) -> Self:
         if self.cards is None and self.memory is None:
-            raise ValueError("memory: specify the graphics memory of a share, or a number of whole cards")
+            raise FieldFault("memory", Text("specify the graphics memory of a share, or a number of whole cards"))
         return self
 
 
@@ -176,5 +178,7 @@ class Workload(InputModel):
     @classmethod
     def _validate_as_of(cls, day: date | None) -> date | None:
         if day is not None and not _FIRST_YEAR <= day.year <= _LAST_YEAR:
-            raise ValueError(f"the year must be from {_FIRST_YEAR} to {_LAST_YEAR}")
+            raise InputFault(
+                Text("the year must be from {first} to {last}", first=str(_FIRST_YEAR), last=str(_LAST_YEAR))
+            )
         return day

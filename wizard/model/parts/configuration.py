@@ -38,7 +38,9 @@ from wizard.model.parts.node_group import (
 )
 from wizard.model.parts.standby import SiteReplication
 from wizard.model.parts.topology import ROOM_COUNTS, SHARED_FAMILY, Topology, cluster_key
+from wizard.model.values.faults import FieldFault
 from wizard.model.values.input_model import InputModel, Name
+from wizard.model.values.text import Text
 
 MAX_NODES = 256
 """The most nodes of one cluster that are evaluated."""
@@ -177,20 +179,20 @@ class ClusterConfiguration(_Changeable):
     @model_validator(mode="after")
     def _validate_nodes(self) -> Self:
         if self.topology is Topology.FLEET:
-            raise ValueError("topology: a cluster cannot be a fleet; list one cluster for each site")
+            raise FieldFault("topology", Text("a cluster cannot be a fleet; list one cluster for each site"))
         if self.nodes > MAX_NODES:
-            raise ValueError(f"groups: a cluster can have at most {MAX_NODES} nodes")
+            raise FieldFault("groups", Text("a cluster can have at most {n:node|nodes}", n=MAX_NODES))
         if not allows_node_count(self.topology, self.nodes):
-            raise ValueError(f"groups: the topology {self.topology} is not possible with a node count of {self.nodes}")
+            raise FieldFault("groups", Text("this topology is not possible with {n:node|nodes}", n=self.nodes))
         storage = storage_family(self.topology)
         if self.array is not None and storage != "external":
-            raise ValueError(f"array: the topology {self.topology} has no storage system")
+            raise FieldFault("array", Text("this topology has no storage system"))
         pools = tuple(pool for group in self.groups for pool in group.pools)
         if self.topology is Topology.SINGLE_DISK:
             pools = tuple(pool for pool in pools if (pool.layout, pool.width) != ("lvm-thin", 1))
         _require_layouts(pools, storage)
         if self.topology is Topology.STRETCH_CEPH and self.rooms == 1:
-            raise ValueError("groups: a stretch cluster needs two sites with the same number of nodes")
+            raise FieldFault("groups", Text("a stretch cluster needs two sites with the same number of nodes"))
         return self
 
     @property
@@ -246,7 +248,10 @@ def allows_node_count(topology: Topology, nodes: int) -> bool:
 def _require_layouts(pools: tuple[PoolLayout, ...], storage: str) -> None:
     for pool in pools:
         if pool.layout not in _LAYOUTS[storage]:
-            raise ValueError(f"pools: the layout {pool.layout} is not possible with {storage} storage")
+            raise FieldFault(
+                "pools",
+                Text("the layout {layout} is not possible with {storage} storage", layout=pool.layout, storage=storage),
+            )
 
 
 class TapeSetup(_Changeable):
@@ -273,9 +278,9 @@ class BackupServers(_Changeable):
     @model_validator(mode="after")
     def _validate_servers(self) -> Self:
         if len(self.servers.pools) != 1 or not self.servers.pools[0].groups:
-            raise ValueError("servers.pools: a backup server needs one pool with at least one complete vdev")
+            raise FieldFault("servers.pools", Text("a backup server needs one pool with at least one complete vdev"))
         if not self.servers.connections:
-            raise ValueError("servers.connections: a backup server needs a network connection")
+            raise FieldFault("servers.connections", Text("a backup server needs a network connection"))
         _require_layouts(self.servers.pools, "zfs")
         return self
 
@@ -306,9 +311,9 @@ class BackupConfiguration(BackupServers):
     @model_validator(mode="after")
     def _validate_locations(self) -> Self:
         if self.offsite is not None and self.locations == 1:
-            raise ValueError("offsite: these servers need a second location")
+            raise FieldFault("offsite", Text("these servers need a second location"))
         if self.count % self.equal_locations:
-            raise ValueError("servers.count: each location needs the same number of servers")
+            raise FieldFault("servers.count", Text("each location needs the same number of servers"))
         return self
 
     @property
@@ -371,7 +376,7 @@ class Configuration(_Changeable):
     def _validate_sites(self) -> Self:
         keys = [cluster.key for cluster in self.clusters]
         if len(keys) > 1 and (None in keys or len(set(keys)) < len(keys)):
-            raise ValueError("clusters: each cluster of a fleet needs its own site or name")
+            raise FieldFault("clusters", Text("each cluster of a fleet needs its own site or name"))
         return self
 
     @property

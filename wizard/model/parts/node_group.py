@@ -29,7 +29,9 @@ from wizard.model.parts.catalogue import (
     Subscription,
 )
 from wizard.model.parts.servers import Server
+from wizard.model.values.faults import FieldFault
 from wizard.model.values.input_model import InputModel, Name
+from wizard.model.values.text import Text
 
 PartT_co = TypeVar("PartT_co", bound=Part, covariant=True)
 
@@ -62,7 +64,7 @@ class Component(InputModel, Generic[PartT_co]):
     def _keep_specification(cls, part: Part) -> Part:
         for name in _DIVISORS:
             if part.__dict__.get(name, 1) <= 0:
-                raise ValueError(f"{name}: must be greater than 0")
+                raise FieldFault(name, Text("must be greater than 0"))
         return part if part.price is NO_PRICE and not part.note and part.available else part.specification
 
     def changed(self, **fields: Any) -> Self:
@@ -161,9 +163,9 @@ class PoolLayout(InputModel):
     @model_validator(mode="after")
     def _validate_size(self) -> Self:
         if self.width < (least := MIN_GROUP_WIDTH.get(self.layout, 1)):
-            raise ValueError(f"width: {self.layout} needs at least {least} drives")
+            raise FieldFault("width", Text("{layout} needs at least {n:drive|drives}", layout=self.layout, n=least))
         if total_count(self.components) > MAX_POOL_DRIVES:
-            raise ValueError(f"drives: a pool can have at most {MAX_POOL_DRIVES} drives per machine")
+            raise FieldFault("drives", Text("a pool can have at most {n:drive|drives} per machine", n=MAX_POOL_DRIVES))
         return self
 
     @property
@@ -263,9 +265,9 @@ class NodeGroup(InputModel):
     @model_validator(mode="after")
     def _validate_parts(self) -> Self:
         if self.server is not None and (self.chassis is not None or self.cpus is not None):
-            raise ValueError("server: an existing server cannot also have a chassis or processors")
+            raise FieldFault("server", Text("an existing server cannot also have a chassis or processors"))
         if len({pool.medium for pool in self.pools}) < len(self.pools):
-            raise ValueError("pools: two pools have the same medium")
+            raise FieldFault("pools", Text("two pools have the same medium"))
         return self
 
     def changed(self, **fields: Any) -> Self:

@@ -19,6 +19,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.findings import Finding
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.model.values.validation import describe_rejection
 
 ProjectChange = Callable[[Project], Project]
 """Returns a changed project. It may raise InputFault."""
@@ -71,7 +72,7 @@ def _with_valid_answers(answers: AnswerChanges, key: str, project: Project) -> P
     try:
         return with_answers(project, answers)
     except ValidationError as error:
-        raise InputFault(Text("{words}", words=error.errors()[0]["msg"]), source=key) from error
+        raise InputFault(describe_rejection(error.errors()[0]), source=key) from error
 
 
 @dataclass(frozen=True, slots=True)

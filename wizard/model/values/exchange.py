@@ -72,7 +72,7 @@ class ExchangeRate(BaseModel):
     @model_validator(mode="after")
     def _require_two_currencies(self) -> Self:
         if self.source == self.target:
-            raise ValueError("a rate needs two different currencies")
+            raise InputFault(Text("a rate needs two different currencies"))
         return self
 
     @property

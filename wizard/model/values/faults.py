@@ -24,6 +24,7 @@ _OS_ERROR_TEXTS: Final = {
     errno.EROFS: Text("Read-only file system"),
 }
 """Translatable versions of the operating system's file error messages."""
+AMBIGUOUS_VALUE: Final = Text("{value} could mean {first} or {second}: enter one of them")
 
 
 def describe_os_error(error: OSError) -> Text:
@@ -90,6 +91,16 @@ class InputFault(Fault, ValueError):  # noqa: N818 - as above
 
     def __init__(self, *faults: Text, source: Path | str = "") -> None:
         super().__init__(source, faults)
+
+
+class FieldFault(InputFault):
+    """An invalid field of a record. A file's message names the field; an input that shows it needs only the reason."""
+
+    def __init__(self, field: str, reason: Text) -> None:
+        super().__init__(Text("{place}: {message}", place=field, message=reason))
+        self.field = field
+        """The field's dotted path within the record."""
+        self.reason = reason
 
 
 class FileFault(Fault):

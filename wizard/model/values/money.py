@@ -6,7 +6,9 @@ from typing import Annotated, Any
 
 from pydantic import AfterValidator, BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
+from wizard.model.values.faults import AMBIGUOUS_VALUE, InputFault, sanitise_line
 from wizard.model.values.numerals import parse_numbers
+from wizard.model.values.text import Text
 
 CENT = Decimal("0.01")
 ZERO = Decimal("0.00")
@@ -34,13 +36,13 @@ def _reject_ambiguous_number(value: Any) -> Any:
     if isinstance(value, str) and len(numbers := parse_numbers(value)) > 1:
         first = f"{float(numbers[0]):.2f}"
         second = f"{float(numbers[1]):.2f}"
-        raise ValueError(f'"{value[:40]}" could mean {first} or {second}: enter one of them')
+        raise InputFault(AMBIGUOUS_VALUE.filled(value=f'"{sanitise_line(value[:40])}"', first=first, second=second))
     return value
 
 
 def _parse_money(value: Any) -> Any:
     if isinstance(value, float):
-        raise ValueError('an amount must be a string such as "1234.50", not a floating-point number')
+        raise InputFault(Text('an amount must be a string such as "1234.50", not a floating-point number'))
     _reject_ambiguous_number(value)
     return Decimal(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
@@ -62,7 +64,7 @@ def _to_exact_decimal(value: Any) -> Any:
 
 def _require_two_places(value: Decimal) -> Decimal:
     if value != to_cents(value):
-        raise ValueError("at most two decimals are allowed")
+        raise InputFault(Text("at most two decimals are allowed"))
     return value
 
 
@@ -81,7 +83,7 @@ SalesQuantity = Annotated[TwoPlaceDecimal, BeforeValidator(_reject_ambiguous_num
 
 def _require_four_places(value: Decimal) -> Decimal:
     if value != round(value, 4):
-        raise ValueError("at most four decimals are allowed")
+        raise InputFault(Text("at most four decimals are allowed"))
     return value
 
 

@@ -6,6 +6,7 @@ project; the offer then prints the change.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
@@ -122,13 +123,13 @@ class Rulebook(Mapping[str, Rule]):
 
         Raises
         ------
-        ValueError
+        InputFault
             If the value is not a whole number.
         """
         value = self._numbers[id]
         if isinstance(value, int):
             return value
-        raise ValueError(f"rule {id} is {value}, which is not a whole number")
+        raise InputFault(Text("rule {id} is {value:exact}, which is not a whole number", id=id, value=value))
 
     def core_points(self, processor: str) -> Fraction | None:
         """Return the throughput of one core of a processor, or None if its model is unknown."""
@@ -181,8 +182,8 @@ class Rulebook(Mapping[str, Rule]):
             return Text("rules: {fault}", fault=message)
         try:
             parse_rule_value(value)
-        except ValueError as error:
-            return Text("{place}: {message}", place=f"rules.{id}", message=str(error))
+        except InputFault as error:
+            return Text("{place}: {message}", place=f"rules.{id}", message=error.fault)
         return None
 
     @property
@@ -196,5 +197,7 @@ def parse_rule_value(value: object) -> Fraction:
     if isinstance(value, str):
         return Fraction(parse_size(value))
     if isinstance(value, bool) or not isinstance(value, int | float | Decimal | Fraction):
-        raise ValueError("a rule's value must be a number or a size with a unit")
+        raise InputFault(Text("a rule's value must be a number or a size with a unit"))
+    if isinstance(value, float | Decimal) and not math.isfinite(value):
+        raise InputFault(Text("{value} is not a finite number", value=str(value)))
     return Fraction(str(value)) if isinstance(value, float) else Fraction(value)

@@ -14,7 +14,9 @@ from typing import Annotated, Any
 
 from pydantic import BeforeValidator, PlainSerializer, ValidationInfo, WithJsonSchema
 
+from wizard.model.values.faults import AMBIGUOUS_VALUE, InputFault, sanitise_line
 from wizard.model.values.numerals import parse_numbers
+from wizard.model.values.text import Text
 
 KIB = 2**10
 MIB = 2**20
@@ -69,7 +71,7 @@ def parse_size(value: object, *, binary: bool = False) -> int:
 
     Raises
     ------
-    ValueError
+    InputFault
         If the value is neither an integer nor a text, is negative or ambiguous, or has a missing or unknown unit.
 
     Examples
@@ -78,24 +80,31 @@ def parse_size(value: object, *, binary: bool = False) -> int:
     (17179869184, 3840000000000, 512)
     """
     if isinstance(value, bool) or not isinstance(value, int | str):
-        raise ValueError('a size must be a whole number of bytes or a string such as "16 GiB" or "3.84 TB"')
+        raise InputFault(Text('a size must be a whole number of bytes or a string such as "16 GiB" or "3.84 TB"'))
     if isinstance(value, int):
         if value < 0:
-            raise ValueError("a size cannot be negative")
+            raise InputFault(Text("a size cannot be negative"))
         return value
     match = _SIZE_PATTERN.fullmatch(value)
     numbers = parse_numbers(match[1]) if match is not None else ()
     if match is None or not match[2] or not numbers:
-        raise ValueError(f'"{value[:40]}" is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 TB"')
+        raise InputFault(
+            Text(
+                '"{text}" is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 TB"',
+                text=sanitise_line(value[:40]),
+            )
+        )
     factor = _unit_factor(match[2], binary=binary)
     if factor is None:
-        raise ValueError(f'"{match[2][:20]}" is not a valid size unit: use MB, GB, TB or MiB, GiB, TiB')
+        raise InputFault(
+            Text(
+                '"{text}" is not a valid size unit: use MB, GB, TB or MiB, GiB, TiB', text=sanitise_line(match[2][:20])
+            )
+        )
     # Files use a decimal point, and terabyte values may well have three decimal places.
     if len(numbers) > 1 and ("," in match[1] or factor < TB):
-        raise ValueError(
-            f'"{value[:40]}" could mean '
-            f"{' or '.join(f'{float(number):g} {match[2]}' for number in numbers)}: enter one of them"
-        )
+        first, second = (f"{float(number):g} {match[2]}" for number in numbers)
+        raise InputFault(AMBIGUOUS_VALUE.filled(value=f'"{sanitise_line(value[:40])}"', first=first, second=second))
     return ceil_exact(numbers[-1] * factor)
 
 
@@ -208,8 +217,12 @@ USER_FILE_CONTEXT = {"by hand": True}
 def _reject_missing_unit(value: Any, info: ValidationInfo) -> Any:
     if info.context == USER_FILE_CONTEXT and type(value) is int and 0 < value < MIB:
         unit = "GiB" if value < 1024 else "MiB"
-        raise ValueError(
-            f'could mean {value} bytes or {value} {unit}: enter it with its unit, such as "{value} {unit}"'
+        raise InputFault(
+            Text(
+                'could mean {value} bytes or {value} {unit}: enter it with its unit, such as "{value} {unit}"',
+                value=str(value),
+                unit=unit,
+            )
         )
     return value
 

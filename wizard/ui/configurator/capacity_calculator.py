@@ -215,7 +215,7 @@ class CapacityTool(ToolDialog):
 
     def _on_calculated(self, result: CapacityResult | InputFault) -> None:
         if isinstance(result, InputFault):
-            self._show_no_result(describe_input_error(result).removeprefix("disks: "))
+            self._show_no_result(describe_input_error(result))
             return
         self.capacity = result
         storage = result.storage

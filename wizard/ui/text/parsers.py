@@ -15,12 +15,14 @@ from typing import Any, Protocol, TypeVar
 
 from pydantic import ValidationError
 
+from wizard.flow.guided.field_paths import describe_field_error
 from wizard.model.values.days import parse_dates
 from wizard.model.values.exchange import CURRENCY_SIGNS, DEFAULTS_CURRENCY, MAGNITUDES, is_currency_mark
-from wizard.model.values.faults import InputFault
+from wizard.model.values.faults import FieldFault, InputFault
 from wizard.model.values.numerals import parse_numbers, parse_quantities
 from wizard.model.values.text import MINUS, Language, Text
 from wizard.model.values.units import GB, GIB, KB, KIB, MB, MIB, TB, TIB, parse_size_input
+from wizard.model.values.validation import describe_rejection
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 
@@ -302,45 +304,6 @@ GUEST_SIZE_CODEC = SizeCodec(binary=True, default_unit="GB")
 """Codec for a guest's memory or disk size."""
 
 
-def describe_validation_error(error: ValidationError) -> str:
-    """Describe a model validation error in the interface language."""
-    first = error.errors(include_url=False)[0]
-    limits = first.get("ctx", {})
-    match first["type"]:
-        case "greater_than_equal":
-            return tr("at least {limit:number}", limit=_parse_limit(limits["ge"]))
-        case "greater_than":
-            return tr("more than {limit:number}", limit=_parse_limit(limits["gt"]))
-        case "less_than_equal":
-            return tr("at most {limit:number}", limit=_parse_limit(limits["le"]))
-        case "less_than":
-            return tr("less than {limit:number}", limit=_parse_limit(limits["lt"]))
-        case "string_too_long":
-            return tr("at most {limit:character|characters}", limit=limits["max_length"])
-        case "decimal_max_places":
-            return tr("at most {limit:decimal place|decimal places}", limit=limits["decimal_places"])
-        case "decimal_max_digits" | "decimal_whole_digits":
-            return tr("too many digits")
-        case "missing" | "string_too_short" | "int_type" | "is_instance_of" | "fraction_type" | "decimal_type":
-            return tr("a value is required")
-        case "string_pattern_mismatch":
-            return tr("capital letters only, such as AT or EUR")
-    for marker, message in (
-        ("same name", tr("this name is already in use")),
-        ("two decimals", tr("at most {limit:decimal place|decimal places}", limit=2)),
-        ("self-assessment", tr("a self-assessment can only be a budgetary quote")),
-        ("a markup and a margin", tr("enter either a markup or a margin, not both")),
-    ):
-        if first["type"] == "value_error" and marker in first["msg"]:
-            return message
-    return str(first["msg"]).removeprefix("Value error, ")
-
-
-def _parse_limit(value: Any) -> Fraction:
-    # The limit of an amount comes as the text "Decimal('0')".
-    return Fraction(str(value).removeprefix("Decimal('").removesuffix("')"))
-
-
 INPUT_ERRORS = (InputFault, ValidationError)
 """Exceptions raised when input cannot be parsed or fails model validation."""
 
@@ -348,10 +311,10 @@ INPUT_ERRORS = (InputFault, ValidationError)
 def describe_input_error(error: InputFault | ValidationError) -> str:
     """Describe why input was rejected, in the interface language."""
     if isinstance(error, ValidationError):
-        return describe_validation_error(error)
-    cause = error.__cause__
-    return (
-        describe_validation_error(cause)
-        if isinstance(cause, ValidationError)
-        else " ".join(error.lines_in(i18n.current_language()))
-    )
+        return i18n.localise(describe_rejection(error.errors(include_url=False)[0]))
+    if isinstance(error.__cause__, ValidationError):
+        return describe_input_error(error.__cause__)
+    if isinstance(error, FieldFault):
+        return i18n.localise(error.reason)
+    language = i18n.current_language()
+    return " ".join(describe_field_error(line, language) for line in error.lines_in(language))

@@ -15,7 +15,7 @@ from wizard.model.values.text import Text
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
-from wizard.ui.text.parsers import describe_input_error, describe_validation_error
+from wizard.ui.text.parsers import describe_input_error
 
 
 @dataclass(frozen=True)
@@ -87,7 +87,7 @@ def _fill_row(
         try:
             row = validated_copy(row, **{key: value})
         except ValidationError as error:
-            reject_cell(by_key[key], texts[key], describe_validation_error(error))
+            reject_cell(by_key[key], texts[key], describe_input_error(error))
     return row
 
 
