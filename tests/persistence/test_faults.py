@@ -107,7 +107,14 @@ INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" o
         ([], ["contains a list, not an object with named fields"]),
         ("null", ["contains null, not an object with named fields"]),
         (" \n", ["is empty"]),
-        ('{"format": "x",\n  "title" "y"}', ["line 2, column 11: is not valid JSON: Expecting ':' delimiter"]),
+        (
+            '{"format": "x",\n  "title" "y"}',
+            [
+                "line 2, column 11: is not valid JSON: check the commas, colons, brackets, "
+                "quotation marks and backslashes here"
+            ],
+        ),
+        ('{"format": "x"', ["line 1, column 15: is not valid JSON: the file is incomplete"]),
         ('{"a": {"b": [{"c": 1, "c": 2}]}}', ['a.b.0: occurs twice: "c"']),
         ("[" * 100_000, ["is nested too deeply"]),
         ("1" * 5_000, ["contains a number with too many digits"]),

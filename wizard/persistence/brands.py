@@ -22,7 +22,7 @@ from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, NumberPrefix, Par
 from wizard.model.values.country import PaperSize
 from wizard.model.values.faults import FileFault, sanitise_line
 from wizard.model.values.text import Text
-from wizard.persistence.faults import check_lax_values, describe_validation_errors
+from wizard.persistence.faults import check_lax_values, describe_toml_error, describe_validation_errors
 from wizard.persistence.files import read_bytes, write_files
 from wizard.persistence.languages import LANGUAGES
 from wizard.persistence.settings import is_in_config_folder, read_settings
@@ -176,7 +176,7 @@ def _load_config(path: Path) -> _BrandConfig:
     except UnicodeDecodeError:
         raise FileFault(path, [Text("is not UTF-8 text; save the file as UTF-8")]) from None
     except tomllib.TOMLDecodeError as error:
-        raise FileFault(path, [Text("is not valid TOML: {reason}", reason=sanitise_line(str(error), 200))]) from None
+        raise FileFault(path, [describe_toml_error(error)]) from None
     try:
         config = _BRAND_ADAPTER.validate_python(data)
     except ValidationError as error:

@@ -32,6 +32,8 @@ from wizard.persistence.model_fields import (
 
 MAX_SHOWN_CHARACTERS = 40
 MAX_SHOWN_FAULTS = 100
+UNSTORABLE_VALUE = Text("a number is too long, or a text has an invalid character")
+INVALID_FILE_NAME = Text("the name has an invalid character")
 
 _NOT_INTEGER = Text("{value} is not a whole number")
 _NOT_NUMBER = Text("{value} is not a number")
@@ -91,6 +93,7 @@ _KEY_SYNONYMS = {
 """Words that people write for a key although they do not resemble it."""
 _SIMILARITY_CUTOFF = 0.8  # minimum similarity for suggesting a key at another level
 _LETTER_CODE_PATTERN = re.compile(r"\^\[A-Z\]\{(\d+)\}\$")
+_TOML_PLACE = re.compile(r"line (\d+), column (\d+)\)$")
 _DIGIT = re.compile(r"\d")
 _HUGE_EXPONENT = re.compile(r"\s*[+-]?[\d._]+[eE][+-]?\d{4,}\s*")
 
@@ -136,6 +139,14 @@ def format_json_value(value: object) -> str | Text:
         case int() if value.bit_length() > 4 * MAX_SHOWN_CHARACTERS:
             return Text("a very large number")  # Python refuses to format thousands of digits
     return sanitise_line(str(value), MAX_SHOWN_CHARACTERS)
+
+
+def describe_toml_error(error: ValueError) -> Text:
+    """Return where a TOML file is invalid. Before Python 3.14, only the parser's message has that place."""
+    place = _TOML_PLACE.search(str(error))
+    if place is None:
+        return Text("is not valid TOML: its last entry is incomplete")
+    return Text("is not valid TOML: check line {line}, column {column}", line=place[1], column=place[2])
 
 
 def quote_names(names: Iterable[object]) -> str:

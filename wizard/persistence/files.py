@@ -22,6 +22,7 @@ from wizard.model.values.numerals import parse_quantities
 from wizard.model.values.text import Text
 from wizard.model.values.units import MB, USER_FILE_CONTEXT
 from wizard.persistence.faults import (
+    INVALID_FILE_NAME,
     OtherVersionFault,
     SaveFault,
     check_lax_values,
@@ -221,18 +222,21 @@ def _describe_syntax_error(error: json.JSONDecodeError) -> Text:
     )
 
 
-def _explain_syntax_error(error: json.JSONDecodeError) -> Text | str:
+def _explain_syntax_error(error: json.JSONDecodeError) -> Text:
     """Name the usual slips in a hand-written file; the parser only says what it expected."""
     before = error.doc[: error.pos].rstrip()
     rest = error.doc[error.pos :]
     # Python 3.13 points at a trailing comma, earlier versions at the bracket after it.
-    if "trailing comma" in error.msg or (before.endswith(",") and rest.startswith(("}", "]"))):
+    after_comma = rest[1:].lstrip() if rest.startswith(",") else rest
+    if (before.endswith(",") or rest.startswith(",")) and after_comma.startswith(("}", "]")):
         return Text("remove the trailing comma before the closing bracket")
     if rest.startswith(("//", "/*", "#")):
         return Text("comments are not allowed")
     if before and (rest[:1].isalpha() or rest.startswith(("'", "“", "„", "%"))):
         return Text('put keys, text and values with a unit in double quotation marks, as in "memory": "16 GiB"')
-    return sanitise_line(error.msg)
+    if not rest.strip():
+        return Text("the file is incomplete")
+    return Text("check the commas, colons, brackets, quotation marks and backslashes here")
 
 
 def _describe_duplicate_keys(keys: tuple[str, ...]) -> Text:
@@ -305,7 +309,7 @@ def write_file(
     except OSError as error:
         raise SaveFault(path, describe_os_error(error)) from error
     except ValueError as error:  # a null character in the name
-        raise SaveFault(path, str(error)) from error
+        raise SaveFault(path, INVALID_FILE_NAME) from error
     flush_folder(target.parent)
     remove_abandoned_files(target.parent)
 
@@ -337,7 +341,7 @@ def write_files(contents: Mapping[Path, bytes], *, private: bool = False) -> Non
     except OSError as error:
         raise SaveFault(path, describe_os_error(error)) from error
     except ValueError as error:  # a null character in the name
-        raise SaveFault(path, str(error)) from error
+        raise SaveFault(path, INVALID_FILE_NAME) from error
 
 
 def replace_file(new: Path, target: Path) -> None:

@@ -21,7 +21,7 @@ from wizard.model.values.json_schema import DescribedSchema
 from wizard.model.values.text import Text
 from wizard.model.values.units import MB, MIB, SIZE_UNITS, Size
 from wizard.persistence.earlier_digests import with_current_digests
-from wizard.persistence.faults import SaveFault, format_json_value, quote_names, with_location
+from wizard.persistence.faults import UNSTORABLE_VALUE, SaveFault, format_json_value, quote_names, with_location
 from wizard.persistence.files import LARGEST_FILE, DocumentType, read_document, validate_document, write_file
 from wizard.persistence.languages import LANGUAGES
 from wizard.persistence.versions import content_version
@@ -100,7 +100,7 @@ def write_project(project: Project, path: Path | str, instead_of: str | None = N
     try:
         content = project_text(project).encode("utf-8")
     except ValueError as error:  # a number with thousands of digits, or a lone Unicode surrogate
-        raise SaveFault(path, str(error)) from error
+        raise SaveFault(path, UNSTORABLE_VALUE) from error
     if len(content) > LARGEST_FILE:  # it could not be opened again
         raise SaveFault(path, Text("the project is larger than {limit} MB", limit=LARGEST_FILE // MB))
     write_file(Path(path), content, expected_version=instead_of)

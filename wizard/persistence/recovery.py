@@ -11,7 +11,7 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from wizard.model.inputs.project import Project
 from wizard.persistence.earlier_digests import with_current_digests
-from wizard.persistence.faults import SaveFault
+from wizard.persistence.faults import UNSTORABLE_VALUE, SaveFault
 from wizard.persistence.files import DocumentType, read_document, write_file
 from wizard.persistence.home import create_private_folder, recovery_folder
 from wizard.persistence.projects import plain_project
@@ -79,6 +79,6 @@ def write_recovery(recovery: RecoveryCopy, path: Path) -> None:
         # An indent selects the pure-Python encoder, which lets the GUI thread run; the C encoder is one long call.
         content = json.dumps(plain, ensure_ascii=False, allow_nan=False, indent=0).encode("utf-8")
     except ValueError as error:  # a number with thousands of digits, or a lone Unicode surrogate
-        raise SaveFault(path, str(error)) from error
+        raise SaveFault(path, UNSTORABLE_VALUE) from error
     create_recovery_folder()
     write_file(path, content, keep_previous=False, private=True)

@@ -14,7 +14,7 @@ from wizard.model.values.faults import InputFault, with_fault_source
 from wizard.model.values.processors import ProcessorScore, ProcessorScores
 from wizard.model.values.rulebook import Rule, Rulebook, RuleKind, parse_rule_value
 from wizard.model.values.text import Text
-from wizard.persistence.faults import format_json_value, quote_names, with_location
+from wizard.persistence.faults import describe_toml_error, format_json_value, quote_names, with_location
 
 
 def read_rulebook(path: Path) -> Rulebook:
@@ -29,7 +29,7 @@ def read_rulebook(path: Path) -> Rulebook:
         try:
             data = tomllib.load(file, parse_float=Decimal)
         except tomllib.TOMLDecodeError as error:
-            raise InputFault(Text("is not valid TOML: {reason}", reason=str(error))) from None
+            raise InputFault(describe_toml_error(error)) from None
         return _parse_rulebook(data["rule"])
 
 
@@ -68,17 +68,21 @@ def _for_each_standard(entry: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 
 def _parse_rule(entry: Mapping[str, Any]) -> Rule:
-    if entry["kind"] not in list(RuleKind):
-        value = format_json_value(entry["kind"])
-        raise InputFault(Text("{value} is not one of {allowed}", value=value, allowed=quote_names(RuleKind)))
     return Rule(
         id=entry["id"],
         value=parse_rule_value(entry["value"]),
         unit=entry["unit"],
-        kind=RuleKind(entry["kind"]),
+        kind=_parse_kind(entry["kind"]),
         text=entry["text"],
         source=entry["source"],
     )
+
+
+def _parse_kind(name: Any) -> RuleKind:
+    if name not in list(RuleKind):
+        allowed = quote_names(RuleKind)
+        raise InputFault(Text("{value} is not one of {allowed}", value=format_json_value(name), allowed=allowed))
+    return RuleKind(name)
 
 
 @cache

@@ -82,7 +82,7 @@ def test_a_decompression_bomb_is_refused(offered):
 def test_a_broken_pdf_is_refused(tmp_path, content):
     path = tmp_path / "broken.pdf"
     path.write_bytes(content)
-    with pytest.raises(FileFault, match="is a PDF without a readable project"):
+    with pytest.raises(FileFault, match=r"broken\.pdf: the PDF is damaged or incomplete: download it again$"):
         open_project(path)
 
 
@@ -92,5 +92,5 @@ def test_attachment_with_another_name_is_ignored(offered):
         assert str(file.Root.AF[0].UF) == PROJECT_FILE_NAME
         file.Root.AF[0].UF = "other.json"
         file.save()
-    with pytest.raises(FileFault, match="no project"):
+    with pytest.raises(FileFault, match="without a readable project$"):
         open_project(offered)

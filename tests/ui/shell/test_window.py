@@ -233,7 +233,7 @@ def test_sites_are_renamed_everywhere(open_window: OpenWindow) -> None:
     person.cell("site_links", 0, 2, "1,5")
     assert person.session.project.site_links[0].rtt_ms == Fraction(3, 2)
     person.cell("sites", 1, 0, "Wien")
-    assert "already in use" in person.table("sites").messages.text()
+    assert "two sites have the same name" in person.table("sites").messages.text()
     person.press("Ctrl+Z")
     person.select_row("sites", 1)
     person.click(person.table("sites").delete_button)

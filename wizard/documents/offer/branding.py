@@ -52,9 +52,7 @@ def _register_font(name: str, content: bytes) -> str:
     try:
         font = TTFont(font_name, io.BytesIO(content))
     except (TTFError, ValueError, KeyError, IndexError) as error:
-        raise BrandError(
-            Text("{file}: is not an embeddable TrueType font: {reason}", file=name, reason=str(error)[:200])
-        ) from error
+        raise BrandError(Text("{file}: is not an embeddable TrueType font", file=name)) from error
     face: Any = font.face
     missing = [letter for letter in _REQUIRED_GLYPHS if ord(letter) not in face.charToGlyph]
     if missing:

@@ -9,12 +9,13 @@ from datetime import date
 
 import pikepdf
 
-from wizard.model.values.faults import FileFault, sanitise_line
+from wizard.model.values.faults import DAMAGED_PDF, FileFault
 from wizard.model.values.text import Text
 
 PROJECT_FILE_NAME = "project.rackwright.json"
 """Name of the embedded project file."""
 _MAX_PROJECT_BYTES = 50_000_000
+_NO_PROJECT = Text("is a PDF without a readable project")
 _MAX_ATTACHMENTS = 50
 
 
@@ -64,19 +65,17 @@ def embedded_project(content: bytes) -> bytes:
     try:
         with pikepdf.open(io.BytesIO(content)) as file:
             return _find_project(file)
+    except pikepdf.PasswordError as error:
+        raise FileFault.inside(_NO_PROJECT) from error
     except (pikepdf.PdfError, zlib.error, ValueError, RuntimeError) as error:
-        raise _no_project_fault(str(error)) from error
-
-
-def _no_project_fault(reason: str) -> FileFault:
-    return FileFault.inside(Text("is a PDF without a readable project: {reason}", reason=sanitise_line(reason)))
+        raise FileFault.inside(DAMAGED_PDF) from error
 
 
 def _find_project(file: pikepdf.Pdf) -> bytes:
     for spec in list(file.Root.get("/AF", ()))[:_MAX_ATTACHMENTS]:
         if isinstance(spec, pikepdf.Dictionary) and str(spec.get("/UF", "")) == PROJECT_FILE_NAME:
             return _read_stream(spec.EF.F)
-    raise _no_project_fault("no project")
+    raise FileFault.inside(_NO_PROJECT)
 
 
 def _read_stream(stream: pikepdf.Object) -> bytes:
@@ -85,9 +84,9 @@ def _read_stream(stream: pikepdf.Object) -> bytes:
     if stream.get("/Filter") is None:
         return raw
     if stream.Filter != pikepdf.Name.FlateDecode or "/DecodeParms" in stream:
-        raise _no_project_fault("packed in a way that is not ours")
+        raise FileFault.inside(_NO_PROJECT)
     decompressor = zlib.decompressobj()
     content = decompressor.decompress(raw, _MAX_PROJECT_BYTES)
     if decompressor.unconsumed_tail:
-        raise _no_project_fault("too large")
+        raise FileFault.inside(Text("the project in this PDF is too large"))
     return content

@@ -39,6 +39,7 @@ _PRESERVED_PARTS = re.compile(
 )
 """The parts of a workbook that saving keeps: ``xl/worksheets/sheet1.xml``, but not ``xl/vbaProject.bin``."""
 _SHAPE_TAGS = (b"<xdr:sp>", b"<xdr:sp ", b"<xdr:grpSp", b"<xdr:cxnSp")
+_UNREADABLE = Text("is not a readable workbook: save it again as .xlsx")
 _MAX_FILE_BYTES = 20_000_000
 _MAX_UNPACKED_BYTES = 200_000_000
 _MAX_CELL_LENGTH = 32_000
@@ -58,7 +59,7 @@ def fill_template(content: bytes, source: DocumentSource) -> bytes:
     try:
         book = openpyxl.load_workbook(io.BytesIO(content), rich_text=True)
     except Exception as error:
-        raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error)[:200])) from error
+        raise FileFault.inside(_UNREADABLE) from error
     filled_count = _fill_names(book, named_values(source))
     for sheet in book.worksheets:
         if BILL_TABLE_NAME in sheet.tables:
@@ -86,7 +87,7 @@ def _validate_template(content: bytes) -> None:
                 raise FileFault.inside(Text("is too large for a template"))
             lost = _lost_parts(package)
     except zipfile.BadZipFile as error:
-        raise FileFault.inside(Text("is not a readable workbook: {reason}", reason=str(error))) from error
+        raise FileFault.inside(_UNREADABLE) from error
     if lost:
         raise FileFault.inside(
             Text("contains content that would be lost when it is filled in: {parts}", parts=", ".join(lost[:5]))

@@ -142,7 +142,7 @@ def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | floa
         try:
             records = _read_records(text[start:], separator, strict=False)
         except csv.Error as error:
-            raise FileFault.inside(Text("cannot be read as a CSV table ({detail})", detail=str(error))) from error
+            raise FileFault.inside(Text("cannot be read as a CSV table: export it again")) from error
         note = Text("the file has unmatched quotation marks: rows may be missing or merged; export it again")
     if text.startswith('"') and _is_single_quoted_column(records):
         return parse_csv("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
@@ -238,5 +238,5 @@ def _read_records(text: str, separator: str, *, strict: bool) -> list[list[str |
         records.append([share(field, field) for field in map(str.strip, record)][:])
         cells += len(record)
         if cells > limits.CSV_CELLS:
-            raise csv.Error(f"more than {limits.CSV_CELLS} cells")
+            raise FileFault.inside(Text("has more than {n:cell|cells}: split the table", n=limits.CSV_CELLS))
     return records

@@ -97,7 +97,7 @@ def open_archive(file: IO[bytes], main_part: str = "workbook.xml") -> Iterator[z
             _validate_entries(archive.infolist(), main_part)
             yield archive
     except ARCHIVE_ERRORS as error:
-        raise RefusedError("damaged", detail=str(error)[:120]) from error
+        raise RefusedError("damaged") from error
 
 
 def _validate_directory(file: IO[bytes]) -> None:
@@ -107,7 +107,7 @@ def _validate_directory(file: IO[bytes]) -> None:
     tail = file.read()
     offset = tail.rfind(_END_OF_DIRECTORY)
     if offset < 0 or len(tail) - offset < _END_BYTES:
-        raise RefusedError("damaged", detail="no zip directory at its end")
+        raise RefusedError("damaged")
     entries = int.from_bytes(tail[offset + 10 : offset + 12], "little")
     directory_bytes = int.from_bytes(tail[offset + 12 : offset + 16], "little")
     if entries > limits.ZIP_ENTRIES or directory_bytes > limits.DIRECTORY_BYTES:
@@ -229,7 +229,7 @@ def _iter_xml_chunks(stream: IO[bytes]) -> Iterator[bytes]:
             cut = chunk.rfind(b"<", 0, cut)
         if cut <= 0 or len(chunk) - cut > _CHUNK_BYTES:
             if cut >= 0 and b">" not in chunk[cut:]:
-                raise RefusedError("damaged", detail="a tag without an end")
+                raise RefusedError("damaged")
             cut = len(chunk)
         yield chunk[:cut]
         rest = chunk[cut:]

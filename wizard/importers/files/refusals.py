@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from wizard.model.values.faults import DAMAGED_PDF
 from wizard.model.values.text import Text
 
 REJECTION_MESSAGES: Mapping[str, Text] = {
-    "damaged": Text("the workbook is damaged or incomplete ({detail}): copy or export it again"),
+    "damaged": Text("the workbook is damaged or incomplete: copy or export it again"),
     "old": Text("is in the legacy .xls format and cannot be read: save it as .xlsx and import that"),
     "parts": Text(
         "the workbook contains {entries:internal file|internal files}, too many for an inventory: export it again"
@@ -19,7 +20,7 @@ REJECTION_MESSAGES: Mapping[str, Text] = {
     "open document": Text("is an OpenDocument file: save it as .xlsx and import that"),
     "archive": Text("is a zip archive, not a workbook: extract it and import the folder or its files"),
     "locked": Text("is password-protected: save it without a password"),
-    "damaged pdf": Text("the PDF is damaged or incomplete: download it again"),
+    "damaged pdf": DAMAGED_PDF,
     "long pdf": Text(
         "the PDF has more than {pages:page|pages} or {characters:character|characters}: save only the pages with the "
         "items and the total"

@@ -171,13 +171,11 @@ def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _Result
             while batch := list(islice(rows, _ROWS_PER_BATCH)):
                 done += len(batch)
                 writer.send_rows(batch, (index + done / height) / len(selected))
-    except python_calamine.CalamineError as error:
-        raise prescan.RefusedError("damaged", detail=str(error)[:120]) from error
     except (prescan.RefusedError, MemoryError):
         raise
     except BaseException as error:
         # A panic in the native reader is not an Exception; any failure here is attributed to the file.
-        raise prescan.RefusedError("damaged", detail=f"{type(error).__name__}: {error}"[:120]) from error
+        raise prescan.RefusedError("damaged") from error
 
 
 def _iter_rows(sheet: Any, skipped: Sequence[int]) -> Iterator[list[Any]]:

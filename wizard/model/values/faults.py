@@ -24,6 +24,7 @@ _OS_ERROR_TEXTS: Final = {
     errno.EROFS: Text("Read-only file system"),
 }
 """Translatable versions of the operating system's file error messages."""
+DAMAGED_PDF: Final = Text("the PDF is damaged or incomplete: download it again")
 AMBIGUOUS_VALUE: Final = Text("{value} could mean {first} or {second}: enter one of them")
 
 

@@ -13,9 +13,9 @@ from wizard.model.values.text import Text
 CELL_REFERENCE = re.compile(r"([A-Z]{1,3})(\d+)")
 
 
-def unfillable_file_fault(reason: object) -> FileFault:
+def unfillable_file_fault() -> FileFault:
     """Return the fault for a buyer's file that lacks the structure found when it was imported."""
-    return FileFault.inside(Text("the answers cannot be written to this file ({error})", error=str(reason)))
+    return FileFault.inside(Text("the answers cannot be written to this file: open it in Excel and save it again"))
 
 
 def column_name(column: int) -> str:
@@ -108,7 +108,7 @@ class BuyerSheet:
         try:
             self._parser.Parse(content, True)
         except expat.ExpatError as error:
-            raise unfillable_file_fault(error) from error
+            raise unfillable_file_fault() from error
 
     def _tag_end(self) -> int:
         """Return the end offset of the tag at the parser's current position."""

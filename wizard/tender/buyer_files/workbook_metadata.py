@@ -34,7 +34,7 @@ def visit_tags(content: bytes, handler: TagHandler) -> None:
     try:
         parser.Parse(content, True)
     except expat.ExpatError as error:
-        raise unfillable_file_fault(error) from error
+        raise unfillable_file_fault() from error
 
 
 def sheet_parts(package: zipfile.ZipFile) -> dict[str, str]:
@@ -83,7 +83,7 @@ def defined_names(package: zipfile.ZipFile) -> dict[str, str]:
     try:
         parser.Parse(package.read(WORKBOOK_PART), True)
     except expat.ExpatError as error:
-        raise unfillable_file_fault(error) from error
+        raise unfillable_file_fault() from error
     return formulas
 
 
@@ -104,7 +104,7 @@ def with_full_recalculation(workbook: bytes) -> bytes:
         return workbook[: match.start()] + element + workbook[match.end() :]
     successor = _AFTER_CALC_PROPERTIES.search(workbook)
     if successor is None:
-        raise unfillable_file_fault(WORKBOOK_PART)
+        raise unfillable_file_fault()
     # The namespace prefix of the root element: “x:” in <?xml version="1.0"?><x:workbook>.
     prefix = re.match(rb"[^<]*(?:<\?[^>]*>\s*)?<((?:\w+:)?)workbook\b", workbook)
     element = b'<%scalcPr fullCalcOnLoad="1"/>' % (prefix[1] if prefix else b"")

@@ -102,13 +102,13 @@ def fill_workbook(content: bytes, cells: Mapping[str, CellTexts]) -> FilledFile:
                 replaced[WORKBOOK_PART] = with_full_recalculation(package.read(WORKBOOK_PART))
             filled.content = _repack(package, replaced)
     except (zipfile.BadZipFile, KeyError) as error:
-        raise unfillable_file_fault(error) from error
+        raise unfillable_file_fault() from error
     return filled
 
 
 def _read_sheet(package: zipfile.ZipFile, part: str) -> BuyerSheet:
     if package.getinfo(part).file_size > _MAX_SHEET_BYTES:
-        raise unfillable_file_fault(part)
+        raise unfillable_file_fault()
     return BuyerSheet(package.read(part))
 
 
@@ -139,7 +139,7 @@ def read_dropdown_lists(content: bytes, sheet: str) -> tuple[tuple[str, str], ..
     with zipfile.ZipFile(io.BytesIO(content)) as package:
         parts = sheet_parts(package)
         if sheet not in parts:
-            raise unfillable_file_fault(sheet)
+            raise unfillable_file_fault()
         names = defined_names(package)
         parsed = BuyerSheet(package.read(parts[sheet]))
     return tuple(
