@@ -1,11 +1,16 @@
 """A script that uses only ``wizard.api`` changes a project, and gets an InputFault for unusable input."""
 
+from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
 import pytest
+from pydantic import BaseModel
 
 from wizard.api import InputFault, Project, bundled_sizer, change_project, language, read_project, write_project
+from wizard.model.inputs.answers import get_answer
+from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition
+from wizard.model.parts.catalogue import Platform
 
 DAY = date(2026, 11, 22)
 GROUP = {"count": 6, "vcpus": 2, "memory": "8 GiB", "disk": "50 GiB"}
@@ -26,6 +31,55 @@ def test_changes_are_written_as_in_a_file_or_as_python_values():
     assert change_project(changed, {"workload.years": None}).workload.years == PROJECT.workload.years
 
 
+def _fields_with_default(record: BaseModel, path: tuple[str, ...] = ()) -> Iterator[tuple[str, type, str]]:
+    """Yield the path, the class and the name of every optional field in a record, at any depth."""
+    for name, field in type(record).model_fields.items():
+        if not field.is_required():
+            yield ".".join((*path, name)), type(record), name
+        value = getattr(record, name)
+        if isinstance(value, BaseModel):
+            yield from _fields_with_default(value, (*path, name))
+        elif isinstance(value, tuple) and value and isinstance(value[0], BaseModel):
+            yield from _fields_with_default(value[0], (*path, name, "0"))
+
+
+def test_none_is_accepted_for_every_field_and_adds_no_section():
+    paths = [
+        path
+        for path, _, _ in _fields_with_default(PROJECT)
+        if path not in ("workload", "workload.groups", "workload.groups.0.count")
+    ]
+    paths += ["availability.ha", "offer.currency.rate", "backup.keep.daily", "survey.anything"]
+    assert len(paths) > 150
+    assert change_project(PROJECT, dict.fromkeys(paths)) == PROJECT
+
+
+@pytest.mark.slow
+def test_none_restores_the_default_of_every_field_that_a_deal_has_set():
+    deal = read_project("tests/data/releases/babf0f50/sent-optional-items.rackwright")
+    hardware = deal.revisions[0].configuration
+    deal = change_project(deal, {"revisions": None, "configuration": hardware, "offer.goal": "Leave VMware"})
+    restored = set()
+    for path, record, name in _fields_with_default(deal):
+        default = record.model_fields[name].get_default(call_default_factory=True)
+        if get_answer(deal, path) == default or (record, name) in restored:
+            continue
+        try:
+            changed = change_project(deal, {path: None})
+        except InputFault as fault:
+            assert "null" not in str(fault), "only another field may need this one"  # noqa: PT017
+        else:
+            assert get_answer(changed, path) == default, path
+            restored.add((record, name))
+    assert {OfferTerms, OwnPosition, Platform} <= {record for record, _ in restored}
+
+
+def test_a_file_may_have_null_for_a_default_of_the_offer_and_the_tender():
+    answer = {"row": 1, "requirement": "3 servers", "figures": None}
+    project = change_project(PROJECT, {"offer": {"goal": None, "costs": {"years": None}}, "tender": [answer]})
+    assert (project.offer, project.tender[0].figures) == (PROJECT.offer, ())
+
+
 def test_changes_may_depend_on_each_other():
     changed = change_project(PROJECT, {"workload.groups.0.site": "North", "sites": [{"name": "North"}]})
     assert changed.workload.groups[0].site == changed.sites[0].name == "North"
@@ -41,6 +95,9 @@ def test_an_answer_closes_its_open_question():
     [
         ("workload.growth_percent_per_year", -500, "workload.growth_percent_per_year: "),
         ("workload.yaers", 5, 'workload.yaers: unknown; did you mean "years"?'),
+        ("workload.yaers", None, 'workload.yaers: unknown; did you mean "years"?'),
+        ("workload.groups.0.vcpus", None, "workload.groups.0.vcpus: is missing"),
+        ("sites.0.count", None, "sites.0: does not exist"),
         ("worklod.years", 5, 'worklod: unknown; did you mean "workload"?'),
         ("workload.years", True, "workload.years: "),
         ("workload.groups.0.memory", 16, "workload.groups.0.memory: "),

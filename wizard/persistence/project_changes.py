@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, get_origin
 
 from pydantic import BaseModel
 
@@ -11,6 +11,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.text import Text
 from wizard.persistence.faults import with_location
+from wizard.persistence.model_fields import field_annotations, types_at
 from wizard.persistence.projects import plain_project, plain_value, project_from_plain
 
 
@@ -49,18 +50,31 @@ def check_project(project: Project) -> None:
 
 
 def _set_value(fields: dict[str, Any], names: list[str], value: object) -> None:
+    # An unknown key is set even to None, so that validation reports it.
+    restores_default = value is None and _is_known_key(names)
     parent: Any = fields
     for depth in range(1, len(names)):
         key = _key_in(parent, names[:depth])
         if isinstance(parent, dict) and parent.get(key) is None:
+            if restores_default and not any(name.isdecimal() for name in names[depth:]):
+                return
             # A file omits empty sections and lists.
             parent[key] = [] if names[depth].isdecimal() else {}
         parent = parent[key]
     key = _key_in(parent, names)
     if value is None and isinstance(parent, list):
         del parent[int(key)]
+    elif restores_default:
+        parent.pop(key, None)
     else:
         parent[key] = value
+
+
+def _is_known_key(names: list[str]) -> bool:
+    """Return whether a path ends in a field of a record, or in an entry of a mapping such as ``survey``."""
+    location = [int(name) if name.isdecimal() else name for name in names[:-1]]
+    parents = types_at(Project, location)
+    return any(get_origin(parent) is dict or names[-1] in (field_annotations(parent) or ()) for parent in parents)
 
 
 def _key_in(parent: object, names: list[str]) -> str | int:

@@ -39,6 +39,15 @@ def test_a_typed_price_suffices_until_the_hardware_changes():
     assert is_blocked(deal)
 
 
+def test_pricing_an_item_again_clears_a_cost_that_is_not_known_for_the_new_price():
+    deal = deal_of(6)
+    line = take(deal, "offline")
+    deal.apply(enter_value(deal.project, line, "purchase_net", Decimal(900), DAY))
+    assert deal.project.offer.positions[0].purchase_net == 900
+    take(deal, "offline")
+    assert deal.project.offer.positions[0].purchase_net is None
+
+
 def test_the_title_follows_what_is_priced_unless_it_was_edited():
     deal = deal_of(6)
     assert str(take(deal, "offsite").text) == "Off-site copy at a provider"

@@ -92,5 +92,5 @@ def test_attachment_with_another_name_is_ignored(offered):
         assert str(file.Root.AF[0].UF) == PROJECT_FILE_NAME
         file.Root.AF[0].UF = "other.json"
         file.save()
-    with pytest.raises(FileFault, match="without a readable project$"):
+    with pytest.raises(FileFault, match=r"without a readable project$"):
         open_project(offered)

@@ -23,6 +23,19 @@ from wizard.model.values.text import Language, Text
 
 _Period = Literal["once", "year"]
 _PERIODS: Final[tuple[_Period, ...]] = ("once", "year")
+_REPRICED_FIELDS: Final = (
+    "text",
+    "note",
+    "kind",
+    "group",
+    "per",
+    "unit",
+    "unit_net",
+    "purchase_net",
+    "valid_until",
+    "priced_for",
+)
+"""The fields of an optional item that pricing sets. One that has become unknown is cleared."""
 _OPTION_HEADING: Final = "other"
 _MAX_NOTE_LENGTH: Final = 10_000
 
@@ -89,7 +102,7 @@ def with_remedy_option(trial: RemedyTrial, language: Language) -> Project:
 
 
 def _repriced(old: OwnPosition, new: OwnPosition) -> OwnPosition:
-    fields = {name: getattr(new, name) for name in new.model_fields_set}
+    fields = {name: getattr(new, name) for name in _REPRICED_FIELDS}
     if old.priced_for is None or old.text != old.priced_for.proposed_text:
         del fields["text"]
     return old.model_copy(update={**fields, "price_date": None})

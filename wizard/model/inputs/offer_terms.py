@@ -12,12 +12,13 @@ from decimal import Decimal
 from operator import not_
 from typing import Annotated, Literal, get_args
 
-from pydantic import BaseModel, ConfigDict, Field, model_validator
+from pydantic import Field, model_validator
 
 from wizard.model.parts.article import Accessory
 from wizard.model.values.country import PaperSize
 from wizard.model.values.exchange import CurrencyCode, ExchangeRate, ExchangeRates, Rate
 from wizard.model.values.faults import FieldFault, sanitise_line
+from wizard.model.values.input_model import InputModel
 from wizard.model.values.money import Markup, Money, SalesQuantity, TaxRate, TwoPlaceDecimal
 from wizard.model.values.text import Text
 
@@ -68,11 +69,7 @@ COUNTED_KINDS: tuple[PositionKind, ...] = ("normal", "lump-sum")
 """Position kinds included in the total; the other kinds are listed separately."""
 
 
-class _FrozenModel(BaseModel):
-    model_config = ConfigDict(frozen=True, extra="forbid", allow_inf_nan=False)
-
-
-class Pricing(_FrozenModel):
+class Pricing(InputModel):
     """Derivation of the selling price: a markup (on the purchase price) or a margin (of the selling price)."""
 
     markup_percent: Markup | None = None
@@ -192,7 +189,7 @@ class SizedEdit(PositionTerms):
         return self.quantity is not None or not self.is_counted
 
 
-class PricedPart(_FrozenModel):
+class PricedPart(InputModel):
     """A part of a server that has one price, with what the part cost on its own when that price was entered."""
 
     part: PositionKey
@@ -237,7 +234,7 @@ class ServerPrice(Pricing):
         return {content.part: content.count for content in self.contents}
 
 
-class RemedyPriceBasis(_FrozenModel):
+class RemedyPriceBasis(InputModel):
     """The basis on which the price of a fix for a warning was calculated."""
 
     bill: PositionKey
@@ -252,7 +249,7 @@ class RemedyPriceBasis(_FrozenModel):
     """The item's text as proposed. Unless it was edited, it follows the next calculation."""
 
 
-class ServiceProposal(_FrozenModel):
+class ServiceProposal(InputModel):
     """The days and rate that were last proposed for a service."""
 
     quantity: Quantity
@@ -301,7 +298,7 @@ class GroupTerms(Pricing):
     """Support term in years of items that specify none."""
 
 
-class OfferCurrency(_FrozenModel):
+class OfferCurrency(InputModel):
     """An offer currency other than the catalogue's."""
 
     code: CurrencyCode
@@ -312,7 +309,7 @@ class OfferCurrency(_FrozenModel):
     """Date of the exchange rate."""
 
 
-class CostItem(_FrozenModel):
+class CostItem(InputModel):
     """A cost of keeping the current system, as given by the customer."""
 
     name: FreeText
@@ -328,7 +325,7 @@ class CostItem(_FrozenModel):
 VmwareEdition = Literal["standard", "vvf", "vcf"]
 
 
-class RunningCosts(_FrozenModel):
+class RunningCosts(InputModel):
     """Parameters of the multi-year cost calculation. Unset fields use defaults, which the offer states."""
 
     years: Annotated[int, Field(ge=1, le=10)] = 5
@@ -414,7 +411,7 @@ BUSINESS_CASE_FIELDS = (
 """The fields of ``RunningCosts`` that only the business case reads."""
 
 
-class VendorContact(_FrozenModel):
+class VendorContact(InputModel):
     """The customer's contact person at the vendor. Unspecified fields are empty."""
 
     name: FreeText = ""
@@ -430,7 +427,7 @@ class VendorContact(_FrozenModel):
         return tuple(part.strip() for part in (self.name, self.phone, self.email) if part.strip())
 
 
-class Particulars(_FrozenModel):
+class Particulars(InputModel):
     """Vendor details and terms common to all of a partner's offers. Empty means unspecified."""
 
     vendor: FreeText = ""
@@ -464,7 +461,7 @@ class Particulars(_FrozenModel):
 EMPTY_PARTICULARS = Particulars()
 
 
-class WarningWaiver(_FrozenModel):
+class WarningWaiver(InputModel):
     """A warning that is knowingly accepted, with the reason."""
 
     warning: PositionKey
@@ -551,7 +548,7 @@ class OfferTerms(Particulars, Pricing):
         return self
 
 
-class SentTerms(_FrozenModel):
+class SentTerms(InputModel):
     """The VAT rate, the discount shown and the reliability of a sent item's price."""
 
     vat_percent: TaxRate
@@ -574,7 +571,7 @@ class SentTerms(_FrozenModel):
     """Whether the price was not yet known."""
 
 
-class SentPosition(_FrozenModel):
+class SentPosition(InputModel):
     """An item as it was sent. Its number stays permanently assigned to its key."""
 
     number: Annotated[str, Field(pattern=r"^\d{2,4}\.\d{4,6}$")]
@@ -603,7 +600,7 @@ class SentPosition(_FrozenModel):
     """The site or room of the item, if the design had several."""
 
 
-class SentFile(_FrozenModel):
+class SentFile(InputModel):
     """A file that was sent with a revision. Its content is stored next to the project file."""
 
     name: Annotated[str, Field(max_length=255, pattern=r"^[^/\\:\x00-\x1f]*[^/\\:.\x00-\x1f]$")]
@@ -612,7 +609,7 @@ class SentFile(_FrozenModel):
     """SHA-256 digest of the content, in hexadecimal."""
 
 
-class SentOffer(_FrozenModel):
+class SentOffer(InputModel):
     """The offer of a revision as it was sent."""
 
     label: Annotated[str, Field(pattern=r"^[A-Z]{1,3}$")]

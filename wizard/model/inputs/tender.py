@@ -11,6 +11,7 @@ from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from wizard.model.values.input_model import InputModel
 from wizard.model.values.text import Text
 
 RequirementField = Literal["id", "text", "class", "weight", "answer", "comment", "value", "evidence"]
@@ -90,10 +91,8 @@ MAX_ANSWERS = 10_000
 MAX_REQUIREMENT_LENGTH = 10_000
 
 
-class FigureLink(BaseModel):
+class FigureLink(InputModel):
     """A condition on a figure of the design. It is checked whenever the requirement is answered."""
-
-    model_config = ConfigDict(frozen=True, extra="forbid")
 
     figure: Annotated[str, Field(min_length=1, max_length=500)]
     """English name of the figure in the bid's technical specifications when the link was made."""
@@ -110,10 +109,8 @@ class FigureLink(BaseModel):
     """
 
 
-class TenderAnswer(BaseModel):
+class TenderAnswer(InputModel):
     """The bidder's answer to one requirement, overriding the proposed answer."""
-
-    model_config = ConfigDict(frozen=True, extra="forbid")
 
     row: Annotated[int, Field(ge=1)]
     """Row number in the buyer's list."""
@@ -149,10 +146,8 @@ class TenderAnswer(BaseModel):
         return any(entry is not None for entry in (self.status, self.comment, self.value, self.evidence))
 
 
-class TenderSection(BaseModel):
+class TenderSection(InputModel):
     """The machine that a section of the buyer's list describes, if its headings leave that unclear."""
-
-    model_config = ConfigDict(frozen=True, extra="forbid")
 
     headings: Annotated[
         tuple[Annotated[str, Field(max_length=MAX_REQUIREMENT_LENGTH)], ...], Field(min_length=1, max_length=100)
