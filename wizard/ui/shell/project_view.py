@@ -242,7 +242,7 @@ class ProjectView(QWidget):
         review.revisions.reexport_requested.connect(exports.export_revision)
         review.cancel_requested.connect(exports.cancel)
         review.saved_files.open_requested.connect(exports.show_folder)
-        exports.progress_changed.connect(review.progress.setValue)
+        exports.progress_changed.connect(review.show_progress)
         exports.exported.connect(review.show_saved_files)
         exports.folder_changed.connect(review.sending.show_folder)
         self._files.busy_changed.connect(review.show_status)

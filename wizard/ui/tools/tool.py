@@ -109,6 +109,8 @@ class ToolDialog(QDialog):
         self._pending_files: list[Path] = []
         self._stack = PageStack()
         self._body = QWidget()
+        # The first controls exist before the widgets that their handlers use.
+        self._body.setEnabled(False)
         frame = QVBoxLayout(self)
         frame.setContentsMargins(0, 0, 0, 0)
         frame.setSpacing(0)
@@ -163,6 +165,7 @@ class ToolDialog(QDialog):
 
     def _show_content(self) -> WorkSteps:
         yield
+        self._body.setEnabled(True)
         self._stack.show_page(self._body)
         self.is_ready = True
         for shortcut in cast("list[QShortcut]", self.findChildren(QShortcut)):

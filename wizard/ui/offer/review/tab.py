@@ -114,6 +114,14 @@ class ReviewTab(OfferTab):
         for card in (files, self.sending, self.revisions):
             card.show_busy(busy=busy)
 
+    def show_progress(self, percent: int) -> None:
+        """Show how far the files are written.
+
+        A lasting signal must connect to this, not to the bar's ``setValue``: PySide does not disconnect a method that
+        overrides one of Qt's slots when its widget is deleted.
+        """
+        self.progress.setValue(percent)
+
     def show_saved_files(self, paths: tuple[Path, ...] | None) -> None:
         """Show where the exported files were saved."""
         self.saved_files.show_files(tr("The files have been created."), *(paths or ()))
