@@ -6,7 +6,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from PySide6.QtCore import QEventLoop, QPoint, Qt
+from PySide6.QtCore import QEvent, QEventLoop, QPoint, Qt
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton
 
@@ -290,3 +291,14 @@ def test_delete_after_a_paste_removes_only_the_pasted_rows(open_window):
     assert len(person.session.project.workload.groups) == len(before) + 2
     person.click(person.table(GROUPS_PATH).delete_button)
     assert person.session.project.workload.groups == before
+
+
+def test_keys_that_waited_for_a_busy_window_reach_the_next_cell(person: Person) -> None:
+    select_cells(person, 0, 0, 0, 0)
+    # Waiting keys arrive one after the other, with no turn of the event loop between them.
+    for character in "Web\rMail\r":
+        key = Qt.Key.Key_Return if character == "\r" else Qt.Key(ord(character.upper()))
+        event = QKeyEvent(QEvent.Type.KeyPress, key, Qt.KeyboardModifier.NoModifier, character)
+        QApplication.sendEvent(person.window.focusWidget(), event)
+    person.wait()
+    assert guest_names(person)[:3] == ["Web", "Mail", "echo"]
