@@ -163,3 +163,16 @@ def test_typed_vms_on_two_sites_with_a_budget_need_only_the_keyboard(open_window
     person.wait()
     assert [person.step(step).note for step in (StepId.WORKLOAD, StepId.SITES)] == ["25 VMs", "2 sites"]
     assert person.session.offer_total() <= person.session.project.budget.net == 200_000
+
+
+def test_the_row_of_a_new_branch_scrolls_into_view(open_window):
+    person = open_sites(open_window, sites.project_with_sites({}, [sites.servers(8)], {}))
+    person.window.resize(1366, 700)
+    person.click(person.found(QPushButton, "layout-rooms"))
+    table = person.window.view.pages[StepId.SITES].sites
+    for add in (person.found(QCheckBox, "layout-branches").click, table.add_row):
+        person.window.view.pages[StepId.SITES].verticalScrollBar().setValue(0)
+        add()
+        person.wait()
+        last_cell = table.view.visualRect(table.model.index(len(person.session.project.sites) - 1, 1))
+        assert table.view.viewport().visibleRegion().boundingRect().contains(last_cell)

@@ -107,6 +107,7 @@ class SitesPage(Page):
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the choice with its result, the cards of each layout, and the details."""
         self.choice = SiteLayoutCard(self.session)
+        self.choice.branch_added.connect(self._show_new_branch)
         self.result = create_label("", wrap=True)
         self.result.setObjectName("layout-result")
         self.choice.add(self.result)
@@ -170,6 +171,13 @@ class SitesPage(Page):
         for widget in (self._sites_card, card):
             self._branches_slot.addWidget(widget)
         return self._branches
+
+    def _show_new_branch(self) -> None:
+        # The refresh that shows the table has only begun.
+        self.scheduler.run_remaining()
+        branch_rows = [row for row, site in enumerate(self.session.project.sites) if site.role == "branch"]
+        if branch_rows:
+            self.sites.scroll_to_row(branch_rows[-1])
 
     def _new_branch_group(self) -> GuestGroup:
         """Return a group at the branch that is selected in the table of sites, or else at the last one."""

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QEvent, Signal
-from PySide6.QtWidgets import QApplication, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.ui.widgets.base import create_button, is_explicitly_hidden
+from wizard.ui.widgets.scroll import lay_out_now
 
 
 class CollapsibleSection(QWidget):
@@ -68,8 +69,4 @@ def unfold(widget: QWidget) -> None:
     if sections := closed_sections_around(widget):
         for section in sections:
             section.button.setChecked(True)
-        # Lay out now, so that the caller can scroll to the widget; each pass reaches one more enclosing layout.
-        ancestor: QWidget | None = widget
-        while ancestor is not None:
-            QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
-            ancestor = ancestor.parentWidget()
+        lay_out_now(widget)

@@ -5,9 +5,9 @@ from __future__ import annotations
 from time import monotonic
 from typing import TYPE_CHECKING, Final
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QAccessible, QWheelEvent
-from PySide6.QtWidgets import QFrame, QScrollArea, QWidget
+from PySide6.QtWidgets import QApplication, QFrame, QScrollArea, QWidget
 
 from wizard.ui.text.screen_reader import set_accessible_role
 from wizard.ui.widgets.base import not_none
@@ -84,3 +84,11 @@ class ScrollPage(ScrollArea):
     def _on_range_changed(self, minimum: int, maximum: int) -> None:
         # A disabled scroll bar is not drawn.
         self.verticalScrollBar().setEnabled(maximum > minimum)
+
+
+def lay_out_now(widget: QWidget) -> None:
+    """Give a widget its final place, so that the caller can scroll to it. Each pass reaches one more layout."""
+    ancestor: QWidget | None = widget
+    while ancestor is not None:
+        QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+        ancestor = ancestor.parentWidget()

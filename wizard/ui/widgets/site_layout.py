@@ -7,7 +7,7 @@ from itertools import accumulate
 from operator import or_
 from typing import Any, Final
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.site_layouts import site_layout_scene
@@ -66,6 +66,8 @@ _MIN_TILE_WIDTH: Final = 130
 
 class SiteLayoutCard(Card):
     """One choice of three layouts, and a tick for branches."""
+
+    branch_added = Signal()
 
     def __init__(self, session: Session, heading: str = "") -> None:
         super().__init__(heading)
@@ -138,6 +140,8 @@ class SiteLayoutCard(Card):
     def _on_branches_toggled(self, is_checked: bool) -> None:
         self._session.apply_change(self.with_layout("branches", wanted=is_checked), Text("Branches"))
         self.refresh()
+        if is_checked:
+            self.branch_added.emit()
 
 
 class GroupSitesCard(Card):

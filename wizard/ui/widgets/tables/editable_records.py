@@ -14,7 +14,6 @@ from PySide6.QtWidgets import (
     QHeaderView,
     QLineEdit,
     QPlainTextEdit,
-    QScrollArea,
     QVBoxLayout,
     QWidget,
 )
@@ -24,7 +23,7 @@ from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, not_none
+from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.tables.cells import CellEditDelegate
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, ROWS_MEASURED_PER_STEP, RowHeading, TableView
@@ -169,17 +168,7 @@ class EditableRecordsView(TableView):
             # The page reaches its final height in the next step.
             yield
             self._scroll_pending = False
-            self._scroll_to_current_row()
-
-    def _scroll_to_current_row(self) -> None:
-        """Scroll the enclosing page to the current row, because a full-height table does not scroll itself."""
-        page = self.parentWidget()
-        while page is not None and not isinstance(page, QScrollArea):
-            page = page.parentWidget()
-        if page is not None:
-            cell_rect = self.visualRect(self.currentIndex())
-            centre = self.viewport().mapTo(not_none(page.widget()), cell_rect.center())
-            page.ensureVisible(centre.x(), centre.y(), 0, cell_rect.height() + ROW_HEIGHT)
+            self.scroll_page_to_row(self.currentIndex().row())
 
     def _fit_table_height(self) -> None:
         if self._full_height:

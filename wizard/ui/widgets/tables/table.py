@@ -16,6 +16,7 @@ from wizard.ui.models.rows import RowsModel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.scroll import lay_out_now
 from wizard.ui.widgets.tables.cells import CellEditDelegate
 from wizard.ui.widgets.tables.copy_paste_sort import AppendedTable, SpreadsheetController
 from wizard.ui.widgets.tables.copying import read_copy_source
@@ -257,7 +258,14 @@ class RowsTable(QWidget):
         self.view.setFocus(Qt.FocusReason.OtherFocusReason)
         self._select_rows(last.row(), last.row())
         self.view.selectionModel().setCurrentIndex(last, QItemSelectionModel.SelectionFlag.NoUpdate)
+        self.scroll_to_row(last.row())
         self.view.edit(last)
+
+    def scroll_to_row(self, row: int) -> None:
+        """Scroll the table and its page so that a row is visible."""
+        lay_out_now(self.view)
+        self.view.scrollTo(self.model.index(row, max(self.view.currentIndex().column(), 0)))
+        self.view.scroll_page_to_row(row)
 
     def duplicate_rows(self) -> None:
         """Append copies of the selected rows."""

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from math import ceil
 from typing import Any, Final, NamedTuple
 
-from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QPointF, QRect, QSize, Qt, QTimer
+from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QPoint, QPointF, QRect, QSize, Qt, QTimer
 from PySide6.QtGui import (
     QAccessible,
     QAccessibleEvent,
@@ -32,6 +32,7 @@ from PySide6.QtWidgets import (
     QAbstractItemView,
     QApplication,
     QHeaderView,
+    QScrollArea,
     QStyle,
     QStyledItemDelegate,
     QStyleOptionViewItem,
@@ -367,6 +368,16 @@ class TableView(QTableView):
             if model.flags(index := model.index(row, column)) & Qt.ItemFlag.ItemIsEditable:
                 return index
         return current
+
+    def scroll_page_to_row(self, row: int) -> None:
+        """Scroll the enclosing page so that a row is visible; a table scrolls only itself."""
+        page = self.parentWidget()
+        while page is not None and not isinstance(page, QScrollArea):
+            page = page.parentWidget()
+        if page is not None and (content := page.widget()) is not None and row >= 0:
+            height = self.rowHeight(row)
+            centre = self.viewport().mapTo(content, QPoint(0, self.rowViewportPosition(row) + height // 2))
+            page.ensureVisible(centre.x(), centre.y(), 0, height + ROW_HEIGHT)
 
     def fit_row_heights_in_steps(self, rows: Iterable[int]) -> WorkSteps:
         """Fit rows to their wrapped text, a few per event-loop step, deferring painting until all are done."""
