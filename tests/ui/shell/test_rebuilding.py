@@ -15,11 +15,13 @@ TOOLS = ("prices", "quote", "drill", "comparison", "capacity", "rules", "brandin
 def count_receivers(person: Person) -> dict[tuple[int, str], int]:
     """Count the receivers of each signal of the objects that outlast a rebuild of the window."""
     window = person.window
-    lasting = [window.exports, window.files, window.tools, person.session, *person.session.findChildren(QObject)]
+    session = person.session
+    workers = [getattr(session, name) for name in dir(session) if name.endswith("_worker") and name[0] != "_"]
+    lasting = [window.exports, window.files, window.tools, session, *workers]
     counts = {}
     for sender in lasting:
         meta = sender.metaObject()
-        for method in map(meta.method, range(meta.methodOffset(), meta.methodCount())):
+        for method in map(meta.method, range(QObject.staticMetaObject.methodCount(), meta.methodCount())):
             if method.methodType() == QMetaMethod.MethodType.Signal:
                 signature = method.methodSignature().data().decode()
                 counts[id(sender), signature] = sender.receivers(f"2{signature}")
