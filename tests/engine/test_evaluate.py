@@ -81,7 +81,7 @@ def test_fleet_names_a_site_that_no_longer_exists():
 @pytest.mark.parametrize(
     ("name", "changes", "message"),
     [
-        ("raid", {NODE + "count": 2}, "not possible with a node count of 2"),
+        ("raid", {NODE + "count": 2}, "not possible with 2 nodes"),
         ("ceph", {NODE + "count": 257}, "at most 256 nodes"),
         ("ceph", {NODE + "pools.0.layout": "mirror"}, "not possible with ceph storage"),
         ("ceph", {NODE + "cpus.part.threads": 0}, "threads: must be greater than 0"),

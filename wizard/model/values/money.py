@@ -1,29 +1,18 @@
 """Money as a Decimal with two places, net of VAT unless its name contains gross."""
 
-from decimal import ROUND_HALF_UP, Decimal
-from fractions import Fraction
+from decimal import Decimal
 from typing import Annotated, Any
 
 from pydantic import AfterValidator, BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
 from wizard.model.values.faults import AMBIGUOUS_VALUE, InputFault, sanitise_line
 from wizard.model.values.numerals import parse_numbers
+from wizard.model.values.scales import CENT as CENT
+from wizard.model.values.scales import round_to_whole as round_to_whole
+from wizard.model.values.scales import to_cents as to_cents
 from wizard.model.values.text import Text
 
-CENT = Decimal("0.01")
 ZERO = Decimal("0.00")
-
-
-def to_cents(amount: Decimal | int | Fraction) -> Decimal:
-    """Return ``amount`` rounded to whole cents, half up: the rounding rule of every line and every total."""
-    if isinstance(amount, Fraction):
-        amount = Decimal(amount.numerator) / Decimal(amount.denominator)
-    return Decimal(amount).quantize(CENT, rounding=ROUND_HALF_UP)
-
-
-def round_to_whole(amount: Decimal | int) -> int:
-    """Return ``amount`` in whole currency units, rounded half up."""
-    return int(Decimal(amount).to_integral_value(ROUND_HALF_UP))
 
 
 def integer_cents(amount: Decimal) -> int:

@@ -23,13 +23,24 @@ from string import Formatter
 from typing import TYPE_CHECKING, Any
 
 from wizard.model.values.locale_formats import LocaleFormats
+from wizard.model.values.scales import (
+    GB,
+    GIB,
+    KIB,
+    MB,
+    MIB,
+    MINUTES_PER_HOUR,
+    SECONDS_PER_HOUR,
+    SECONDS_PER_MINUTE,
+    TB,
+    TIB,
+    round_to_whole,
+    to_cents,
+)
 
 if TYPE_CHECKING:
     from pydantic import GetCoreSchemaHandler
     from pydantic_core import CoreSchema
-
-# The units and money modules import pydantic. They are imported only when a figure is formatted, because the start page
-# needs only plain text.
 
 MINUS = "−"
 """The minus sign. Unlike a hyphen, it is as wide as a plus and is announced by screen readers."""
@@ -78,8 +89,6 @@ class Language:
 
     def size(self, value: int, *, signed: bool = False) -> str:
         """Format a size in the largest binary unit that gives a value of at least one."""
-        from wizard.model.values.units import GIB, KIB, MIB, TIB
-
         for factor, unit in ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB")):
             if abs(value) >= factor:
                 return f"{self.number(Fraction(value, factor), signed=signed)} {unit}"
@@ -87,29 +96,21 @@ class Language:
 
     def rough_size(self, value: int) -> str:
         """Format a size as a person would say it: 4.1 TiB, 35 TiB, 375 GiB."""
-        from wizard.model.values.units import GIB, MIB, TIB
-
         factor, unit = next((step for step in ((TIB, "TiB"), (GIB, "GiB")) if value >= step[0]), (MIB, "MiB"))
         amount = Fraction(value, factor)
         return f"{self.number(amount, 1 if amount < 10 else 0)} {unit}"
 
     def sold_size(self, value: int) -> str:
         """Format a size as printed on drives: in decimal units, with one decimal place."""
-        from wizard.model.values.units import GB, MB, TB
-
         factor, unit = next((step for step in ((TB, "TB"), (GB, "GB")) if value >= step[0]), (MB, "MB"))
         return f"{self.number(Fraction(value, factor), 1)} {unit}"
 
     def drive_label(self, value: int) -> str:
         """Format a drive's exact size as its label does, such as 7.68 TB or 480 GB."""
-        from wizard.model.values.units import GB, TB
-
         return f"{self.number(Fraction(value, TB))} TB" if value >= TB else f"{self.number(Fraction(value, GB), 0)} GB"
 
     def duration(self, seconds: int | Fraction) -> str:
         """Format a duration, such as 14 min 21 s; seconds are omitted from two hours upwards."""
-        from wizard.model.values.units import MINUTES_PER_HOUR, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
-
         whole_seconds = round(seconds)
         if whole_seconds < 2 * SECONDS_PER_HOUR:
             parts = ((whole_seconds // SECONDS_PER_MINUTE, "min"), (whole_seconds % SECONDS_PER_MINUTE, "s"))
@@ -125,14 +126,10 @@ class Language:
 
     def money(self, value: Decimal | int, *, signed: bool = False) -> str:
         """Format an amount with two decimals and without the currency."""
-        from wizard.model.values.money import to_cents
-
         return self.number(to_cents(value), fixed=True, signed=signed)
 
     def estimate(self, value: Decimal | int, *, signed: bool = False) -> str:
         """Format an amount without cents or currency. Only zero is shown as 0, so that no budget is exceeded by 0."""
-        from wizard.model.values.money import round_to_whole
-
         return self.number(round_to_whole(value) or (value > 0) - (value < 0), signed=signed)
 
     def day(self, value: date) -> str:
@@ -192,8 +189,6 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
         case "exact":
             return language.number(value, 8)
         case "minutes":
-            from wizard.model.values.units import SECONDS_PER_MINUTE
-
             return language.duration(Fraction(value) * SECONDS_PER_MINUTE)
         case "part":
             return language.translate(value)

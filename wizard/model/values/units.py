@@ -16,23 +16,23 @@ from pydantic import BeforeValidator, PlainSerializer, ValidationInfo, WithJsonS
 
 from wizard.model.values.faults import AMBIGUOUS_VALUE, InputFault, sanitise_line
 from wizard.model.values.numerals import parse_numbers
+from wizard.model.values.scales import GB as GB
+from wizard.model.values.scales import GIB as GIB
+from wizard.model.values.scales import KB as KB
+from wizard.model.values.scales import KIB as KIB
+from wizard.model.values.scales import MB as MB
+from wizard.model.values.scales import MIB as MIB
+from wizard.model.values.scales import MINUTES_PER_HOUR as MINUTES_PER_HOUR
+from wizard.model.values.scales import SECONDS_PER_HOUR as SECONDS_PER_HOUR
+from wizard.model.values.scales import SECONDS_PER_MINUTE as SECONDS_PER_MINUTE
+from wizard.model.values.scales import TB as TB
+from wizard.model.values.scales import TIB as TIB
 from wizard.model.values.text import Text
 
-KIB = 2**10
-MIB = 2**20
-GIB = 2**30
-TIB = 2**40
-KB = 10**3
-MB = 10**6
-GB = 10**9
-TB = 10**12
 MONTHS_PER_YEAR = 12
 DAYS_PER_YEAR = 365
 HOURS_PER_DAY = 24
-MINUTES_PER_HOUR = 60
 MINUTES_PER_DAY = HOURS_PER_DAY * MINUTES_PER_HOUR
-SECONDS_PER_MINUTE = 60
-SECONDS_PER_HOUR = MINUTES_PER_HOUR * SECONDS_PER_MINUTE
 SECONDS_PER_DAY = HOURS_PER_DAY * SECONDS_PER_HOUR
 MILLISECONDS_PER_SECOND = 1000
 BITS_PER_BYTE = 8
@@ -103,7 +103,8 @@ def parse_size(value: object, *, binary: bool = False) -> int:
         )
     # Files use a decimal point, and terabyte values may well have three decimal places.
     if len(numbers) > 1 and ("," in match[1] or factor < TB):
-        first, second = (f"{float(number):g} {match[2]}" for number in numbers)
+        first = f"{float(numbers[0]):g} {match[2]}"
+        second = f"{float(numbers[1]):g} {match[2]}"
         raise InputFault(AMBIGUOUS_VALUE.filled(value=f'"{sanitise_line(value[:40])}"', first=first, second=second))
     return ceil_exact(numbers[-1] * factor)
 

@@ -1,0 +1,32 @@
+"""The unit factors and the rounding that texts are formatted with.
+
+Other code takes them from ``units`` and ``money``. Those word their errors as texts, so ``text`` cannot import them.
+"""
+
+from decimal import ROUND_HALF_UP, Decimal
+from fractions import Fraction
+
+KIB = 2**10
+MIB = 2**20
+GIB = 2**30
+TIB = 2**40
+KB = 10**3
+MB = 10**6
+GB = 10**9
+TB = 10**12
+MINUTES_PER_HOUR = 60
+SECONDS_PER_MINUTE = 60
+SECONDS_PER_HOUR = MINUTES_PER_HOUR * SECONDS_PER_MINUTE
+CENT = Decimal("0.01")
+
+
+def to_cents(amount: Decimal | int | Fraction) -> Decimal:
+    """Return ``amount`` rounded to whole cents, half up: the rounding rule of every line and every total."""
+    if isinstance(amount, Fraction):
+        amount = Decimal(amount.numerator) / Decimal(amount.denominator)
+    return Decimal(amount).quantize(CENT, rounding=ROUND_HALF_UP)
+
+
+def round_to_whole(amount: Decimal | int) -> int:
+    """Return ``amount`` in whole currency units, rounded half up."""
+    return int(Decimal(amount).to_integral_value(ROUND_HALF_UP))
