@@ -133,26 +133,6 @@ def test_branding_company_is_the_default_vendor(project: Path, tmp_path: Path) -
     assert quoted_vendor("plain", "--plain") == ""
 
 
-@pytest.mark.parametrize(
-    ("options", "reason"),
-    [
-        ("--document annex", "Only the offer can be sent"),
-        ("--document bill", "Only the offer can be sent"),
-        ("--document self-assessment", "Only the offer can be sent"),
-        ("--no-prices --formats pdf", "Only the offer can be sent"),
-        ("--formats svg,png", "Choose a format that contains the offer"),
-    ],
-)
-def test_no_revision_is_recorded_without_its_offer(
-    project: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str], options: str, reason: str
-) -> None:
-    before = folder_contents(project.parent)
-    assert run_quote(project, tmp_path / "out", "--send", "--language", "en", *options.split()) == 2
-    assert reason in capsys.readouterr().err
-    assert folder_contents(project.parent) == before
-    assert folder_contents(tmp_path / "out") == {}
-
-
 @pytest.mark.slow
 def test_project_opened_from_a_sent_pdf_includes_its_revision(project: Path, tmp_path: Path) -> None:
     assert run_quote(project, tmp_path, "--send", "--formats", "pdf") == 0

@@ -39,8 +39,7 @@ def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
     revision_group.add_argument(
         "--send",
         action="store_true",
-        help="store the offer as a sent revision in the project file, or renew an expired one; no other document "
-        "can be sent",
+        help="store the offer as a sent revision in the project file, or renew an expired one",
     )
     next_group = quote.add_mutually_exclusive_group()
     for flag, kind, text in (
@@ -316,13 +315,12 @@ def _rewrite_revision(project: Project, options: argparse.Namespace) -> int:
 
 
 def _order_from_options(options: argparse.Namespace) -> Order:
-    from wizard.flow.export.sending import check_contains_offer
     from wizard.flow.export_options import Order
     from wizard.model.values.faults import InputFault
 
     if options.no_prices and options.document not in (None, "bill"):
         raise InputFault(Text("--no-prices is for --document bill"))
-    order = Order(
+    return Order(
         kinds=options.formats,
         edition="request" if options.no_prices else options.document,
         attach=not options.tender,
@@ -333,9 +331,6 @@ def _order_from_options(options: argparse.Namespace) -> Order:
         certificate=options.sign,
         passphrase="" if options.sign is None else _read_passphrase(options.sign),
     )
-    if options.send:
-        check_contains_offer(order)
-    return order
 
 
 def _with_chapters(order: Order, project: Project, options: argparse.Namespace) -> Order:

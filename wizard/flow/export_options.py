@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, get_args
 
-from wizard.documents.offer.editions import document_of, is_bill
+from wizard.documents.offer.editions import is_bill
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
@@ -105,9 +105,7 @@ def order_for_bid(order: Order) -> Order:
 
 
 def describe_missing_offer(order: Order) -> Text | None:
-    """Return why the ordered files cannot be a sent revision; None if they contain the offer."""
-    if document_of(order.edition or "offer") != "offer":
-        return Text("Only the offer can be sent as a revision. Write the other documents without --send.")
+    """Return why the review cannot finalise these formats; None if one of them contains the offer."""
     if _PICTURE_KINDS.issuperset(order.kinds):
         return Text("Choose a format that contains the offer, such as PDF.")
     return None

@@ -8,13 +8,13 @@ from functools import partial
 from pathlib import Path
 
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.export_options import Order, describe_missing_offer
+from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Language
+from wizard.model.values.text import Language, Text
 from wizard.persistence.sent_files import archived_files, write_sent_revision
 from wizard.process import TaskRunner, run_in_process
 
@@ -63,18 +63,13 @@ def write_sent_offer(
     SaveFault
         If writing fails or another user has saved the project in the meantime; nothing is changed.
     """
-    check_contains_offer(order)
+    if order.is_bill:
+        raise InputFault(Text("a bill of materials is no offer, and cannot be sent as a revision"))
     frozen = freeze_revision(project, offer, language)
     sent = make_offer(frozen, offer.assessment, on=offer.date, view="customer")
     contents = run(partial(order_contents, sent, language, order), progress)
     saved, folder = write_sent_revision(frozen, contents, path, directory, expected_version)
     return saved, tuple(folder / name for name in contents)
-
-
-def check_contains_offer(order: Order) -> None:
-    """Raise InputFault if the ordered files would record a revision without its offer."""
-    if (reason := describe_missing_offer(order)) is not None:
-        raise InputFault(reason)
 
 
 def with_sent_files(order: Order, offer: Offer, project: Project, path: Path | None) -> Order:
