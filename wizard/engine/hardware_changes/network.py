@@ -8,7 +8,7 @@ from itertools import combinations
 
 from wizard.engine.backup.planning import resolve_backup, with_ports_of
 from wizard.engine.bill_edits.wiring import connect_cluster
-from wizard.engine.cluster.backup_plan import local_server_count
+from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
 from wizard.engine.compute.chassis import chassis_limits
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
@@ -125,7 +125,20 @@ def with_backup_ports(changed: ClusterEdit, before: ClusterEdit) -> ClusterEdit:
         return changed
     if ports == before.cluster.groups[0].connections_to("production"):
         return changed
-    plan = with_ports_of(changed.cluster, resolve_backup(backup, changed.project), changed.search_cache({}))
+    stored = _with_free_slots(resolve_backup(backup, changed.project))
+    plan = with_ports_of(changed.cluster, stored, changed.search_cache({}))
     if plan is None or plan.server is None:
         return changed
     return changed.with_configuration(changed.configuration.changed(backup=backup.changed(servers=plan.server.machine)))
+
+
+def _with_free_slots(plan: BackupPlan | None) -> BackupPlan | None:
+    """Return a stored plan with the slots that its servers have for network cards, unless a supplier chose these."""
+    if plan is None or plan.server is None:
+        return plan
+    machine = plan.server.machine
+    if machine.chassis is None or isinstance(machine.chassis.part, ConfiguredPlatform):
+        return plan
+    slots = chassis_limits(machine.chassis.part, machine.sockets or 1)
+    used = plan.media.adapter_slots + (machine.controller is not None)
+    return replace(plan, server=replace(plan.server, free_slots=(slots.pcie_slots - used, slots.ocp_slots)))
