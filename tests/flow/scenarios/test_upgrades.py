@@ -7,9 +7,10 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of, vm_groups
 from tests.support.flow.sent_examples import RELEASES
+from wizard.flow.export.status import with_revision_outcome
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.design_prices import further_prices
-from wizard.flow.scenarios.remedies import with_remedies
+from wizard.flow.scenarios.remedies import find_remedies, with_remedies
 from wizard.flow.scenarios.topology_prices import price_topology, server_alternatives
 from wizard.model.parts.topology import Topology
 from wizard.persistence.projects import read_project
@@ -26,6 +27,15 @@ STATES = {
 def upgrades(deal):
     *_, prices = further_prices(deal.pricer, lambda: SIZER)
     return {upgrade.key: upgrade for upgrade in prices.upgrades}
+
+
+def fix_prices(deal):
+    trials = find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY)
+    return {str(trial.remedy.title): (trial.remedy.once_net, trial.remedy.per_year_net) for trial in trials}
+
+
+def send_and_accept(deal):
+    return deal.send().apply(with_revision_outcome(deal.project, "A", "accepted"))
 
 
 @pytest.mark.parametrize("count", [5, 12, 30, 60, 100])
@@ -66,6 +76,28 @@ def test_four_smaller_nodes_that_cost_less_than_an_equal_one_are_an_alternative(
     assert "Each node then has 32 cores" in str(four.details)
 
 
+@pytest.mark.parametrize("state", ["automatic", pytest.param("budget", marks=pytest.mark.slow)])
+def test_sending_changes_no_price_of_an_upgrade_or_alternative(state):
+    deal = STATES[state](deal_of(50))
+    quoted = fix_prices(deal)
+    (four,) = server_alternatives(deal.pricer)
+    assert {"4 nodes instead of 3", "Two switches"} <= set(quoted)
+    assert fix_prices(deal.send()) == quoted
+    (after_sending,) = server_alternatives(deal.pricer)
+    assert Deal(after_sending.project).total == four.total_net
+
+
+@pytest.mark.slow
+def test_switches_also_connect_a_kept_backup_server():
+    def offsite_price(deal):
+        return fix_prices(deal)["Off-site copy at a provider"]
+
+    searched = Deal(upgrades(deal_of(50))["switches"].project)
+    kept = Deal(upgrades(deal_of(50).keep())["switches"].project)
+    assert kept.hardware.backup == searched.hardware.backup != deal_of(50).hardware.backup
+    assert offsite_price(kept) == offsite_price(deal_of(50))
+
+
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 8))])
 def test_an_upgrade_only_adds_and_costs_the_same_in_every_view(seed):
     dice = random.Random(seed)
@@ -102,7 +134,7 @@ def test_optional_items_of_release_0_6_keep_their_meaning():
     assert switches.positions
 
 
-@pytest.mark.parametrize("change", [STATES["by hand"], STATES["priced"], lambda deal: deal.send()])
+@pytest.mark.parametrize("change", [STATES["by hand"], STATES["priced"], send_and_accept])
 def test_servers_that_stay_get_an_equal_node(change):
     deal = change(deal_of(50))
     (before,) = deal.design.cluster_nodes

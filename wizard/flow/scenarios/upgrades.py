@@ -39,10 +39,14 @@ def _nodes_per_site(cluster: ClusterDesign | Design) -> int:
 
 
 def _servers_stay(project: Project, design: Design) -> bool:
-    """Return whether the servers are owned, fixed, priced or sent, so that no alternative replaces them."""
+    """Return whether the servers are owned, fixed, priced or ordered, so that no alternative replaces them.
+
+    Sending alone does not count: the customer may choose an alternative that the sent offer names.
+    """
     given = given_parts(project)
-    is_given = given.state(DesignPart("servers", None)) not in ("automatic", "kept")
-    return design.keeps_servers or is_given or bool(given.priced_models)
+    state = given.state(DesignPart("servers", None))
+    is_ordered = state == "sent" and project.revisions[-1].outcome == "accepted"
+    return design.keeps_servers or state == "fixed" or is_ordered or bool(given.priced_models)
 
 
 def _ask_for_further_node(project: Project, design: Design) -> AnswerChanges | None:
