@@ -3,6 +3,7 @@
 import pytest
 from PySide6.QtWidgets import QPushButton
 
+from tests.support.deals import deal_of
 from tests.support.ui.at_offer import click_tab, open_review
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
@@ -43,6 +44,27 @@ def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person
     assert not session.make_offer().sendable
     click_button(person, "renew-offline")
     assert session.make_offer().sendable
+
+
+def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(person: Person) -> None:
+    session = person.session
+    deal = deal_of(50)
+    session.open(deal.send().project, None)
+    person.go(StepId.OFFER)
+    person.wait()
+    open_review(person)
+    click_button(person, "offer-warnings")
+    assert "4 nodes instead of 3" in person.words()
+
+    session.apply_change(deal.plus("memory_per_node").project, Text("Memory"))
+    wait_for_remedies(person)
+    assert "A fourth node, with switches" in person.words()
+    assert "4 nodes instead of 3" not in person.words()
+
+    session.undo()
+    wait_for_remedies(person)
+    click_button(person, "take-healing")
+    assert session.assessment.chosen.node_count == 4
 
 
 def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:

@@ -35,7 +35,9 @@ class RemedyRow(QWidget):
         super().__init__()
         self._session = session
         self._trial = trial
+        self._priced_for = session.project
         key = trial.remedy.key
+        self._title = create_label("", "label", wrap=True)
         self._price = create_label("", "amount", wrap=True)
         self._effect = create_label("", wrap=True)
         self._price.setAlignment(Qt.AlignmentFlag.AlignRight)
@@ -44,6 +46,7 @@ class RemedyRow(QWidget):
         self._option_button = create_button("", name=f"option-{key}")
         self._reprice_button = create_button(tr("Reprice"), name=f"renew-{key}")
         self._include_button = create_button(tr("Include"), name=f"take-{key}")
+        self._buttons = (self._option_button, self._reprice_button, self._include_button)
         self._option_button.clicked.connect(self._on_toggle_option)
         self._reprice_button.clicked.connect(self._add_as_option)
         self._include_button.clicked.connect(self._on_include)
@@ -54,21 +57,24 @@ class RemedyRow(QWidget):
         footer = QHBoxLayout()
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(create_separator())
-        header.addWidget(create_label(localise(trial.remedy.title), "label", wrap=True), 1)
+        header.addWidget(self._title, 1)
         header.addWidget(self._price, 1)
         column.addLayout(header)
         for widget in (self._effect, parts_section, self._state):
             column.addWidget(widget)
-        for action_button in (self._option_button, self._reprice_button, self._include_button):
-            action_button.setAccessibleDescription(localise(trial.remedy.title))
+        for action_button in self._buttons:
             footer.addWidget(action_button)
         footer.addStretch(1)
         column.addLayout(footer)
 
-    def show_trial(self, trial: RemedyTrial) -> None:
-        """Show the remedy's latest price and effect."""
+    def show_trial(self, trial: RemedyTrial, priced_for: Project) -> None:
+        """Show the remedy as it was priced for a project. One key can stand for purchases with different titles."""
         self._trial = trial
+        self._priced_for = priced_for
         remedy = trial.remedy
+        self._title.setText(localise(remedy.title))
+        for button in self._buttons:
+            button.setAccessibleDescription(self._title.text())
         offer = trial.before
         formatter = Formatter(i18n.current_language(), offer.currency)
         amounts = ((Text("{amount} one-off"), remedy.once_net), (Text("{amount} per year"), remedy.per_year_net))
@@ -90,7 +96,7 @@ class RemedyRow(QWidget):
 
     def _apply_project(self, project: Project) -> None:
         # Edits made since the remedy was priced would be lost.
-        if self._trial.before.project == self._session.project:
+        if self._priced_for == self._session.project:
             self._session.apply_change(project, self._trial.remedy.title)
 
     def _add_as_option(self) -> None:
@@ -173,7 +179,8 @@ class WarningsCard(Card):
         offer = displayed.offer
         accepted = [acceptance.finding for acceptance in offer.accepted]
         warnings = [found for found in offer.sized.findings if found.level is Level.WARNING or found in accepted]
-        self.section.set_title(tr("Warnings and fixes ({n})", n=len(warnings)))
+        # The fixes are priced only once the card is open, so the title cannot count them.
+        self.section.set_title(tr("Warnings ({n}) and fixes", n=len(warnings)))
         if not self.section.is_open:
             return
         self._request_remedies(displayed)
@@ -196,13 +203,13 @@ class WarningsCard(Card):
             if not self._trials:
                 self._status.setText(tr("Calculating prices …"))
             session.remedies_worker.submit(
-                lambda: find_remedies(project, offer.topology, session.services.size, offer.date)
+                lambda: (project, find_remedies(project, offer.topology, session.services.size, offer.date))
             )
 
     def _on_worker_result(self, answer: WorkResult) -> None:
         if answer.bug_trace is not None:
             self.session.bug_found.emit(answer.bug_trace)
-        self._trials = answer.value or ()
+        project, self._trials = answer.value or (self.session.project, ())
         if answer.fault is not None:
             self._status.setText(" ".join(error_lines(answer.fault, i18n.current_language())))
         elif self._trials:
@@ -215,6 +222,6 @@ class WarningsCard(Card):
             for remedy_row in self._remedies.values():
                 self._remedy_rows.addWidget(remedy_row)
         for trial in self._trials:
-            self._remedies[trial.remedy.key].show_trial(trial)
+            self._remedies[trial.remedy.key].show_trial(trial, project)
         for row in self._warnings:
             row.refresh(self._trials)
