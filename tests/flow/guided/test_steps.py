@@ -202,6 +202,18 @@ def test_history_drops_an_edit_that_restores_the_original_value() -> None:
     assert history.undo_name is None
 
 
+def test_only_the_unfinished_step_of_a_field_is_cancelled() -> None:
+    history = UndoHistory(0)
+    history.record_change(5, Text("Discount"), "discount")
+    history.seal_step()
+    for keystrokes in ((1, 12), (55, 5)):
+        for value in keystrokes:
+            history.record_change(value, Text("Discount"), "discount")
+        assert not history.cancel_step("margin")
+        history.cancel_step("discount")
+        assert (history.value, history.step_count, history.redo_name) == (5, 1, None)
+
+
 def test_a_new_edit_clears_the_redo_stack() -> None:
     history = UndoHistory(new_project())
     history.record_change(with_answer(history.value, "title", "A"), Text("Title"), None)

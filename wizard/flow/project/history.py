@@ -47,6 +47,11 @@ class UndoHistory(Generic[_Value]):
         return self._undo_stack[-1].name if self._undo_stack else None
 
     @property
+    def step_count(self) -> int:
+        """The number of changes that can be undone."""
+        return len(self._undo_stack)
+
+    @property
     def value_before(self) -> _Value | None:
         """The value that undoing would return to."""
         return self._undo_stack[-1].before if self._undo_stack else None
@@ -63,19 +68,21 @@ class UndoHistory(Generic[_Value]):
         """
         if value == self._value:
             return False
-        last = self._undo_stack[-1] if self._undo_stack else None
-        before = self._value
-        if last is not None and key is not None and last.key == key and not self._sealed:
-            self._undo_stack.pop()
-            before = last.before
-        if value != before:
-            self._undo_stack.append(UndoStep(before, value, name, key))
+        self.cancel_step(key)
+        # If it is edited back to the original, that object stays, so that a saved value becomes clean again.
+        if value != self._value:
+            self._undo_stack.append(UndoStep(self._value, value, name, key))
             self._value = value
-        else:
-            # Edited back to the original: reuse that object so that a saved value becomes clean again.
-            self._value = before
+            self._sealed = key is None
         self._redo_stack.clear()
-        self._sealed = key is None
+        return True
+
+    def cancel_step(self, key: str | None) -> bool:
+        """Return to the value from before the unfinished step with this key; return whether there was one."""
+        if self._sealed or self._undo_stack[-1].key != key:
+            return False
+        self._value = self._undo_stack.pop().before
+        self._sealed = True
         return True
 
     def rewrite(self, update: Callable[[_Value], _Value]) -> None:

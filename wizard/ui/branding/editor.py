@@ -11,9 +11,10 @@ from PySide6.QtCore import QObject, Signal
 from wizard.flow.project.history import UndoHistory
 from wizard.model.inputs.brand import Brand, BrandFile, BrandTextKind
 from wizard.model.values.text import Text
+from wizard.ui.state.undo import InputDraft, Undoable
 
 
-class BrandEditor(QObject):
+class BrandEditor(Undoable[Brand, str], QObject):
     """Holds the edited branding. Changes are neither written nor used until it is saved."""
 
     changed = Signal()
@@ -22,35 +23,19 @@ class BrandEditor(QObject):
         super().__init__(parent)
         self.path: Path | None = None
         """The branding's folder; None if no branding is active."""
-        self.invalid_inputs: dict[str, tuple[str, str]] = {}
-        """Invalid input by field: the text entered and the error message."""
-        self._history: UndoHistory[Brand] = UndoHistory(Brand())
+        self.drafts = {}
+        self._history = UndoHistory(Brand())
 
     @property
     def brand(self) -> Brand:
         """The current branding."""
         return self._history.value
 
-    @property
-    def dirty(self) -> bool:
-        """Whether there are unsaved changes or invalid inputs."""
-        return self._history.dirty or bool(self.invalid_inputs)
-
-    @property
-    def undo_name(self) -> Text | None:
-        """The name of the change that undo would revert."""
-        return self._history.undo_name
-
-    @property
-    def redo_name(self) -> Text | None:
-        """The name of the change that redo would restore."""
-        return self._history.redo_name
-
     def open(self, brand: Brand, path: Path | None) -> None:
         """Start editing another branding."""
         self._history = UndoHistory(brand)
         self.path = path
-        self.invalid_inputs.clear()
+        self.drafts.clear()
         self.changed.emit()
 
     def apply_change(self, brand: Brand, name: Text, key: str | None = None) -> None:
@@ -60,15 +45,20 @@ class BrandEditor(QObject):
 
     def set_field(self, field: str, value: Any, name: Text, *, merge_undo: bool = True) -> None:
         """Set one field; with ``merge_undo``, consecutive keystrokes form one undo step."""
-        self.invalid_inputs.pop(field, None)
+        self.drafts.pop(field, None)
         if getattr(self.brand, field) == value:
             self.changed.emit()
             return
         self.apply_change(replace(self.brand, **{field: value}), name, field if merge_undo else None)
 
-    def store_invalid_input(self, field: str, text: str, message: str) -> None:
-        """Store a field's invalid input with its error message."""
-        self.invalid_inputs[field] = (text, message)
+    def end_edit(self) -> None:
+        """End the current edit, so that the next one is a separate undo step."""
+        self._history.seal_step()
+
+    def store_draft(self, field: str, draft: InputDraft) -> None:
+        """Store a field's invalid input, and return to the value from before the edit."""
+        self._history.cancel_step(field)
+        self._add_draft(field, draft)
         self.changed.emit()
 
     def set_template(self, code: str, slot: BrandTextKind, text: str, name: Text) -> None:
@@ -87,10 +77,8 @@ class BrandEditor(QObject):
         self.changed.emit()
 
     def undo(self) -> None:
-        """Discard invalid inputs and undo the last change."""
-        had_invalid = bool(self.invalid_inputs)
-        self.invalid_inputs.clear()
-        if self._history.undo() or had_invalid:
+        """Take back the last action: a change or an invalid input."""
+        if self._undo_draft() or self._history.undo():
             self.changed.emit()
 
     def redo(self) -> None:

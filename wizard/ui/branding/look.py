@@ -20,6 +20,7 @@ from wizard.model.values.text import Text
 from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.text import i18n
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.vendor_labels import ADDRESS_LABEL
 from wizard.ui.widgets.base import Card, create_button, create_label
@@ -52,6 +53,7 @@ class ColourField(QWidget):
         self.line.setObjectName(f"colour-{role}")
         self.line.setPlaceholderText(PALETTE[role])
         self.line.textEdited.connect(self.apply_text)
+        self.line.editingFinished.connect(editor.end_edit)
         self.swatch = QLabel()
         self.swatch.setFixedSize(30, 30)
         self.swatch.setProperty("role", "patch")
@@ -73,15 +75,16 @@ class ColourField(QWidget):
         """Apply the entered colour; invalid text stays in the field."""
         stripped = text.strip()
         if stripped and not _HEX_COLOUR.fullmatch(stripped):
-            self._editor.store_invalid_input(self.role, text, tr("enter a colour such as {example}", example="#0B6B63"))
+            message = tr("enter a colour such as {example}", example="#0B6B63")
+            self._editor.store_draft(self.role, InputDraft(text, message, self._name))
         else:
             self._editor.set_field(self.role, stripped.upper() or None, self._name)
 
     def refresh(self) -> None:
         """Show the colour and its contrast rating."""
-        invalid = self._editor.invalid_inputs.get(self.role)
+        invalid = self._editor.drafts.get(self.role)
         if invalid is not None:
-            self.field.show_error(invalid[1])
+            self.field.show_error(invalid.message)
             return
         value = getattr(self._editor.brand, self.role) or ""
         if self.line.text().strip().upper() != value:
@@ -170,6 +173,7 @@ class AppearanceCard(Card):
         self.company = LineEdit()
         self.company.setObjectName("brand-name")
         self.company.textEdited.connect(self._on_company)
+        self.company.editingFinished.connect(self._editor.end_edit)
         self.company_field = LabelledControl(
             tr("Company"), self.company, tr("Text placeholder: {name}", name="{{ vendor }}")
         )
@@ -179,6 +183,7 @@ class AppearanceCard(Card):
         self.letterhead.setObjectName("letterhead")
         self.letterhead.setFixedHeight(88)
         self.letterhead.textChanged.connect(self._on_letterhead)
+        self.letterhead.editing_finished.connect(self._editor.end_edit)
         self.letterhead_field = LabelledControl(
             tr("Register and bank"), self.letterhead, tr("Up to six lines in the footer of the first page.")
         )
@@ -208,7 +213,7 @@ class AppearanceCard(Card):
     def refresh(self) -> None:
         """Show the current branding."""
         brand = self._editor.brand
-        invalid = self._editor.invalid_inputs
+        invalid = self._editor.drafts
         if "name" not in invalid and self.company.text() != brand.name:
             self.company.setText(brand.name)
         if self.address.toPlainText() != brand.address:
@@ -217,7 +222,7 @@ class AppearanceCard(Card):
         if "letterhead" not in invalid and self.letterhead.text_lines() != brand.letterhead:
             self.letterhead.set_text_silently(lines)
         for key, field in (("name", self.company_field), ("letterhead", self.letterhead_field)):
-            field.show_error(invalid[key][1] if key in invalid else "")
+            field.show_error(invalid[key].message if key in invalid else "")
         for colour in self.colours:
             colour.refresh()
         self.logo.show_file(brand.logo, thumbnail=True)
@@ -231,28 +236,28 @@ class AppearanceCard(Card):
             error_label.setVisible(bool(error_label.text()))
 
     def _on_company(self, text: str) -> None:
+        name = Text("Company")
         if len(text) > _MAX_LINE_LENGTH:
-            self._editor.store_invalid_input(
-                "name", text, tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
-            )
+            message = tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
+            self._editor.store_draft("name", InputDraft(text, message, name))
         else:
-            self._editor.set_field("name", text, Text("Company"))
+            self._editor.set_field("name", text, name)
 
     def _on_address(self) -> None:
         self._editor.set_field("address", self.address.toPlainText(), ADDRESS_LABEL)
 
     def _on_letterhead(self) -> None:
+        name = Text("Register and bank")
         lines = self.letterhead.text_lines()
+        message = ""
         if len(lines) > _MAX_LINES:
-            self._editor.store_invalid_input(
-                "letterhead", "\n".join(lines), tr("more than {n:line|lines}", n=_MAX_LINES)
-            )
+            message = tr("more than {n:line|lines}", n=_MAX_LINES)
         elif any(len(line) > _MAX_LINE_LENGTH for line in lines):
-            self._editor.store_invalid_input(
-                "letterhead", "\n".join(lines), tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
-            )
+            message = tr("longer than {n:character|characters}", n=_MAX_LINE_LENGTH)
+        if message:
+            self._editor.store_draft("letterhead", InputDraft("\n".join(lines), message, name))
         else:
-            self._editor.set_field("letterhead", lines, Text("Register and bank"))
+            self._editor.set_field("letterhead", lines, name)
 
 
 def _format_contrast(value: float) -> str:

@@ -160,7 +160,7 @@ class BrandingTool(EditingTool):
             else tr("No branding is in use: documents use the plain default style.")
         )
         self.plain_button.setVisible(path is not None)
-        valid = not self.problems and not self.editor.invalid_inputs
+        valid = not self.problems and not self.editor.drafts
         self.save_button.setEnabled(self.editor.dirty and valid)
         self.save_as_button.setEnabled(valid)
 
@@ -261,6 +261,7 @@ class BrandingTool(EditingTool):
         if picked is not None:
             field.line.setText(picked)
             field.apply_text(picked)
+            self.editor.end_edit()
 
     def _choose_file(self, field: str, name: Text, choose: Callable[[], Path | None]) -> None:
         path = choose()
@@ -287,7 +288,7 @@ class BrandingTool(EditingTool):
             self._save_brand(path, activate=False)
 
     def _save_brand(self, path: Path | None, *, activate: bool) -> None:
-        if self.problems or self.editor.invalid_inputs:
+        if self.problems or self.editor.drafts:
             self.on_save_failed()
             self.dialogs.show_errors(self, tr("The branding cannot be used yet."), tuple(self.invalid_input_lines()))
             return
@@ -311,5 +312,5 @@ class BrandingTool(EditingTool):
 
     def invalid_input_lines(self) -> Sequence[str]:
         """Return the errors that prevent saving."""
-        invalid = [f"{field}: {message}" for field, (_, message) in self.editor.invalid_inputs.items()]
+        invalid = [f"{localise(draft.name)}: {draft.message}" for draft in self.editor.drafts.values()]
         return invalid + [localise(problem.text) for problem in self.problems]

@@ -150,7 +150,8 @@ class TotalsEditor(QWidget):
             project = with_totals(project, totals, i18n.current_language())
         except InputFault as error:
             draft = InputDraft(self.edits[edited_key].text(), describe_input_error(error), self._names[edited_key])
-            session.store_draft(f"{TOTALS_PATH}.{edited_key}", draft)
+            session.store_draft(f"{TOTALS_PATH}.{edited_key}", draft, TOTALS_PATH)
+            project = session.project
         else:
             for key in self._totals_drafts():
                 session.drop_draft(f"{TOTALS_PATH}.{key}")

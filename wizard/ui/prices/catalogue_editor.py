@@ -70,7 +70,7 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
                 self.catalogue, part.id, field, parse(), self._session.services.today(), i18n.current_language()
             )
         except INPUT_ERRORS as error:
-            self.drafts[key] = InputDraft(text, describe_input_error(error), name)
+            self._add_draft(key, InputDraft(text, describe_input_error(error), name))
         else:
             self._history.record_change(updated, name)
         self.changed.emit()
@@ -89,11 +89,8 @@ class CatalogueEditor(Undoable[Catalogue, tuple[str, str]], QObject):
         self.apply_change(remove_part(self.catalogue, id), Text("{part} removed", part=part.name[:60]))
 
     def undo(self) -> None:
-        """Discard the last invalid input if there is one, otherwise undo the last change."""
-        if self.drafts:
-            self.drafts.popitem()
-            self.changed.emit()
-        elif self._history.undo():
+        """Take back the last action: a change or an invalid input."""
+        if self._undo_draft() or self._history.undo():
             self.changed.emit()
 
     def redo(self) -> None:

@@ -31,13 +31,15 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 
 class PriceMappingForm(QWidget):
-    """Edits a price list's mapping. ``changed`` is emitted for every valid edit."""
+    """Edits a price list's mapping. ``changed`` is emitted for every edit."""
 
     changed = Signal()
 
     def __init__(self) -> None:
         super().__init__()
         self._mapping = PriceMapping()
+        self._before_edit = self._mapping
+        """The mapping whose term applies while the typed one is invalid."""
         self._table: PriceTable | None = None
         self.term_fields: dict[str, LabelledControl] = {}
         column = QVBoxLayout(self)
@@ -56,6 +58,7 @@ class PriceMappingForm(QWidget):
             line.setObjectName(f"map-{key}")
             line.setPlaceholderText(localise(hint))
             line.textEdited.connect(self._create_edit_handler(key, codec))
+            line.editingFinished.connect(self._end_edit)
             self.term_fields[key] = LabelledControl(localise(name), line)
             self._grid.add(self.term_fields[key])
         yield
@@ -69,6 +72,7 @@ class PriceMappingForm(QWidget):
         """Show a price list with its proposed mapping."""
         self._table = table
         self._mapping = table.proposed
+        self._end_edit()
         for key, _, _, codec in _TERM_FIELDS:
             control = self.term_fields[key].control
             if isinstance(control, LineEdit):
@@ -109,15 +113,19 @@ class PriceMappingForm(QWidget):
         self.columns.show_mapping(self._table, self._mapping)
         self.changed.emit()
 
+    def _end_edit(self) -> None:
+        self._before_edit = self._mapping
+
     def _create_edit_handler(self, key: str, codec: FieldCodec) -> Callable[[str], None]:
         def on_edited(text: str) -> None:
             try:
                 value = codec.parse(text, i18n.current_language())
                 self._mapping = PriceMapping.model_validate({**dict(self._mapping), key: value})
             except INPUT_ERRORS as error:
+                self._mapping = self._mapping.model_copy(update={key: getattr(self._before_edit, key)})
                 self.term_fields[key].show_error(describe_input_error(error))
-                return
-            self.term_fields[key].show_error("")
+            else:
+                self.term_fields[key].show_error("")
             self.changed.emit()
 
         return on_edited

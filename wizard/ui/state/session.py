@@ -299,16 +299,14 @@ class Session(Undoable[Project, str], QObject):
         self._after_change()
 
     def undo(self) -> None:
-        """Discard the last invalid input if there is one, otherwise undo the last change."""
+        """Take back the last action: a change or an invalid input."""
         if self._clicks:  # the last change has not been applied yet
             self._clicks.pop()
             if not self._clicks:
                 self._change_worker.cancel()
                 self.assessed.emit()
             return
-        last = next(reversed(self.drafts.values()), None)
-        if last is not None and last.origin is None:
-            self.drafts.popitem()
+        if self._undo_draft():
             self.project_changed.emit()
             self.state_changed.emit()
             return
@@ -366,11 +364,17 @@ class Session(Undoable[Project, str], QObject):
 
     # --- drafts: input that cannot be parsed yet --------------------------------------------------------------------
 
-    def store_draft(self, path: str, draft: InputDraft) -> None:
-        """Store invalid input, so that it is not lost."""
-        self.drafts.pop(path, None)
-        self.drafts[path] = draft
-        self.state_changed.emit()
+    def store_draft(self, path: str, draft: InputDraft, key: str | None = None) -> None:
+        """Store invalid input, so that it is not lost, and return to the value from before the edit.
+
+        A field applies each keystroke, so "120" has already set 12. ``key`` is that of its undo step, if not ``path``.
+        """
+        was_applied = self._history.cancel_step(key or path)
+        self._add_draft(path, draft)
+        if was_applied:
+            self._after_change()
+        else:
+            self.state_changed.emit()
 
     def store_drafts(self, drafts: Mapping[str, InputDraft]) -> None:
         """Store invalid inputs that came with the last change; they are undone and redone with it."""

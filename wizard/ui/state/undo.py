@@ -1,8 +1,8 @@
-"""Undo state: named changes, plus invalid inputs, which are undone first."""
+"""Undo state: named changes and invalid inputs, which are undone in the order in which they were made."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Generic, TypeVar
 
 from wizard.flow.project.history import UndoHistory
@@ -21,6 +21,8 @@ class InputDraft:
     name: Text
     origin: object = None
     """The value whose change created it, as a paste creates rejected cells; undo reverts both together."""
+    steps_before: int = 0
+    """The number of undo steps when it was typed."""
 
 
 class Undoable(Generic[_Value, _Key]):
@@ -37,10 +39,29 @@ class Undoable(Generic[_Value, _Key]):
     @property
     def undo_name(self) -> Text | None:
         """The name of the change that undo would revert."""
-        last = next(reversed(self.drafts.values()), None)
-        return last.name if last is not None and last.origin is None else self._history.undo_name
+        key = self._draft_to_undo()
+        return self._history.undo_name if key is None else self.drafts[key].name
 
     @property
     def redo_name(self) -> Text | None:
         """The name of the change that redo would restore."""
         return self._history.redo_name
+
+    def _add_draft(self, key: _Key, draft: InputDraft) -> None:
+        """Store invalid input as the user's last action."""
+        self.drafts.pop(key, None)
+        self.drafts[key] = replace(draft, steps_before=self._history.step_count)
+
+    def _draft_to_undo(self) -> _Key | None:
+        """Return the key of the last invalid input, unless a change has followed it."""
+        for key, draft in reversed(self.drafts.items()):
+            if draft.origin is None and draft.steps_before >= self._history.step_count:
+                return key
+        return None
+
+    def _undo_draft(self) -> bool:
+        """Discard an invalid input if it was the last action; return whether it was."""
+        key = self._draft_to_undo()
+        if key is not None:
+            del self.drafts[key]
+        return key is not None

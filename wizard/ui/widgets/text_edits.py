@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from PySide6.QtCore import QEvent, Qt
-from PySide6.QtGui import QKeyEvent, QKeySequence
+from PySide6.QtCore import QEvent, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import (
     QComboBox,
     QLineEdit,
@@ -57,6 +57,8 @@ class LineEdit(QLineEdit):
 class MultilineEdit(QPlainTextEdit):
     """A plain-text editor that leaves undo and redo to its owner; Tab moves the focus."""
 
+    editing_finished = Signal()
+
     def __init__(self) -> None:
         super().__init__()
         self.setTabChangesFocus(True)
@@ -68,6 +70,11 @@ class MultilineEdit(QPlainTextEdit):
             event.ignore()
             return False
         return super().event(event)
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        """End the edit, as a line edit does."""
+        super().focusOutEvent(event)
+        self.editing_finished.emit()
 
     def text_lines(self) -> tuple[str, ...]:
         """Return the lines of text, without trailing empty lines."""

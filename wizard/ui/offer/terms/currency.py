@@ -164,7 +164,7 @@ class CurrencyField(FormField):
         missing = tr("enter all three: code, rate and date")
         for name, text in texts.items():
             message = errors.get(name, "" if errors or text.strip() else missing)
-            self.session.store_draft(f"{self.path}.{name}", InputDraft(text, message, self.name))
+            self.session.store_draft(f"{self.path}.{name}", InputDraft(text, message, self.name), self.path)
         self.refresh()
 
     def _parse_inputs(self, texts: dict[str, str]) -> tuple[dict[str, Any] | None, dict[str, str]]:

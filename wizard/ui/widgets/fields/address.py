@@ -29,6 +29,7 @@ class AddressField(FormField):
         self.edit = create_address_editor()
         self.edit.setPlaceholderText(localise(FIELDS[path].empty))
         self.edit.textChanged.connect(self._on_edited)
+        self.edit.editing_finished.connect(session.end_edit)
         self.build_layout(self.edit)
 
     def refresh(self) -> None:

@@ -257,11 +257,15 @@ class SpreadsheetController(QObject):
 
     def _apply_paste(self, pasted: PasteResult, key: str | None = None) -> None:
         """Apply pasted rows as one undo step and keep unparsable cells as drafts."""
-        path = self._model.path
+        session = self._model.session
+        before = session.project
         self._model.replace_rows(pasted.rows, Text("{table}: pasted", table=self._name), key)
-        self._model.session.store_drafts(
-            {f"{path}.{row}.{name}": draft for (row, name), draft in pasted.drafts.items()}
-        )
+        drafts = {f"{self._model.path}.{row}.{name}": draft for (row, name), draft in pasted.drafts.items()}
+        if session.project is before:  # no cell was valid, so there is no change to undo them with
+            for path, draft in drafts.items():
+                session.store_draft(path, draft)
+        else:
+            session.store_drafts(drafts)
         self.changed.emit()
 
     def _selected_columns(self) -> Sequence[EditableColumn]:
