@@ -20,6 +20,12 @@ REQUEST_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx", "csv", "docx")
 """The formats of a request to a supplier. JSON is defined with amounts, and the pictures name the customer's sites."""
 BID_KINDS: tuple[FileKind, ...] = ("pdf", "xlsx")
 """The formats that a bid with answers always has: the answers cite the pages of its PDF."""
+_KINDS_OF_DOCUMENT: dict[Edition, tuple[FileKind, ...]] = {
+    "request": REQUEST_KINDS,
+    "annex": ("pdf", "xlsx", "docx", "svg", "png"),
+    "self-assessment": ("pdf", "docx", "svg", "png"),
+}
+"""The documents without exact prices. In any other format, they would be the priced bill."""
 _PICTURE_KINDS = frozenset(("svg", "png"))
 
 
@@ -87,14 +93,26 @@ SELF_ASSESSMENT_ORDER = Order(kinds=("pdf",), edition="self-assessment", plain=T
 """The report that customers create themselves. No partner has reviewed it, so it is unbranded."""
 
 
+def kinds_of_document(document: Edition) -> tuple[FileKind, ...]:
+    """Return the formats that the window offers for a document."""
+    return _KINDS_OF_DOCUMENT.get(document, FILE_KINDS)
+
+
+def has_priced_files(document: Edition) -> bool:
+    """Return whether the window offers the ERP file and the partner's workbook with a document."""
+    return document not in _KINDS_OF_DOCUMENT
+
+
 def order_for_document(order: Order, document: DocumentKind) -> Order:
     """Return an order for a document, without the options that this document cannot have."""
-    order = replace(order, edition=document)
+    kinds = tuple(kind for kind in order.kinds if kind in kinds_of_document(document))
+    if document == "request":
+        return Order(kinds, document, columns="")
+    order = replace(order, kinds=kinds, edition=document)
     if document != "annex":
         order = replace(order, chapters=None)
-    if document == "request":
-        kinds = tuple(kind for kind in order.kinds if kind in REQUEST_KINDS)
-        return Order(kinds, document, columns="")
+    if not has_priced_files(document):
+        order = replace(order, template=None, columns="")
     return order
 
 

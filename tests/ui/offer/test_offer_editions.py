@@ -83,6 +83,18 @@ def test_export_and_review_keep_their_own_choices(open_window, tmp_path: Path) -
     assert {order.edition for order in orders.previewed} == {None}
 
 
+@pytest.mark.parametrize(("document", "kinds"), [("annex", ("pdf", "xlsx")), ("self-assessment", ("pdf",))])
+def test_a_document_without_exact_prices_has_no_priced_file(qtbot, document: str, kinds: tuple[str, ...]) -> None:
+    priced = Order(("pdf", "xlsx", "csv", "json"), "bill", template=Path("own.xlsx"), columns="own.toml")
+    dialog = ExportDialog(None, priced, "indication", lambda parent, option: {})
+    qtbot.addWidget(dialog)
+    dialog.buttons[document].click()
+    assert dialog.order == Order(kinds, document, columns="")
+    assert not dialog.options.kind_checkboxes["csv"].isEnabled()
+    dialog.buttons["bill"].click()
+    assert dialog.order == priced
+
+
 @pytest.mark.slow
 def test_finalising_after_an_export_of_the_annex_records_the_offer(person: Person) -> None:
     export(person, "annex", "xlsx")

@@ -12,7 +12,7 @@ from wizard.documents.line_layouts import bundled_layouts
 from wizard.documents.offer.editions import OPTIONAL_CHAPTERS, default_chapters, has_chapter_choice
 from wizard.documents.signing import can_sign
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
-from wizard.flow.export_options import DEFAULT_ORDER, FILE_KINDS, REQUEST_KINDS, FileKind, Order
+from wizard.flow.export_options import DEFAULT_ORDER, FILE_KINDS, FileKind, Order, has_priced_files, kinds_of_document
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
@@ -109,9 +109,9 @@ class FileOptions(QWidget):
         self.csv_layout_combo = ComboBox()
         for attach, text in _ATTACH_OPTIONS:
             self.attach_combo.addItem(localise(text), attach)
-        rows = ((tr("PDF"), self.attach_combo), (tr("CSV for your ERP system"), self.csv_layout_combo))
-        for name, combo in rows:
-            grid.add(LabelledControl(name, combo))
+        self._csv_layout_field = LabelledControl(tr("CSV for your ERP system"), self.csv_layout_combo)
+        grid.add(LabelledControl(tr("PDF"), self.attach_combo))
+        grid.add(self._csv_layout_field)
         self.attach_combo.activated.connect(lambda: self._change(attach=self.attach_combo.currentData()))
         self.csv_layout_combo.activated.connect(self._on_csv_layout_selected)
         return grid
@@ -149,7 +149,7 @@ class FileOptions(QWidget):
         is_request = edition == "request"
         for kind, checkbox in self.kind_checkboxes.items():
             set_checked_silently(checkbox, kind in order.kinds)
-            checkbox.setEnabled(kind in REQUEST_KINDS or not is_request)
+            checkbox.setEnabled(kind in kinds_of_document(edition))
         self.note.setText(why_only_formats)
         self.note.setVisible(bool(why_only_formats))
         self.chapters_section.setVisible(has_chapter_choice(edition) and not why_only_formats)
@@ -157,13 +157,15 @@ class FileOptions(QWidget):
         self.advanced_section.setVisible(not is_request and not why_only_formats)
         self.attach_combo.setCurrentIndex(self.attach_combo.findData(order.attaches(mode)))
         self._show_csv_layouts()
+        self._csv_layout_field.setVisible(has_priced_files(edition))
         set_checked_silently(self.explore_checkbox, order.explore)
         # No other document prints the variants.
         self.explore_checkbox.setVisible(edition == "offer")
         clear_layout(self._file_pickers)
         signing_note = "" if can_sign() else tr("requires the [sign] extra")
         self._add_file_picker(0, "certificate", tr("Signature"), order.certificate, signing_note)
-        self._add_file_picker(1, "template", tr("Excel template"), order.template)
+        if has_priced_files(edition):
+            self._add_file_picker(1, "template", tr("Excel template"), order.template)
 
     def _show_chapters(self, chapters: frozenset[str], *, is_annex: bool) -> None:
         if self._mode == "tender":
