@@ -151,6 +151,7 @@ def test_column_mapping_aliases_and_markup_are_saved_and_reused(open_window: Ope
     form.term_fields["markup_percent"].control.setFocus()
     person.write("12.5x")
     assert "not a number" in form.term_fields["markup_percent"].message
+    assert form.mapping.markup_percent is None, "the valid start of an invalid entry does not count"
     person.press("Backspace")
     person.settle(tool)
     report = tool.price_list.report

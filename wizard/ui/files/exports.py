@@ -25,6 +25,7 @@ from wizard.persistence.pseudonyms import write_pseudonym_key
 from wizard.persistence.reproducible import watch_kept_files
 from wizard.persistence.versions import back_up_version
 from wizard.ui.files.dialogs import PROJECT_SUFFIX, Dialogs
+from wizard.ui.files.invalid_entries import confirm_invalid_entries
 from wizard.ui.files.ordered_offer import build_ordered_offer
 from wizard.ui.runtime.worker import run_and_wait
 from wizard.ui.state.services import error_lines
@@ -78,6 +79,8 @@ class ExportController(QObject):
 
     def export(self) -> None:
         """Write the offer as it is previewed, without sending it; in plain mode, the self-assessment report."""
+        if not self._may_export():
+            return
         if self._session.plain:
             self._ask_folder_and_write(tr("Report folder"), "customer", SELF_ASSESSMENT_ORDER)
         else:
@@ -89,7 +92,7 @@ class ExportController(QObject):
         if session.plain:
             self.export()
             return
-        if not self._ensure_offer_possible():
+        if not self._may_export():
             return
         mode = session.project.offer.mode
         order = self._dialogs.ask_export(self._window, self._export_order, mode)
@@ -111,13 +114,14 @@ class ExportController(QObject):
 
     def export_costing(self) -> None:
         """Write the vendor's own files, which show costs and margins."""
-        self._ask_folder_and_write(tr("Folder for internal files"), "internal", self._session.offer_order)
+        if self._may_export():
+            self._ask_folder_and_write(tr("Folder for internal files"), "internal", self._session.offer_order)
 
     def print_offer(self) -> None:
         """Write the offer's PDF and open it in the system viewer for printing."""
         from wizard.flow.export.sending import with_sent_files
 
-        if not self._ensure_offer_possible():
+        if not self._may_export():
             return
         session = self._session
         plain = self._session.plain
@@ -302,9 +306,10 @@ class ExportController(QObject):
             return False
         return True
 
+    def _may_export(self) -> bool:
+        return self._ensure_offer_possible() and confirm_invalid_entries(self._session, self._dialogs, self._window)
+
     def _ask_folder_and_write(self, title: str, view: OfferView, order: Order) -> None:
-        if not self._ensure_offer_possible():
-            return
         folder = self._ask_folder(title)
         if folder is not None and (unlocked := self._with_passphrase(order)) is not None:
             self._start_export(folder, view, unlocked)

@@ -58,6 +58,17 @@ def blocking_problems(session: Session) -> tuple[Text, ...]:
     )
 
 
+def invalid_entries(session: Session) -> list[Text]:
+    """Return each invalid entry with its step and its error."""
+    entries = []
+    for path, draft in session.drafts.items():
+        if draft.message:  # of a field with several parts, only the faulty ones have a message
+            step = shown_step(step_for_field(path), plain=session.plain)
+            problem = Text("{name}: {message}", name=draft.name, message=draft.message)
+            entries.append(Text("{step}: {problem}", step=step.title, problem=problem))
+    return entries
+
+
 def _is_shown_at(session: Session, path: str, step: WizardStep) -> bool:
     return shown_step(step_for_field(path), plain=session.plain).id is step.id
 

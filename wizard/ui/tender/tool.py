@@ -20,6 +20,7 @@ from wizard.tender.confirmation import design_digest
 from wizard.tender.service import BidDraft, OpenedRequirementList, PreparedBid
 from wizard.tender.suggestions import AnswerSuggester
 from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.files.invalid_entries import confirm_invalid_entries
 from wizard.ui.inventory.drop_hint import DropHint
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
@@ -453,8 +454,10 @@ class TenderTool(ToolDialog):
         """Write a draft of the bid into a folder."""
         opened = self.opened_list
         session = self.session
-        folder = self.dialogs.ask_folder(self, tr("Bid folder")) if opened is not None else None
-        if opened is None or folder is None:
+        if opened is None or not confirm_invalid_entries(session, self.dialogs, self):
+            return
+        folder = self.dialogs.ask_folder(self, tr("Bid folder"))
+        if folder is None:
             return
         self._debounce_timer.stop()
         self._bundle_job.cancel()

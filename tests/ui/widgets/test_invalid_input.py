@@ -1,0 +1,82 @@
+"""An invalid entry changes no value, is undone in its turn, and is named before an export."""
+
+import pytest
+from PySide6.QtWidgets import QLineEdit, QPushButton
+
+from tests.support.documents import sample
+from tests.support.ui import fakes
+from tests.support.ui.person import Person
+from wizard.flow.guided.steps import StepId
+
+GROUPS = "workload.groups"
+GROWTH = "workload.growth_percent_per_year"
+VCPU_COLUMN = 2
+
+
+@pytest.fixture
+def typist(open_window, tmp_path) -> Person:
+    person = open_window(answers=fakes.Answers(directory=tmp_path))
+    person.session.open(sample.project(), None)
+    person.go(StepId.WORKLOAD)
+    person.wait()
+    return person
+
+
+def test_undo_takes_back_a_later_change_before_an_earlier_typo(typist: Person) -> None:
+    session = typist.session
+    before = session.project
+    typist.cell(GROUPS, 0, VCPU_COLUMN, "eight")
+    typist.fill(GROWTH, "17")
+    assert str(session.undo_name) == "Growth per year"
+    typist.press("Ctrl+Z")
+    assert (session.project, len(session.drafts)) == (before, 1)
+    assert str(session.undo_name) == "vCPU, row 1"
+    typist.press("Ctrl+Z")
+    assert (session.drafts, session.undo_name) == ({}, None)
+
+
+@pytest.mark.slow
+def test_an_invalid_discount_leaves_the_one_from_before(person: Person) -> None:
+    session = person.session
+    person.fill("offer.discount_percent", "5")
+    person.press("Tab")
+    before = session.project
+    person.fill("offer.discount_percent", "120")
+    person.wait()
+    assert session.project is before
+    assert person.line("offer.discount_percent").text() == "120"
+    person.press("Backspace")
+    assert (session.project.offer.discount_percent, session.drafts) == (12, {})
+    person.write("0")
+    person.press("Ctrl+Z")
+    person.wait()
+    assert person.line("offer.discount_percent").text() == "5"
+
+
+@pytest.mark.slow
+def test_an_invalid_total_leaves_the_one_from_before(open_window) -> None:
+    person = open_window()
+    person.go(StepId.WORKLOAD)
+    person.click(person.found(QPushButton, "workload-totals"))
+    guests = person.found(QLineEdit, "sum-guests")
+    guests.setFocus()
+    person.write("20")
+    person.press("Tab")
+    before = person.session.project
+    guests.setFocus()
+    person.press("Ctrl+A")
+    person.write("35x")
+    assert (person.session.project, guests.text()) == (before, "35x")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("agrees", [False, True])
+def test_export_names_invalid_entries_and_writes_only_on_request(typist: Person, agrees: bool) -> None:
+    typist.cell(GROUPS, 0, VCPU_COLUMN, "eight")
+    typist.wait()
+    typist.answers.agrees = agrees
+    typist.press("Ctrl+E")
+    typist.wait()
+    ((_, lines),) = typist.answers.confirmed
+    assert "Workload: vCPU, row 1: “eight” is not a number" in lines
+    assert (typist.window.exports.written_files is not None) == agrees
