@@ -81,7 +81,7 @@ def _describe_due(servers: Sequence[Server], project: Project, on: date) -> Text
     months = months_until_due(servers, project, on)
     if not months:
         return Text("already due for replacement")
-    return Text("due for replacement in {day:month}", day=month_date(on, months))
+    return Text("due for replacement in {day:month}", day=project.offer.costs.refresh_on or month_date(on, months))
 
 
 def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on: date) -> Text:

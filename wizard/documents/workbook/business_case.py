@@ -130,6 +130,8 @@ def _payback_formula(first_row: int, last_row: int) -> str:
 def _write_months(
     book: WorkbookWriter, sheet: Worksheet, case: BusinessCase, header: int, staying: SideCells, moving: SideCells
 ) -> None:
+    note = Text("This is no cash flow: what staying buys later counts in month 1, with the amount of the table above.")
+    book.write_text(sheet, header - 1, 0, book.render(note), book.cell_format(indent=1, align="left"))
     write_titles(book, sheet, header, (Text("Cumulative cost at the end of month"), STAYING, MOVING))
     for month in range(len(case.moving)):
         row = header + 1 + month

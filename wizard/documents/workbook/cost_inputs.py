@@ -52,7 +52,7 @@ _CASE_INPUT_LABELS: Mapping[str, Text] = {
     "old_share": Text("Share of today’s cores that stays on the old platform"),
     "dropped_share": Text("Share of today’s cores that is given up"),
     "kept_share": Text("Share of today’s hardware that is retained"),
-    "refresh_month": Text("Month in which today’s hardware is due"),
+    "refresh_month": Text("Months until today’s hardware is due"),
     "stay_hardware": _staying(Text("Hardware")),
     "parallel_months": Text("Months of parallel operation"),
     "migration": Text("Migration outside the offer"),

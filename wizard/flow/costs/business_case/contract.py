@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import timedelta
 from decimal import Decimal
 from typing import Any, Final
 
@@ -52,11 +53,11 @@ def is_renewal_guessed(inputs: CaseInputs) -> bool:
 
 
 def _note_contract_end(inputs: CaseInputs) -> None:
-    if months := inputs.value("contract_months"):
+    if inputs.value("contract_months"):
         text = Text("You pay today’s contract either way, until {day:month}.")
         if inputs.costs.contract_until is None:
             text = Text("You pay today’s contract either way; we assume that it ends in {day:month}.")
-        inputs.notes.append(text.filled(day=inputs.date_of(months)))
+        inputs.notes.append(text.filled(day=inputs.contract_end))
 
 
 def _describe_renewal(inputs: CaseInputs) -> Text:
@@ -70,7 +71,8 @@ def _describe_renewal(inputs: CaseInputs) -> Text:
     rate = describe_yearly(months, inputs.value("renewal"))
     if is_renewal_guessed(inputs):
         rate = Text("{things:title} (estimate)", things=rate)
-    text = Text("{rate}, from {day:month}", rate=rate, day=inputs.date_of(start + 1))
+    first_day = max(inputs.contract_end + timedelta(days=1), inputs.offer.date)
+    text = Text("{rate}, from {day:month}", rate=rate, day=first_day)
     if share := inputs.value("old_share"):
         text = Text("{periods}, less {share:exact} % for what stays", periods=text, share=100 * share)
     overrun = inputs.whole("parallel_months") - start

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from wizard.flow.costs.business_case.hardware import early_months
 from wizard.flow.costs.business_case.inputs import CaseInputs, describe_yearly
 from wizard.flow.costs.schedule import RowPlan, describe_energy_price, energy, yearly
 from wizard.model.labels.names import join_texts, join_with_and
@@ -89,9 +88,9 @@ def _support_line(inputs: CaseInputs) -> RowPlan:
     ]
     notes = []
     if costs.kept_support_net:
-        notes.append(Text("{rate}, either way", rate=describe_yearly(early_months(inputs), costs.kept_support_net)))
+        notes.append(Text("{rate}, either way", rate=describe_yearly(inputs.early_months, costs.kept_support_net)))
     if costs.host_support_net:
-        rate = describe_yearly(early_months(inputs), costs.host_support_net)
+        rate = describe_yearly(inputs.early_months, costs.host_support_net)
         notes.append(_describe_ending(inputs, rate, inputs.whole("parallel_months"), shares))
     return RowPlan("hosts", Text("Support for old hosts"), staying, moving, join_texts(notes, "; "))
 
@@ -118,5 +117,5 @@ def _energy_line(inputs: CaseInputs) -> RowPlan:
         "for {parallel:month|months}."
     )
     watts = inputs.value("watts")
-    note = text.filled(today=today, n=early_months(inputs), watts=watts, parallel=inputs.value("parallel_months"))
+    note = text.filled(today=today, n=inputs.early_months, watts=watts, parallel=inputs.value("parallel_months"))
     return RowPlan("energy", Text("Energy"), staying, moving, note)

@@ -17,11 +17,6 @@ EARLY_SHARE: Final = "min(refresh_month, months) / (12 * life)"
 """The share of a purchase's service life that passes before today's hardware is due."""
 
 
-def early_months(inputs: CaseInputs) -> int:
-    """Return the months of the period that pass before today's hardware is due."""
-    return min(inputs.whole("refresh_month"), inputs.whole("months"))
-
-
 def has_entered_refresh(inputs: CaseInputs) -> bool:
     """Return whether the user has entered what staying would buy."""
     return inputs.costs.refresh_net is not None or bool(inputs.purchases)
@@ -56,15 +51,18 @@ def _assumed_hardware(inputs: CaseInputs) -> tuple[list[Payment], Text]:
     early = ["servers_once", "backup_once"] if inputs.has_backup_cost else ["servers_once"]
     early_net = sum(map(inputs.rounded, early))
     note = Text("We assume the same price if you stay.")
-    if early_net and early_months(inputs):
+    wait_months = inputs.whole("refresh_month")
+    if early_net and wait_months:
         note = Text(
             "If you stay, we assume that you buy the same {n:month|months} later. Hardware lasts {life:month|months}, "
-            "so we deduct {n}/{life} of {amount:number}, {what}.",
+            "so we deduct {early}/{life} of {amount:number}, {what}.",
             what=Text("its price without a UPS") if inputs.has_backup_cost else Text("its price without backup or UPS"),
-            n=early_months(inputs),
+            n=wait_months,
+            early=inputs.early_months,
             life=MONTHS_PER_YEAR * inputs.whole("life"),
             amount=early_net,
         )
+        note = _with_late_purchase(note, wait_months, inputs)
     return [once("hardware_once"), *(once(f"-{name} * {EARLY_SHARE}") for name in early)], note
 
 
@@ -107,21 +105,45 @@ def _describe_purchase(inputs: CaseInputs, purchase: _Purchase) -> Text:
     if not purchase.wait_months:
         return Text("If you stay, you buy hardware for {amount:number} now.", amount=amount)
     life = MONTHS_PER_YEAR * inputs.whole("life")
-    return Text(
-        "If you stay, you buy hardware for {amount:number} in {n:month|months}. It lasts {life:month|months}, "
-        "so we deduct {early}/{life} of that.",
-        amount=amount,
-        n=purchase.wait_months,
+    bought = Text("If you stay, you buy hardware for {amount:number} in {n:month|months}.")
+    if _is_due_date_assumed(inputs):
+        bought = Text("If you stay, we assume that you buy hardware for {amount:number} in {n:month|months}.")
+    note = Text(
+        "{purchase} It lasts {life:month|months}, so we deduct {early}/{life} of that.",
+        purchase=bought.filled(amount=amount, n=purchase.wait_months),
         early=min(purchase.wait_months, inputs.whole("months"), life),
         life=life,
     )
+    return _with_late_purchase(note, purchase.wait_months, inputs)
+
+
+def _is_due_date_assumed(inputs: CaseInputs) -> bool:
+    return inputs.costs.refresh_on is None and not inputs.purchases
+
+
+def _with_late_purchase(note: Text, wait_months: int, inputs: CaseInputs) -> Text:
+    """Add why staying has an amount for a purchase after the period."""
+    months = inputs.whole("months")
+    left = MONTHS_PER_YEAR * inputs.whole("life") - months
+    if wait_months <= months or left <= 0:
+        return note
+    text = Text(
+        "{note} The purchase falls after this period. We count the rest because the offered hardware then still "
+        "lasts {n:month|months}."
+    )
+    return text.filled(note=note, n=left)
 
 
 def describe_assumed_purchase(inputs: CaseInputs) -> Text | None:
     """Return the condition on the hardware under which the saving holds; None if no side buys any."""
     months = inputs.value("refresh_month")
-    if inputs.purchases or inputs.costs.refresh_net:
+    due = Text("We assume that new hardware is due in {day:month} anyway.", day=inputs.refresh_date)
+    if inputs.purchases:
         return Text("Staying would need new hardware too.")
+    if inputs.costs.refresh_net:
+        # A price says nothing about the date, and a date after the period must not be left out.
+        needs_date = _is_due_date_assumed(inputs) or months > inputs.value("months")
+        return due if months and needs_date else Text("Staying would need new hardware too.")
     if has_entered_refresh(inputs):
         return Text("Staying needs no new hardware.")
     if inputs.offer.design.has_nodes and not inputs.offer.design.storage.specified:
@@ -132,4 +154,4 @@ def describe_assumed_purchase(inputs: CaseInputs) -> Text | None:
         return Text("We assume that you would buy the offered hardware sooner or later anyway.")
     if not months:
         return Text("New hardware is due anyway.")
-    return Text("We assume that new hardware is due in {day:month} anyway.", day=inputs.date_of(months))
+    return due

@@ -10,7 +10,7 @@ from math import ceil
 from typing import Any, Final
 
 from wizard.engine.evaluation.runway import runway_end_date
-from wizard.flow.costs.current_hosts import hosts_of, months_until_due
+from wizard.flow.costs.current_hosts import hosts_of, months_until, months_until_due
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.offer_terms import RunningCosts
 from wizard.model.inputs.project import Hypervisor, Project
@@ -19,7 +19,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import CostInput
 from wizard.model.values.money import ZERO, round_to_whole, to_cents
 from wizard.model.values.text import Text
-from wizard.model.values.units import MONTHS_PER_YEAR, months_between
+from wizard.model.values.units import MONTHS_PER_YEAR
 
 _SUBJECT_WORDS: Final = {
     "backup": re.compile("backup|sicherung|veeam|nakivo|commvault", re.IGNORECASE),
@@ -29,9 +29,9 @@ _SUBJECT_WORDS: Final = {
 """A row of the customer's own list with such a word is compared with the offer's cost of that subject."""
 
 
-def month_date(start: date, month: Decimal | int) -> date:
-    """Return a day in a month of the calculation, which starts with month 1."""
-    return runway_end_date(start, max(int(month), 1) - 1) or start
+def month_date(start: date, months: Decimal | int) -> date:
+    """Return the day on which some months of the calculation have passed."""
+    return runway_end_date(start, int(months)) or start
 
 
 def describe_yearly(months: int, per_year: Decimal | int) -> Text:
@@ -120,17 +120,23 @@ class CaseInputs:
         share = round(Decimal(part) / Decimal(whole), 4) if whole else ZERO
         self.set(name, min(share, Decimal(1)))
 
-    def date_of(self, month: Decimal | int) -> date:
-        """Return a day in a month of the calculation."""
-        return month_date(self.offer.date, month)
+    @property
+    def early_months(self) -> int:
+        """The months of the period that pass before today's hardware is due."""
+        return min(self.whole("refresh_month"), self.whole("months"))
+
+    @property
+    def contract_end(self) -> date:
+        """The entered or assumed end of today's contract."""
+        return self.costs.contract_until or month_date(self.offer.date, self.value("contract_months"))
+
+    @property
+    def refresh_date(self) -> date:
+        """The entered or assumed day on which today's hardware is due."""
+        return self.costs.refresh_on or month_date(self.offer.date, self.value("refresh_month"))
 
     def _months_until(self, day: date | None) -> int | None:
-        """Return the months from the order up to and including that of a day; 0 if the day is past."""
-        if day is None:
-            return None
-        if day <= self.offer.date:
-            return 0
-        return months_between(self.offer.date, day) + 1
+        return None if day is None else months_until(self.offer.date, day)
 
     def _estimate_months_until_due(self) -> int:
         servers = [

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 
-from wizard.flow.costs.business_case.hardware import early_months
 from wizard.flow.costs.business_case.inputs import CaseInputs, describe_yearly
 from wizard.flow.costs.schedule import RowPlan, once, yearly
 from wizard.flow.offer.services import (
@@ -66,9 +65,8 @@ def _other_fees_line(inputs: CaseInputs) -> RowPlan:
     payments = [mail, yearly("upkeep_year")]
     rate = describe_yearly(inputs.whole("months"), inputs.value("upkeep_year") + inputs.value("mail_subscriptions"))
     if inputs.has_support_cost:
-        note = Text(
-            "{rate}; if you stay, the support starts {n:month|months} later.", rate=rate, n=early_months(inputs)
-        )
+        text = Text("{rate}; if you stay, the support starts {n:month|months} later.")
+        note = text.filled(rate=rate, n=inputs.whole("refresh_month"))
         return RowPlan("support", title, [mail, yearly("upkeep_year", "refresh_month + 1")], payments, note)
     if inputs.is_listed("support"):
         return RowPlan("support", title, [mail], payments, rate)
