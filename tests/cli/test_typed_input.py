@@ -93,7 +93,8 @@ def test_short_units_percent_signs_and_a_pin_in_gb_are_read(tmp_path):
         ({"memory": "16384 MB"}, "decimal units"),
         ({"memory": "16 MiB"}, "only 16 MiB of memory"),
         ({"disk": "2 GiB"}, "only 2 GiB of disks"),
-        ({"memory": "16 TiB"}, "would need 16 TiB"),
+        ({"memory": "16 TiB"}, "has 16 TiB of memory; the largest available node"),
+        ({"memory": "2 TiB"}, "Did you mean 2 GiB?"),
     ],
 )
 def test_the_summary_names_a_doubtful_size(run, group, expected):

@@ -24,7 +24,7 @@ PARTS = {
     ("kind", "reasons"),
     [
         # 6 cores have 12 threads, 64 have 128.
-        ("cpu", ["The largest VM has 48 vCPUs; the largest available node has 12 threads.", None]),
+        ("cpu", ["The largest VM (database) has 48 vCPUs; the largest available node has 12 threads.", None]),
         (
             "platform",
             [

@@ -46,9 +46,15 @@ CASES = [
     ),
     (
         "single-external",
-        "The largest VM has 33 vCPUs; the largest available node has 32 threads.",
+        "The largest VM (application) has 33 vCPUs; the largest available node has 32 threads.",
         {**NO_HA, **EXISTING_STORAGE, **workload_of(vcpus=33)},
         {**NO_HA, **EXISTING_STORAGE, **workload_of(vcpus=32)},
+    ),
+    (
+        "single-external",
+        "The largest VM (application) has 200 GiB of memory; the largest available node provides 183.2 GiB.",
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="200 GiB")},
+        {**NO_HA, **EXISTING_STORAGE, **workload_of(memory="182.9 GiB")},
     ),
     # 4 vCPUs on a core
     (

@@ -104,7 +104,7 @@ CASES = [
         CEPH,
         "The project specifies Cluster with shared storage, which is excluded. Its reason.",
     ),
-    ((), {}, None, "No topology meets every requirement; the reasons show which requirement each one fails."),
+    ((), {}, None, "No topology meets every requirement."),
     # --- the loss of a site
     (TWO_OFFERS, {"lost": True}, CEPH, f"{MANUAL_FAILOVER} Its reason."),
     (

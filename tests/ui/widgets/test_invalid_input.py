@@ -3,14 +3,19 @@
 import pytest
 from PySide6.QtWidgets import QLineEdit, QPushButton
 
+from tests.support.deals import deal_of, vm_groups
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
+from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
+from wizard.model.values.units import GIB
+from wizard.ui.state.step_status import step_problems
 
 GROUPS = "workload.groups"
 GROWTH = "workload.growth_percent_per_year"
 VCPU_COLUMN = 2
+MEMORY_COLUMN = 3
 
 
 @pytest.fixture
@@ -80,3 +85,20 @@ def test_export_names_invalid_entries_and_writes_only_on_request(typist: Person,
     ((_, lines),) = typist.answers.confirmed
     assert "Workload: vCPU, row 1: “eight” is not a number" in lines
     assert (typist.window.exports.written_files is not None) == agrees
+
+
+@pytest.mark.slow
+def test_memory_typed_in_mib_is_questioned_and_corrected(open_window) -> None:
+    person = open_window(build_services())
+    person.session.open(deal_of(workload__groups=vm_groups((5, 2, 8, 80), (2, 2, 8, 100))).project, None)
+    person.go(StepId.WORKLOAD)
+    person.cell(GROUPS, 1, MEMORY_COLUMN, "8192")
+    person.wait()
+    assert "Group 2: 8 TiB of memory per VM is unusual. Did you mean 8 GiB?" in person.words()
+    step = person.step(StepId.WORKLOAD).step
+    assert [str(problem.text) for problem in step_problems(person.session, step)] == ["Sizes: check the unit"]
+    assert "The largest VM (Group 2) has 8 TiB of memory" in str(person.session.assessment.recommendation)
+    person.click(person.found(QPushButton, "list-correct"))
+    person.wait()
+    assert person.session.project.workload.groups[1].memory == 8 * GIB
+    assert "Did you mean" not in person.words()

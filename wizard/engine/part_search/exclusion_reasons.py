@@ -108,6 +108,15 @@ def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | 
             max_threads = max(max_threads, cpu.threads * variant.sockets)
             max_cores = max(max_cores, floor_exact(cpu.full_cores * variant.sockets))
     max_guest_memory = guest_memory(max_memory, context.rules.whole("host.memory"), context.rules)
+    if context.demand.largest_memory_bytes > max_guest_memory:
+        largest = max(context.demand.classes, key=lambda guest: guest.memory_bytes)
+        text = Text(
+            "The largest VM ({guest}) has {needed:size} of memory; the largest available node provides {most:size}."
+        )
+        return context.reason(
+            "host.memory",
+            text.filled(guest=VmNames((largest.name,)), needed=largest.memory_bytes, most=max_guest_memory),
+        )
     if need.memory_bytes > max_guest_memory:
         return context.reason(
             "host.memory",
@@ -120,10 +129,13 @@ def _node_too_large_reason(shape: Shape, search_cache: SearchCache) -> Reason | 
             ),
         )
     if context.demand.largest_vcpus > max_threads:
+        largest = max(context.demand.classes, key=lambda guest: guest.vcpus)
         return context.reason(
             "host.threads",
             Text(
-                "The largest VM has {needed:vCPU|vCPUs}; the largest available node has {most:thread|threads}.",
+                "The largest VM ({guest}) has {needed:vCPU|vCPUs}; the largest available node has "
+                "{most:thread|threads}.",
+                guest=VmNames((largest.name,)),
                 needed=context.demand.largest_vcpus,
                 most=max_threads,
             ),

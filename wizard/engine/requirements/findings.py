@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.size_doubts import question_memory
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
@@ -34,6 +35,8 @@ def check_size_units(context: Context) -> Iterator[Finding]:
     if doubts.tiny_memory:
         text = Text("Some VMs have only {size:size} of memory. Check the unit.", size=doubts.tiny_memory)
         yield context.seller_warning("workload.memory_minimum", text)
+    if doubts.huge_vm is not None:
+        yield context.seller_warning("workload.memory_maximum", question_memory(doubts.huge_vm))
     if doubts.tiny_average_disk:
         text = Text(
             "The VMs that were entered have only {size:size} of disks on average. Check the unit.",

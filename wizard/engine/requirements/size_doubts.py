@@ -5,11 +5,18 @@ from __future__ import annotations
 from typing import Final, Literal, NamedTuple
 
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.rulebook import Rulebook
+from wizard.model.values.text import Text, VmNames
 from wizard.model.values.units import KIB, MB
 
 SizeField = Literal["memory", "disk"]
-SIZE_DOUBT_RULES: Final = ("workload.memory_minimum", "workload.disk_minimum", "workload.memory_unit")
+SIZE_DOUBT_RULES: Final = (
+    "workload.memory_minimum",
+    "workload.memory_maximum",
+    "workload.disk_minimum",
+    "workload.memory_unit",
+)
 _LIMIT_RULES: Final = {
     "memory": ("workload.memory_minimum", "workload.memory_maximum"),
     "disk": ("workload.disk_minimum", "workload.disk_maximum"),
@@ -22,6 +29,8 @@ class SizeDoubts(NamedTuple):
     tiny_memory: int | None = None
     tiny_average_disk: int | None = None
     decimal_memory: int | None = None
+    huge_vm: GuestGroup | None = None
+    """The first group whose memory was probably typed in MiB without the unit."""
 
 
 NO_SIZE_DOUBTS: Final = SizeDoubts()
@@ -53,4 +62,22 @@ def find_size_doubts(project: Project, rules: Rulebook) -> SizeDoubts:
         tiny_memory=least_memory if 0 < least_memory < rules.whole("workload.memory_minimum") else None,
         tiny_average_disk=average_disk if 0 < average_disk < rules.whole("workload.disk_minimum") else None,
         decimal_memory=max(decimal_sizes, default=None),
+        huge_vm=find_huge_vm(project, rules),
     )
+
+
+def find_huge_vm(project: Project, rules: Rulebook) -> GuestGroup | None:
+    """Return the first typed group with implausibly much memory."""
+    maximum = rules.whole("workload.memory_maximum")
+    return next((group for group in project.workload.groups if group.memory > maximum and not group.members), None)
+
+
+def likelier_memory(huge_vm: GuestGroup) -> int:
+    """Return the memory of such a group in the next smaller unit [bytes]."""
+    return huge_vm.memory // KIB
+
+
+def question_memory(huge_vm: GuestGroup) -> Text:
+    """Return the question about the unit of such a group's memory."""
+    text = Text("{guest}: {size:size} of memory per VM is unusual. Did you mean {likelier:size}?")
+    return text.filled(guest=VmNames((huge_vm.name,)), size=huge_vm.memory, likelier=likelier_memory(huge_vm))

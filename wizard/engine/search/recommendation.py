@@ -31,9 +31,8 @@ def recommend_topology(judged: Sequence[JudgedTopology], answers: Answers) -> tu
         text = Text("The project specifies {topology}, which is excluded.", topology=TOPOLOGY_LABELS[answers.pinned])
         sentences.append(text)
     if best is None or best.design is None:
-        sentences.append(
-            Text("No topology meets every requirement; the reasons show which requirement each one fails.")
-        )
+        sentences.append(Text("No topology meets every requirement."))
+        sentences.extend(_describe_obstacle(judged, answers))
         return None, join_texts(sentences, " ")
     sentences.extend(_describe_misses(best.design, answers))
     if best.design.explanation is not None:
@@ -42,6 +41,19 @@ def recommend_topology(judged: Sequence[JudgedTopology], answers: Answers) -> tu
         text = Text("It is {missing:estimate} {currency} over budget.")
         sentences.append(text.filled(missing=best.missing_net, currency=answers.currency))
     return best.id, join_texts(sentences, " ")
+
+
+def _describe_obstacle(judged: Sequence[JudgedTopology], answers: Answers) -> Iterator[Text]:
+    """Yield what rules out the pinned topology, or else the one that grows furthest and so fails last."""
+    widest = Topology.FLEET if answers.may_form_fleet else Topology.HCI_CEPH
+    for topology in judged:
+        if topology.id is not (answers.pinned or widest) or not topology.reasons:
+            continue
+        reason = topology.reasons[0].text
+        if topology.id is Topology.FLEET:  # its reason begins with the site
+            yield reason
+        else:
+            yield Text("{topology}: {reason}", topology=TOPOLOGY_LABELS[topology.id], reason=reason)
 
 
 def _describe_misses(design: Design, answers: Answers) -> Iterator[Text]:

@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, TypeVar
 from pydantic import BaseModel
 
 from wizard.engine.requirements.guests import summarise_guests
-from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES
+from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES, find_huge_vm
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
+from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.project.site_layout import (
     SITE_LOSS_PATH,
     SITE_TARGET_PATHS,
@@ -181,7 +182,10 @@ def _workload_problems(project: Project, assessment: Assessment | None) -> list[
         return [StepProblem("inventory", Text("Import: {n:point|points} to check", n=doubts))]
     design = offered_solution(assessment)
     findings = unaccepted_findings(project.offer, design.findings) if design else ()
-    if any(finding.rule in SIZE_DOUBT_RULES for finding in findings):
+    has_doubt = any(finding.rule in SIZE_DOUBT_RULES for finding in findings)
+    if assessment is not None and design is None:  # only a design has findings
+        has_doubt = find_huge_vm(project, project_rules(project)) is not None
+    if has_doubt:
         return [StepProblem("workload.groups", Text("Sizes: check the unit"))]
     return []
 

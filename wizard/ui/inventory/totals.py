@@ -20,12 +20,13 @@ from wizard.flow.inventory.from_totals import (
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.ui.inventory.size_doubt import SizeDoubt
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import GUEST_SIZE_CODEC, FieldCodec, NumberCodec, describe_input_error
-from wizard.ui.widgets.base import create_button, create_label, set_style_property
+from wizard.ui.widgets.base import create_label, set_style_property
 from wizard.ui.widgets.text_edits import LineEdit
 
 TOTALS_PATH: Final = "workload.totals"
@@ -67,17 +68,12 @@ class TotalsEditor(QWidget):
         self.message = create_label("", "error", wrap=True)
         self.message.hide()
         grid.addWidget(self.message, 2, 0, 1, len(self._names))
-        self._doubt = create_label("", "caption", wrap=True)
-        self._doubt.setProperty("level", "warning")
-        self._doubt.hide()
+        self._doubt = SizeDoubt("sum-correct")
+        self._doubt.button.clicked.connect(self._on_correct)
         grid.addWidget(self._doubt, 3, 0, 1, len(self._names))
-        self._correct_button = create_button(tr("Correct the unit"), "link", name="sum-correct")
-        self._correct_button.clicked.connect(self._on_correct)
-        self._correct_button.hide()
-        grid.addWidget(self._correct_button, 4, 0, 1, len(self._names), Qt.AlignmentFlag.AlignLeft)
         self._branch_note = create_label(tr("Not counting the branches."), "caption", wrap=True)
         self._branch_note.hide()
-        grid.addWidget(self._branch_note, 5, 0, 1, len(self._names))
+        grid.addWidget(self._branch_note, 4, 0, 1, len(self._names))
 
     def refresh(self) -> None:
         """Show the project's totals, unless they are the ones just typed."""
@@ -101,10 +97,8 @@ class TotalsEditor(QWidget):
         """Question a size that is implausible."""
         project = self._session.project
         doubt = find_doubtful_total(project)
-        self._doubt.setText(localise(doubt.question) if doubt else "")
-        self._doubt.setVisible(is_valid and bool(self._doubt.text()))
-        self._correct_button.setAccessibleDescription(self._doubt.text())
-        self._correct_button.setVisible(is_valid and doubt is not None and doubt.field in self.edits)
+        self._doubt.show_question(doubt.question if doubt and is_valid else None)
+        self._doubt.button.setVisible(doubt is not None and doubt.field in self.edits)
 
     def _on_correct(self) -> None:
         if doubt := find_doubtful_total(self._session.project):

@@ -19,6 +19,7 @@ from wizard.ui.inventory.import_report import ImportReport
 from wizard.ui.inventory.more_columns import MoreColumns
 from wizard.ui.inventory.presets import PresetMenu
 from wizard.ui.inventory.roles import RoleOverview
+from wizard.ui.inventory.size_doubt import ListSizeDoubt
 from wizard.ui.inventory.totals import TOTALS_PATH, TotalsEditor
 from wizard.ui.inventory.vm_list import VmList
 from wizard.ui.pages.page import Page
@@ -128,7 +129,9 @@ class WorkloadPage(Page):
         self.more_columns = MoreColumns(self.table)
         self.table.add_beside_buttons(self.more_columns)
         self.register_refreshable(self.more_columns)
-        content = (self.table, self.presets.notice, self.vm_list)
+        size_doubt = ListSizeDoubt(session, self.table.view)
+        self.register_refreshable(size_doubt)
+        content = (self.table, size_doubt, self.presets.notice, self.vm_list)
         self.list_section = TabSection(tr("List"), "workload-list", *content)
         return self.list_section
 
