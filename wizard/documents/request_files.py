@@ -56,7 +56,7 @@ def request_rows(source: DocumentSource) -> Iterator[RequestRow]:
                 words.kind,
                 "; ".join(filter(None, (words.model, *line.article.contents))),
                 line.article.number,
-                words.purpose,
+                "; ".join(filter(None, (words.purpose, line.note))),
                 line.server.count if line.server and line.per_server is not None else None,
                 line.per_server,
                 line.quantity,

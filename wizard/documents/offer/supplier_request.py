@@ -17,7 +17,8 @@ def supplier_request(offer: Offer, language: Language) -> Offer:
     """Return the offer with only its parts. Sites and clusters are numbered: their names may name the customer."""
     design = offer.design
     names = _numbered_names(design, language)
-    groups = (_requested_group(group, names) for group in offer.groups if group.key != PACKAGE_HEADING)
+    term = Text("Please quote for a term of {n:year|years}", n=offer.years).render(language)
+    groups = (_requested_group(group, names, term) for group in offer.groups if group.key != PACKAGE_HEADING)
     customer = offer.project.customer
     project = offer.project.model_copy(
         update={"title": "", "customer": Customer(language=customer.language, country=customer.country)}
@@ -51,8 +52,8 @@ def _numbered_names(design: Design, language: Language) -> dict[str, str]:
     return names
 
 
-def _requested_group(group: BillGroup, names: Mapping[str, str]) -> BillGroup:
-    lines = tuple(_without_price(line, names) for line in group.lines if _is_ordered(line))
+def _requested_group(group: BillGroup, names: Mapping[str, str], term: str) -> BillGroup:
+    lines = tuple(_without_price(line, names, term) for line in group.lines if _is_ordered(line))
     return BillGroup(group.number, group.key, lines, ZERO, ZERO)
 
 
@@ -62,7 +63,8 @@ def _is_ordered(line: OfferLine) -> bool:
     return line.counted and line.priced and (is_part or line.goods)
 
 
-def _without_price(line: OfferLine, names: Mapping[str, str]) -> OfferLine:
+def _without_price(line: OfferLine, names: Mapping[str, str], term: str) -> OfferLine:
+    """Return a line without its amounts and notes. A yearly one says its ``term``, which only the total had shown."""
     server = line.server
     if server is not None:
         server = replace(server, cluster=names.get(server.cluster or ""))
@@ -73,7 +75,7 @@ def _without_price(line: OfferLine, names: Mapping[str, str]) -> OfferLine:
         list_net=None,
         discount_percent=None,
         vat_percent=ZERO,
-        note="",
+        note=term if line.per == "year" else "",
         location=_numbered_site(line.location, names),
         server=server,
     )
