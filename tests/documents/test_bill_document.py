@@ -11,6 +11,7 @@ import pytest
 from PIL import Image
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.documents.office import recalculate_workbook
 from tests.support.documents.reading import pdf_pages, pdf_text
 from tests.support.examples import EXAMPLES, FURTHER_PROJECTS, assess_example, example_offer
@@ -97,6 +98,7 @@ def test_a_request_has_no_amount_no_customer_and_no_project(tmp_path):
         assert "EUR" not in re.findall(r"\w+", content), file.name
         assert not [one for amount in amounts if (one := ENGLISH.money(amount)) in content], file.name
         assert "AMD EPYC" in content
+        assert f"Please quote for a term of {offer.years} years" in content, file.name
     assert not pikepdf.open(next(folder.glob("*.pdf"))).attachments
     book = openpyxl.load_workbook(next(folder.glob("*.xlsx")), data_only=True)
     numbers = [
@@ -192,6 +194,14 @@ def test_the_pictures_are_saved_for_slides():
             assert len(image.getcolors(1 << 24)) > 10
         else:
             assert ElementTree.fromstring(content).findall("{http://www.w3.org/2000/svg}text")
+
+
+def test_each_saved_capacity_picture_names_its_site():
+    offer = deal_of(10, "branches").offer
+    files = order_contents(offer, ENGLISH, Order(kinds=("svg",)))
+    pictures = [ElementTree.fromstring(content) for name, content in files.items() if "capacity" in name]
+    titles = [picture.findtext("{http://www.w3.org/2000/svg}text") for picture in pictures]
+    assert titles == ["Works", "3 × Kiosk, each"]
 
 
 @pytest.mark.parametrize("edition", ["offer", "bill"])

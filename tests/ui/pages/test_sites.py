@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton
 
+from tests.support.deals import deal_of
 from tests.support.engine import sites
 from tests.support.ui.fakes import Answers
 from tests.support.ui.guided import switch_to_plain_mode, tab_to
@@ -176,3 +177,18 @@ def test_the_row_of_a_new_branch_scrolls_into_view(open_window):
         person.wait()
         last_cell = table.view.visualRect(table.model.index(len(person.session.project.sites) - 1, 1))
         assert table.view.viewport().visibleRegion().boundingRect().contains(last_cell)
+
+
+def test_branches_fit_the_page_and_each_site_has_one_name(open_window):
+    project = deal_of(10, "branches").answer({"workload.groups.0.site": None}).project
+    person = open_sites(open_window, project)
+    person.window.resize(1366, 768)
+    person.wait()
+    assert person.table("sites").view.horizontalScrollBar().maximum() == 0
+    guests = person.table("workload.groups").view
+    assert guests.model().index(0, 1).data() == "Works"
+    guests.setFocus()
+    guests.setCurrentIndex(guests.model().index(0, 1))
+    person.press("F2")
+    combo = person.focus()
+    assert [combo.itemText(row) for row in range(combo.count())] == ["Works", "Kiosk"]

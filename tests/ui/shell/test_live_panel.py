@@ -12,6 +12,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 
+from tests.support.deals import deal_of
 from tests.support.documents import sample
 from tests.support.engine.two_pools import summed_figures, two_pool_project
 from tests.support.paths import DEALS
@@ -280,3 +281,14 @@ def test_a_fleet_shows_and_explains_the_fullest_site_instead_of_the_sum(open_win
     text = " ".join(popup_text(person).split())
     assert ENGLISH.size(memory.there) in text
     assert ENGLISH.size(design.compute.memory_available_bytes) not in text
+
+
+@pytest.mark.slow
+def test_each_load_of_a_fleet_names_its_cluster(open_window: OpenWindow) -> None:
+    person = open_window(build_services())
+    person.session.open(deal_of(10, "branches").project, None)
+    person.go(StepId.WORKLOAD)
+    person.wait()
+    sites = person.session.assessment.chosen.active_sites
+    fullest = max(sites, key=lambda site: site.design.storage.needed_bytes / site.design.storage.usable_bytes)
+    assert visible_figures(person)["storage"].name.text() == f"Storage ({fullest.site})"

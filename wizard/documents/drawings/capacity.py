@@ -15,9 +15,12 @@ _TITLE_HEIGHT = 12.0
 _BAR_TOP = 18.0
 _BAR_HEIGHT = 20.0
 _FONT_SIZE = 7.0
+_TITLE_FONT_SIZE = 9.0
 
 
-def capacity_scene(storage: Storage, formatter: Formatter, measure: TextMeasurer, width: float = 480.0) -> Scene:
+def capacity_scene(
+    storage: Storage, formatter: Formatter, measure: TextMeasurer, width: float = 480.0, title: str = ""
+) -> Scene:
     """Draw usable space, the failure and balancing reserve, and redundant copies, to scale.
 
     The demand mark uses the same scale and counts one copy of the data. Each pool has its own bar.
@@ -25,6 +28,10 @@ def capacity_scene(storage: Storage, formatter: Formatter, measure: TextMeasurer
     pools = stated_pools(storage)
     shapes = list[Shape]()
     bottom = 0.0
+    if title:
+        shown = elide_text(title, width, _TITLE_FONT_SIZE, "semibold", measure)
+        shapes.append(Label(0, _TITLE_HEIGHT, shown, _TITLE_FONT_SIZE, "ink", "semibold"))
+        bottom += _TITLE_HEIGHT + 4
     for pool in pools:
         if len(pools) > 1:
             shapes.append(

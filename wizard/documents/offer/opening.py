@@ -13,14 +13,14 @@ from wizard.documents.offer.existing_servers import (
 )
 from wizard.documents.offer.failure_table import count_vms_without_ha
 from wizard.documents.offer.plain_language import lost_time
-from wizard.documents.offer.site_figures import short_site_name
+from wizard.documents.offer.site_figures import short_cluster_name, short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
-from wizard.model.labels.names import HYPERVISOR_NAMES
+from wizard.model.labels.names import HYPERVISOR_NAMES, abbreviate_names
 from wizard.model.results.capacity_summary import describe_first_limit
 from wizard.model.results.current_clusters import current_clusters, plan_changes
-from wizard.model.results.design import Design
+from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.existing import has_ended
 from wizard.model.results.findings import THIN_VOLUMES_KEY
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
@@ -147,16 +147,24 @@ def _describe_node_failure(offer: Offer) -> Iterator[Text]:
         yield _describe_repair(Text("If a server fails"), active)
         return
     lost = max(cluster.recovery.rpo_minutes or 0 for cluster in protected)
+    with_spare = [site for site in design.active_sites if site.design.compute.plans_failure]
     restart = Text("its VMs restart")
     if any(cluster.recovery.manual_restart for cluster in protected):
         restart = Text("an administrator restarts its VMs")
-    elif count_vms_without_ha(offer, [site for site in design.active_sites if site.design.compute.plans_failure]):
+    elif count_vms_without_ha(offer, with_spare):
         restart = Text("its critical VMs restart")
     event = Text("If a node or a whole site fails") if survives_loss_of_any_site(design) else Text("If a node fails")
+    without_spare = [site for site in design.active_sites if not site.design.compute.plans_failure]
+    if without_spare:
+        event = _at_sites(event, with_spare)
     yield Text("{event}, {restart}, and {loss}.", event=event, restart=restart, loss=_describe_loss(lost))
-    if len(protected) < len(active):
-        unprotected = [cluster for cluster in active if not cluster.compute.plans_failure]
-        yield _describe_repair(Text("If a server without a spare fails"), unprotected)
+    if without_spare:
+        event = _at_sites(Text("If a server without a spare fails"), without_spare)
+        yield _describe_repair(event, [site.design for site in without_spare])
+
+
+def _at_sites(event: Text, sites: Sequence[SiteDesign]) -> Text:
+    return Text("{event} ({sites})", event=event, sites=abbreviate_names([short_cluster_name(site) for site in sites]))
 
 
 def _describe_repair(event: Text, clusters: Sequence[Design]) -> Text:

@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Literal
 
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.design import Design
+from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.pools import pool_sizes, stated_pools
 from wizard.model.results.runway import DATA_RESOURCES
 from wizard.model.values.calculation import calculation_of, with_site_prefix
@@ -25,6 +25,8 @@ class Load:
     after_failure: bool = False
     medium: str = ""
     """The medium, if this is one of several storage pools."""
+    cluster: str = ""
+    """In a fleet, the name of the cluster that has this load."""
 
 
 def resource_loads(design: Design) -> dict[Resource, Load]:
@@ -35,10 +37,7 @@ def resource_loads(design: Design) -> dict[Resource, Load]:
     """
     if not design.per_site:
         return _cluster_loads(design)
-    sites = [
-        _with_site_provenance(number, _cluster_loads(site.design))
-        for number, site in enumerate(design.active_sites, start=1)
-    ]
+    sites = [_with_site_provenance(number, site) for number, site in enumerate(design.active_sites, start=1)]
     loads = {key: max((site[key] for site in sites), key=_utilisation) for key in sites[0]}
     return loads | {"storage": max(pool_loads(design), key=_utilisation)}
 
@@ -54,16 +53,18 @@ def pool_loads(design: Design) -> tuple[Load, ...]:
             medium = pool.medium if design.storage.pools else ""
             needed = with_site_prefix(pool.needed_bytes, number)
             usable = with_site_prefix(pool.usable_bytes, number)
-            by_medium[medium].append(Load(needed, usable, medium=medium))
+            by_medium[medium].append(Load(needed, usable, medium=medium, cluster=site.as_cluster().name))
     return tuple(max(loads, key=_utilisation) for loads in by_medium.values())
 
 
-def _with_site_provenance(number: int, site_loads: dict[Resource, Load]) -> dict[Resource, Load]:
-    """Return the loads with the site number prefixed to the calculation key of each figure."""
-    return {
-        key: Load(with_site_prefix(load.needed, number), with_site_prefix(load.there, number), load.after_failure)
-        for key, load in site_loads.items()
-    }
+def _with_site_provenance(number: int, site: SiteDesign) -> dict[Resource, Load]:
+    """Return a site's loads with its name, and with its number prefixed to the calculation key of each figure."""
+    loads = {}
+    for key, load in _cluster_loads(site.design).items():
+        needed = with_site_prefix(load.needed, number)
+        there = with_site_prefix(load.there, number)
+        loads[key] = Load(needed, there, load.after_failure, cluster=site.as_cluster().name)
+    return loads
 
 
 def _utilisation(load: Load) -> Fraction:

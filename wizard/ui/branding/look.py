@@ -19,8 +19,8 @@ from wizard.model.inputs.brand import BrandFile
 from wizard.model.values.text import Text
 from wizard.ui.branding.editor import BrandEditor
 from wizard.ui.runtime.scheduler import WorkSteps
-from wizard.ui.text import i18n
 from wizard.ui.state.undo import InputDraft
+from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.vendor_labels import ADDRESS_LABEL
 from wizard.ui.widgets.base import Card, create_button, create_label

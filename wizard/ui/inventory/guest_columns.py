@@ -11,6 +11,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import GIB
+from wizard.ui.inventory.place_columns import main_site_label
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.text.equipment import GpuCodec
 from wizard.ui.text.i18n import tr
@@ -42,7 +43,7 @@ def yes_no_options(project: Project) -> list[CellOption]:
 
 
 def _site_options(project: Project) -> list[CellOption]:
-    unassigned = tr("main site") if site_names(project, "branch") else tr("any")
+    unassigned = main_site_label(project) if site_names(project, "branch") else tr("any")
     return [(None, unassigned), *((site.name, site.name) for site in project.sites if site.role != "witness")]
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from wizard.flow.project.site_layout import site_names
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import further_clusters
 from wizard.model.values.text import Text
@@ -12,8 +13,14 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.text.parsers import TextCodec
 
 
+def main_site_label(project: Project) -> str:
+    """Return where a row without a site is: the only data site, by its name."""
+    data_sites = site_names(project, "data")
+    return data_sites[0] if len(data_sites) == 1 else tr("main site")
+
+
 def _site_options(project: Project) -> list[CellOption]:
-    return [(None, tr("main site")), *((site.name, site.name) for site in project.sites)]
+    return [(None, main_site_label(project)), *((site.name, site.name) for site in project.sites)]
 
 
 def _cluster_options(project: Project) -> list[CellOption]:

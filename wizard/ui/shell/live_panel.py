@@ -256,6 +256,10 @@ class SizingPanel(ScrollArea):
         loads = figure_loads(design)
         self.load_caption.setText(tr("Load after a failure") if loads["cores"].after_failure else tr("Load"))
         for key, load in loads.items():
+            name = (_FIGURE_LABELS | _POOL_FIGURE_LABELS)[key]
+            if load.cluster:
+                name = Text("{name} ({cluster})", name=name, cluster=load.cluster)
+            self.figures[key].name.setText(localise(name))
             share = used_share(load.needed, load.there)
             self._bars[key].shares = (share or Fraction(0), share or Fraction(0), Fraction(1))
             self._bars[key].update()

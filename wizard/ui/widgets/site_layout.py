@@ -218,7 +218,7 @@ def create_sites_table(session: Session) -> RowsTable:
     """Create the table of sites."""
     name = EditableColumn("name", Text("Site"), TextCodec(), setter=rename_site)
     role = EditableColumn(
-        "role", FIELDS["sites.role"].label, TextCodec(), 185, options=_role_options, setter=with_site_role
+        "role", FIELDS["sites.role"].label, TextCodec(), 160, options=_role_options, setter=with_site_role
     )
     ha = EditableColumn(
         "ha",
@@ -237,7 +237,7 @@ def create_sites_table(session: Session) -> RowsTable:
         "guests",
         Text("VMs each"),
         NumberCodec(whole=True),
-        90,
+        80,
         numeric=True,
         getter=lambda site: site_guest_count(session.project, site.name),
         setter=lambda project, row, value: with_site_guest_count(project, row, value or 0, i18n.current_language()),

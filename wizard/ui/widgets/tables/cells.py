@@ -129,7 +129,9 @@ class CellEditDelegate(CellPainter):
         combo.setProperty("cell", True)
         combo.setAccessibleName(localise(column.title))
         for value, text in column.options(self._session.project):
-            combo.addItem(text, value)
+            # The first entry may be a default under the name of what it stands for, such as the main site.
+            if not combo.count() or text != combo.itemText(0):
+                combo.addItem(text, value)
         combo.activated.connect(self._on_activated)
         return combo
 

@@ -26,7 +26,8 @@ from wizard.ui.widgets.tables.rows_view import SpreadsheetView
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT
 
 _MAX_MESSAGES: Final = 4
-_MIN_FIRST_COLUMN_WIDTH: Final = 190
+_MIN_FIRST_COLUMN_WIDTH: Final = 110
+_SCROLLED_FIRST_COLUMN_WIDTH: Final = 190
 
 
 class RowsTable(QWidget):
@@ -184,9 +185,10 @@ class RowsTable(QWidget):
         header.setMinimumSectionSize(48)
 
     def fit_first_column(self) -> None:
-        """Give the first column the remaining width; if that is below its minimum, the table scrolls."""
+        """Give the first column the remaining width; if that is below its minimum, the table scrolls instead."""
         fixed_width = sum(self.view.columnWidth(number) for number in range(1, len(self.model.columns)))
-        self.view.setColumnWidth(0, max(self.view.viewport().width() - fixed_width, _MIN_FIRST_COLUMN_WIDTH))
+        remaining = self.view.viewport().width() - fixed_width
+        self.view.setColumnWidth(0, remaining if remaining >= _MIN_FIRST_COLUMN_WIDTH else _SCROLLED_FIRST_COLUMN_WIDTH)
 
     # --- display ------------------------------------------------------------------------------------------------------
 
