@@ -10,6 +10,7 @@ from pathlib import Path
 import pypdfium2
 import pytest
 
+from tests.support.deals import deal_of
 from tests.support.documents.signed import (
     CUSTOMER,
     LETTERHEAD,
@@ -21,8 +22,9 @@ from tests.support.documents.signed import (
 from tests.support.examples import EXAMPLES
 from tests.support.features import HOST
 from wizard.documents.blocks import CHECKBOX, NoteBlock, SignatureBlock
-from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
+from wizard.documents.offer.scope import scope_lists
 from wizard.documents.pdf.document import pdf
 from wizard.model.inputs.brand import Brand, BrandFile
 from wizard.model.sales.offer import Offer
@@ -148,3 +150,9 @@ def test_only_a_branding_says_why_proxmox() -> None:
     brand = Brand(texts={("en", "software"): BrandFile("own", b"No strings.")})
     assert "Why Proxmox" not in " ".join(page_texts(offer))
     assert "Why Proxmox No strings." in " ".join(page_texts(offer, brand=brand))
+
+
+def test_an_added_ups_is_among_what_the_customer_gets() -> None:
+    offer = deal_of(10, preferences__ups=True).offer
+    included, _ = scope_lists(offer_source(offer, ENGLISH)).panels
+    assert included.items[0] == "3 nodes, 1 backup server, 1 UPS and cables"

@@ -24,6 +24,7 @@ from wizard.documents.offer.editions import (
     shows_amounts,
 )
 from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
+from wizard.documents.ups import locations_with_ups
 from wizard.model.inputs.project import Keep
 from wizard.model.labels.names import BILL_GROUP_LABELS, describe_retention
 from wizard.model.parts.catalogue import Part
@@ -120,7 +121,9 @@ class DocumentSource:
     @cached_property
     def parts(self) -> Mapping[str, Part]:
         """The parts of the offered hardware, by id."""
-        return self.offer.design.configuration.parts()
+        design = self.offer.design
+        supplies = {ups.units.part.id: ups.units.part for _, ups in locations_with_ups(design)}
+        return design.configuration.parts() | supplies
 
     @property
     def is_bid(self) -> bool:
