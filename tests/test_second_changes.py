@@ -267,3 +267,9 @@ def test_a_copy_that_stays_on_the_customers_machine_is_not_reported_as_removed()
     before = deal_of(5, backup__removable=True).design
     after = deal_of(5, backup__removable=True, backup__target="existing").design
     assert str(describe_hardware_changes(before, after)[-1]) == "Removed: Backup server"
+
+
+def test_two_drives_of_one_size_and_kind_are_told_apart():
+    before, after = (deal_of(10, preferences__drive=f"ssd-sata-{use}-1.92tb").design for use in ("ri", "mu"))
+    (change,) = describe_hardware_changes(before, after)
+    assert str(change).startswith("Drive: MU SATA 1.92TB (5400 MAX/S4620 class) instead of RI SATA 1.92TB")

@@ -40,7 +40,7 @@ def test_a_drive_added_by_hand_is_the_only_change_of_the_nodes():
     assert of_nodes == [(f"Nodes: {line.text}", effect, cluster.nodes * line.unit_net)]
     assert any("LTO" in cause for cause, _, _ in rows(offer)), "the automatic backup follows the answer"
     (answer,) = offer.changed_answers
-    assert str(answer).endswith("from no to yes")
+    assert str(answer).endswith(": yes (previously no)")
     assert str(answer) in str(offer_document(offer, ENGLISH).blocks)
 
 

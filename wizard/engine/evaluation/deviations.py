@@ -175,8 +175,13 @@ def _check_servers(cluster: ResolvedCluster, limits: Limits, context: Context) -
         if platform.form != "tower":
             nodes -= added_nodes
         if not limits.allows_platform(platform, nodes):
+            most = limits.max_nodes_of(platform)
             text = Text("{server} is an edge or tower server; we recommend these for up to {n:node|nodes}.")
-            yield text.filled(server=part_text(platform), n=limits.max_nodes_of(platform))
+            if most == 1:
+                text = Text(
+                    "{server} is an edge or tower server; we recommend it as a single server, not in a cluster."
+                )
+            yield text.filled(server=part_text(platform), n=most)
 
 
 def _check_raid(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:

@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from wizard.engine.evaluation.backup_requests import describe_items, items_in
 from wizard.engine.evaluation.deviations import subscription_level
+from wizard.engine.violations.assembly import part_text
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import brief_part_name, design_values
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, DesignPartKind, parts_of
@@ -151,6 +152,9 @@ def _changed_values(old: Mapping[str, Any], new: Mapping[str, Any], parts: Mappi
     for name, label in _CHANGED_VALUES.items():
         if old.get(name) != new.get(name):
             values = {"old": _short_value(name, old.get(name), parts), "new": _short_value(name, new.get(name), parts)}
+            if values["old"] == values["new"] and old.get(name) in parts and new.get(name) in parts:
+                # Two models with the same figures.
+                values = {"old": part_text(parts[old[name]]), "new": part_text(parts[new[name]])}
             text = Text("{label}: {new} instead of {old}")
             if not old.get(name):
                 text = Text("{label}: {new}, added")
