@@ -293,6 +293,7 @@ class SpreadsheetController(QObject):
             self.bug_found.emit(answer.bug_trace)
             return
         rows, on_result, value = answer.value
+        self._model.refresh()  # the page may not have shown the latest edit yet
         if rows is self._model.rows:
             on_result(value)
         elif retry is not None:
