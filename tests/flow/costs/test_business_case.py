@@ -101,12 +101,12 @@ def test_hosts_count_in_each_identical_branch():
 
 
 def test_a_renewal_quote_replaces_the_estimate_and_confirms_the_costs():
-    row = offer_with(confirmed=None, renewal_net=12_000, contract_until="2027-05-22").costs.today[-1]
+    row = offer_with(confirmed=None, renewal_net=12_000, contract_until="2027-04-30").costs.today[-1]
     assert (row.total, row.basis) == (54_000, "quoted")
 
 
-@pytest.mark.parametrize(("day", "due_in", "renewed"), [(1, 13, 53), (28, 12, 54), (31, 12, 54)])
-def test_months_count_from_the_day_of_the_offer(day, due_in, renewed):
+@pytest.mark.parametrize(("day", "due_in", "renewed"), [(1, 13, 53), (31, 13, 53)])
+def test_the_calendar_month_of_the_offer_is_the_first(day, due_in, renewed):
     dates = {"contract_until": "2027-06-30", "refresh_on": "2027-12-31"}
     offer = offer_with(on=date(2026, 12, day), renewal_net=24_000, refresh_net=70_000, **dates)
     hardware, *_, renewal = offer.costs.today
@@ -117,7 +117,7 @@ def test_months_count_from_the_day_of_the_offer(day, due_in, renewed):
 
 def test_a_price_for_staying_leaves_a_guessed_date_an_assumption():
     costs = offer_with(hosts=(), renewal_net=24_000, refresh_net=70_000).costs
-    assert str(costs.case.assumed_purchase) == "We assume that new hardware is due in November 2029 anyway."
+    assert str(costs.case.assumed_purchase) == "We assume that new hardware is due in October 2029 anyway."
     assert str(costs.today[0].note).startswith("If you stay, we assume that you buy hardware for 70,000 in 36 months.")
 
 
@@ -126,7 +126,7 @@ def test_a_purchase_after_the_period_has_its_date_and_says_why_it_counts(price):
     costs = offer_with(renewal_net=24_000, refresh_net=price, refresh_on="2032-05-22").costs
     assert "May 2032" in str(costs.case.assumed_purchase)
     note = str(costs.today[0].note)
-    assert all(words in note for words in ("66 months", "deduct 60/84", "then still lasts 24 months"))
+    assert all(words in note for words in ("67 months", "deduct 60/84", "then still lasts 24 months"))
 
 
 def test_a_migration_that_outlasts_the_contract_pays_a_years_renewal():
@@ -227,7 +227,7 @@ def test_typing_the_estimate_changes_no_amount():
         (2018, {"contract_net": 54_000}, "New hardware is due anyway. Against renewing VMware, you save about"),
         (2018, {"contract_net": 100}, "New hardware is due anyway. Moving pays if your renewal exceeds about"),
         (2018, {}, "New hardware is due anyway. Moving pays if your renewal exceeds about"),
-        (2022, {"renewal_net": 54_000}, "We assume that new hardware is due in November 2029 anyway. Against"),
+        (2022, {"renewal_net": 54_000}, "We assume that new hardware is due in October 2029 anyway. Against"),
     ],
 )
 def test_page_one_names_a_saving_only_from_an_entered_amount(year, costs, expected):
@@ -328,7 +328,7 @@ def test_the_workbook_recalculates_the_case(tmp_path):
 
     common = {"base": project_with("licences"), "contract_net": 5000}
     edited = EditedWorkbook(workbook(offer_with(**common, renewal_net=9000, backup_net=1), ENGLISH), edit, tmp_path)
-    dates = {"contract_until": "2027-01-22", "refresh_on": "2028-01-22"}
+    dates = {"contract_until": "2026-12-31", "refresh_on": "2027-12-01"}
     case = offer_with(**common, **dates, renewal_net=70_000, backup_net=900, rise_percent=3, life_years=3).costs.case
     results = [edited.named(f"Costs_{name}") for name in ("saving", "payback", "break_even")]
     assert results == [case.saving, case.payback_month, case.break_even_price]

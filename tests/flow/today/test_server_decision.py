@@ -91,7 +91,7 @@ def test_window_terminal_and_page_one_share_the_sentence(server, way, sentence):
 def test_kept_hosts_are_due_when_the_business_case_says(year, costs):
     answers = {f"offer.costs.{name}": value for name, value in (costs | {"confirmed": True}).items()}
     offer = Deal(with_answers(with_way(estate(year=year), MAIN_PLACE, "keep"), answers)).offer
-    due = costs.get("refresh_on") or month_date(offer.date, offer.costs.inputs["refresh_month"].value)
+    due = month_date(offer.date, offer.costs.inputs["refresh_month"].value)
     assert f"is due for replacement in {due:%B %Y}." in page_one(offer)
     assert ("We assume" in page_one(offer)) == (year is None)
 

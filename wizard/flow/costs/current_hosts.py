@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any, Final
+from typing import Any
 
 from wizard.flow.offer.defaults import running_defaults
 from wizard.flow.project.planning_rules import project_rules
@@ -16,8 +16,6 @@ from wizard.model.results.current_clusters import CurrentCluster
 from wizard.model.sales.offer import Offer
 from wizard.model.values.units import MONTHS_PER_YEAR, months_between
 from wizard.persistence.hardware import bundled_hardware
-
-_DAYS_PER_MONTH: Final = 365.25 / MONTHS_PER_YEAR
 
 
 def hosts_of(cluster: CurrentCluster) -> list[Server]:
@@ -52,16 +50,8 @@ def months_left(hosts: Sequence[Server], on: date, max_age: int, assumed_age: in
 
 
 def months_until(on: date, day: date) -> int:
-    """Return the time until a day in the nearest whole months: at least 1, or 0 if the day has come.
-
-    Examples
-    --------
-    >>> months_until(date(2026, 12, 31), date(2027, 12, 31)), months_until(date(2026, 12, 1), date(2027, 12, 31))
-    (12, 13)
-    """
-    if day <= on:
-        return 0
-    return max(round((day - on).days / _DAYS_PER_MONTH), 1)
+    """Return the calendar month of a day, counting that of ``on`` as 1; 0 if the day has come."""
+    return months_between(on, day) + 1 if day > on else 0
 
 
 def months_until_due(servers: Sequence[Server], project: Project, on: date) -> int:

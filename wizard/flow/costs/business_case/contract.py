@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import timedelta
 from decimal import Decimal
 from typing import Any, Final
 
-from wizard.flow.costs.business_case.inputs import CaseInputs, describe_yearly
+from wizard.flow.costs.business_case.inputs import CaseInputs, describe_yearly, month_date
 from wizard.flow.costs.schedule import RowPlan, yearly
 from wizard.flow.offer.currency import in_offer_currency
 from wizard.model.labels.names import abbreviate_names
@@ -71,7 +70,7 @@ def _describe_renewal(inputs: CaseInputs) -> Text:
     rate = describe_yearly(months, inputs.value("renewal"))
     if is_renewal_guessed(inputs):
         rate = Text("{things:title} (estimate)", things=rate)
-    first_day = max(inputs.contract_end + timedelta(days=1), inputs.offer.date)
+    first_day = month_date(inputs.offer.date, start + 1)
     text = Text("{rate}, from {day:month}", rate=rate, day=first_day)
     if share := inputs.value("old_share"):
         text = Text("{periods}, less {share:exact} % for what stays", periods=text, share=100 * share)

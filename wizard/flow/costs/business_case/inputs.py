@@ -29,9 +29,9 @@ _SUBJECT_WORDS: Final = {
 """A row of the customer's own list with such a word is compared with the offer's cost of that subject."""
 
 
-def month_date(start: date, months: Decimal | int) -> date:
-    """Return the day on which some months of the calculation have passed."""
-    return runway_end_date(start, int(months)) or start
+def month_date(start: date, month: Decimal | int) -> date:
+    """Return a day in a month of the calculation, which starts with month 1."""
+    return runway_end_date(start, max(int(month), 1) - 1) or start
 
 
 def describe_yearly(months: int, per_year: Decimal | int) -> Text:
