@@ -87,9 +87,13 @@ class GuestGroup(InputModel):
     disk_used: CapacitySize | None = None
     """Space in use per VM. It sizes the backup and, if ``workload.size_by`` is ``measured``, the storage."""
     iops: Count | None = None
-    """I/O operations per second per VM. If unset, the group adds no I/O load."""
+    """I/O operations per second per VM. Default: rule ``default.iops`` for VMs on flash."""
     write_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
     """Share of ``iops`` that are writes, in percent. Default: rule ``default.write_percent``."""
+    network_mbps: Annotated[Exact, Field(ge=0, le=1_000_000)] | None = Field(
+        default=None, exclude_if=lambda mbps: mbps is None
+    )
+    """Network traffic per VM in a busy hour, in Mbit/s, in the busier direction. If unset, none is assumed."""
     storage: Literal["flash", "disk"] | None = None
     """``flash``, or ``disk`` if hard disks are fast enough.
 
