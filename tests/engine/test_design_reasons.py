@@ -47,8 +47,9 @@ def test_the_cause_of_the_node_count_is_named():
 @pytest.mark.parametrize(
     ("count", "vm", "gbps", "reason"),
     [
-        (5, {}, 1, "The assumed speed of your switches."),
-        (25, {}, 10, "Our standard for the traffic of a workload of this size."),
+        (5, {}, 1, "Enough for a workload of this size."),
+        (25, {}, 10, "25 VMs share these ports."),
+        (1, {"memory": "256 GiB"}, 10, "These ports serve 1 VM with 256 GiB of memory."),
         (5, {"disk": "2 TiB"}, 10, "At 1 Gbit/s, restoring all VMs would take more than"),
     ],
 )

@@ -203,6 +203,8 @@ _LABELS: Final[Mapping[str, Text]] = {
     "read_thread": Text("Reads per thread"),
     "readers": Text("Drives that serve reads"),
     "rebuild": Text("Rebuild time"),
+    "rebuild:bytes/s": Text("Required rebuild rate"),
+    "traffic": Text("VM traffic"),
     "receivers": Text("Receiving nodes"),
     "release": Text("Fencing of the failed node"),
     "removable": Text("On removable disks"),

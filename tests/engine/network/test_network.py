@@ -200,7 +200,7 @@ def test_a_rebuild_in_time_takes_faster_ports_or_more_nodes(catalogue, rules):
         assert design.price.total_net >= baseline.price.total_net or design.node_count > baseline.node_count
     assert ceph_speed(design) == 100 or design.nodes[0].count > baseline.nodes[0].count
     if ceph_speed(design) > 25:
-        because = str(next(network.because for network in design.networks if network.name == "ceph"))
+        because = str(next(network.speed_reason for network in design.networks if network.name == "ceph"))
         assert "within 1 h" in because
 
 

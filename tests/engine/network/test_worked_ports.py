@@ -8,7 +8,7 @@ from tests.support.engine.projects import group, make_context, make_project
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric
 from wizard.engine.network.cable_selection import cheapest_cable
-from wizard.engine.network.port_speeds import planned_ceph_gbps
+from wizard.engine.network.port_speeds import load_need
 from wizard.engine.network.switch_selection import stack_layouts, stack_request
 from wizard.engine.topologies import SPEC_BY_TOPOLOGY
 from wizard.engine.topologies.networks import corosync_network, production_network
@@ -49,8 +49,8 @@ def test_a_cheaper_cable_that_is_too_slow_is_not_used(catalogue):
 def test_the_surviving_nodes_carry_all_ceph_traffic(nodes, survivors):
     vms = group(count=10, iops=300_000, write_percent=50)
     context = make_context(make_project(workload={"groups": [vms], "years": 0}))
-    context = replace(context, limits=replace(context.limits, ceph_gbps=1))
+    shape = ceph_shape(context, nodes)
     # Half of 3 million operations are writes, and each of those is sent three times.
     operations = 1_500_000 + 3 * 1_500_000
     gbps = operations * context.rules("network.operation_bytes") * 8 / 10**9 / context.rules("network.link_share")
-    assert gbps / survivors <= planned_ceph_gbps(ceph_shape(context, nodes), context) < gbps / survivors + 2
+    assert load_need(shape.find_network("ceph"), shape, context).gbps == gbps / survivors

@@ -224,19 +224,18 @@ def table_block(table: SizingTable, language: Language) -> Table:
 
 
 def ports_table(source: DocumentSource, cluster: Design) -> Table:
-    """Return the ports of each kind of node, with their load and the reason for their speed."""
+    """Return the ports of each kind of node, with the reason for their speed."""
     render = source.formatter.render
     rows = []
     kinds = node_ports(cluster)
     for kind in kinds:
         if len(kinds) > 1:
-            rows.append(Row((render(_describe_nodes(kind)), "", "", ""), "subgroup"))
+            rows.append(Row((render(_describe_nodes(kind)), "", ""), "subgroup"))
         rows += (_ports_row(source, ports) for ports in kind.networks)
     columns = (
         Column(render(Text("Network")), weight=76, strong=True),
-        Column(render(Text("Ports")), weight=100),
-        Column(render(Text("Calculated load")), weight=150),
-        Column(render(Text("Reason")), weight=175),
+        Column(render(Text("Ports")), weight=110),
+        Column(render(Text("Reason")), weight=315),
     )
     return Table(columns, tuple(rows), keep_together=True, heading_column=0, plain=True, dense=True)
 
@@ -264,6 +263,5 @@ def _describe_nodes(kind: NodePorts) -> Text:
 def _ports_row(source: DocumentSource, ports: NetworkPorts) -> Row:
     formatter = source.formatter
     speed = f"{formatter.render(ports.text)} {ports.connector}".rstrip()
-    loads = " ".join(map(formatter.render, ports.loads)) or None
-    reason = None if ports.reason is None else source.format_sentence(ports.reason)
-    return Row((formatter.label_for(NETWORK_LABELS, ports.network), speed, loads, reason))
+    reason = formatter.render(ports.explanation) or None
+    return Row((formatter.label_for(NETWORK_LABELS, ports.network), speed, reason))

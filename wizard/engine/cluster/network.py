@@ -115,6 +115,10 @@ class ClusterNetwork:
                     return stack
         return None
 
+    def is_on_lan(self, need: NetworkNeed) -> bool:
+        """Return whether a network runs on the customer's switches."""
+        return need.fabric in (Fabric.LAN, Fabric.PAIR) and self.stack_for(need.name) is None
+
     def stack_for(self, network: str) -> SwitchStack | None:
         """Return the new switches of a network, if it has any."""
         return next((stack for stack in self.stacks if network in stack.networks), None)

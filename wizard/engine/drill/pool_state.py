@@ -20,7 +20,7 @@ from wizard.engine.capacity.ceph_failure_bounds import exact_capacity_bound
 from wizard.engine.capacity.ceph_usable import osd_recovery_rule_id
 from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys
 from wizard.engine.network.port_speeds import CEPH_NETWORK
-from wizard.engine.storage.ceph_rebuild import DRIVE_RATE_FORMULA, LINK_RATE_FORMULA
+from wizard.engine.storage.ceph_rebuild import DRIVE_RATE_FORMULA, LINK_RATE_FORMULA, SITE_RATE_FORMULA
 from wizard.model.parts.erasure import chunks_of
 from wizard.model.results.failures import DriveGroups
 from wizard.model.results.pools import Storage
@@ -29,8 +29,10 @@ from wizard.model.values.units import BITS_PER_BYTE, GB, SECONDS_PER_MINUTE, flo
 _FILL_AFTER_RECOVERY = Formula("data / ((1 - reserve) * balance * space)")
 _FILL_OF_SHARED_DRIVES = Formula("(data / space + coded / coded_space) / ((1 - reserve) * balance)")
 _FILL_UNCHANGED = Formula("data / space")
-_RECOVERY_MINUTES = Formula(
-    f"ceil((waits + lost * max(data / ({DRIVE_RATE_FORMULA.text}), everything / ({LINK_RATE_FORMULA.text}))) / minute)"
+_LOCAL_SECONDS = f"data / ({DRIVE_RATE_FORMULA.text}), everything / ({LINK_RATE_FORMULA.text})"
+_RECOVERY_MINUTES = Formula(f"ceil((waits + lost * max({_LOCAL_SECONDS})) / minute)")
+_RECOVERY_MINUTES_ACROSS_SITES = Formula(
+    f"ceil((waits + lost * max({_LOCAL_SECONDS}, everything / ({SITE_RATE_FORMULA.text}))) / minute)"
 )
 
 
@@ -255,8 +257,13 @@ def _domain_recovery_time(model: ClusterModel, state: PoolState, domain: tuple[O
         "bits": (BITS_PER_BYTE, ""),
         "minute": (SECONDS_PER_MINUTE, "s"),
     }
+    formula = _RECOVERY_MINUTES
+    site_gbps = design.traffic.rebuild_site_gbps if design.traffic else None
+    if site_gbps and len(state.surviving_domains) > 1:
+        formula = _RECOVERY_MINUTES_ACROSS_SITES
+        inputs |= {"sites": (len(state.surviving_domains), "sites"), "line": (site_gbps, "gbps")}
     return BoundFormula(
-        _RECOVERY_MINUTES,
+        formula,
         inputs,
         waits="ceph.recovery_out_s",
         rate=min(rate_rules, key=model.rules),

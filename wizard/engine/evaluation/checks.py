@@ -56,7 +56,6 @@ _CHECKS: tuple[DesignCheck, ...] = (
     storage.check_new_array,
     storage.check_sata_osds,
     storage.check_onboard_sata,
-    network.check_production_speed,
     network.check_port_speeds,
     network.check_separate_networks,
     network.check_corosync_link,

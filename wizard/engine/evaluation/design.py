@@ -36,6 +36,7 @@ from wizard.engine.evaluation.checks import check_design, sort_by_severity
 from wizard.engine.evaluation.deviations import cluster_deviations, in_rule_order, project_deviations
 from wizard.engine.evaluation.locations import ClusterSite, LocationPlanner
 from wizard.engine.evaluation.node_sets import auxiliary_node_sets, cluster_node_sets
+from wizard.engine.evaluation.port_notes import port_notes
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.evaluation.restart import find_restart_failure, restart_warning
 from wizard.engine.evaluation.runway import backup_runway, resource_runways
@@ -134,7 +135,7 @@ def build_design(
         storage=storage,
         quorum=quorum,
         recovery=recovery,
-        networks=tuple(_describe_networks(cluster, context)),
+        networks=tuple(_describe_networks(cluster, traffic, backup_design, context)),
         ports_per_node=_count_ethernet_ports(cluster, ledger),
         items=cluster_items(cluster, context),
         runs=runs,
@@ -182,9 +183,13 @@ def _ports_per_network(need: NetworkNeed) -> int:
     return links
 
 
-def _describe_networks(cluster: ResolvedCluster, context: Context) -> Iterator[Network]:
+def _describe_networks(
+    cluster: ResolvedCluster, traffic: Traffic | None, backup: BackupDesign | None, context: Context
+) -> Iterator[Network]:
     for need, kind in cluster.network.ports:
         scheme = redundancy_scheme(need, cluster.network)
+        reason = speed_reason(need, kind.gbps, cluster, context)
+        notes = port_notes(need, kind.gbps, cluster, traffic, backup, context)
         yield Network(
             name=need.name,
             links=_ports_per_network(need),
@@ -195,7 +200,8 @@ def _describe_networks(cluster: ResolvedCluster, context: Context) -> Iterator[N
             because=need.rationale,
             fallback=need.fallback,
             scheme=scheme,
-            speed_reason=speed_reason(need, kind.gbps, cluster, context),
+            speed_reason=reason,
+            notes=tuple(note for note in notes if note != reason),
         )
 
 

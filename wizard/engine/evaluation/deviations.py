@@ -10,6 +10,7 @@ from wizard.engine.backup.deviations import missed_backup_limits
 from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import occupied_bays
+from wizard.engine.network.installed_networks import known_speeds
 from wizard.engine.network.planning import needs_two_cards
 from wizard.engine.network.port_findings import single_card_networks
 from wizard.engine.requirements.context import Context
@@ -306,12 +307,7 @@ def _check_processors(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text
 
 def _check_ports(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
     required = {"production": limits.vm_gbps, "ceph": limits.ceph_gbps or 0}
-    stated = context.answers.switch_gbps_stated
-    for need, kind in cluster.network.ports:
-        is_on_lan = need.fabric in (Fabric.LAN, Fabric.PAIR) and cluster.network.stack_for(need.name) is None
-        gbps = kind.gbps
-        if is_on_lan and stated is not None:
-            gbps = min(gbps, cluster.network.lan_gbps)
+    for need, gbps in known_speeds(cluster, context):
         if gbps < required.get(need.name, 0):
             text = Text("{network} runs at {gbps:number} Gbit/s; we recommend {least}.")
             yield text.filled(network=NETWORK_LABELS[need.name], gbps=gbps, least=required[need.name])

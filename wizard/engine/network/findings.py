@@ -6,9 +6,10 @@ from collections.abc import Iterator
 
 from wizard.engine.cluster.network import SwitchStack
 from wizard.engine.cluster.resolved import ResolvedCluster
-from wizard.engine.network.port_speeds import CEPH_NETWORK, ceph_traffic_gbps
+from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, known_speeds
+from wizard.engine.network.port_speeds import VM_NETWORK, largest_need, load_need, recommended_gbps
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.design_standard import standard_limits
+from wizard.engine.requirements.design_standard import NO_LIMITS, standard_limits
 from wizard.model.labels.names import NETWORK_LABELS, short_part_name
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -26,17 +27,6 @@ def check_corosync_link(cluster: ResolvedCluster, context: Context) -> Iterator[
         seconds=context.rules("network.lacp_fast_s"),
     )
     yield context.finding(Level.ADVICE, "network.lacp_fast_s", text)
-
-
-def check_production_speed(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Warn if the VM network is slower than even the economy standard plans it."""
-    gbps = next(kind.gbps for need, kind in cluster.network.ports if need.name == "production")
-    if cluster.network.stack_for("production") is None and context.answers.switch_gbps_stated is not None:
-        gbps = min(gbps, cluster.network.lan_gbps)
-    needed = standard_limits(context.answers, context.rules, "economy").vm_gbps
-    if gbps < needed:
-        text = Text("The VM network runs at only {gbps} Gbit/s; this workload needs {needed}.")
-        yield context.finding(Level.WARNING, "network.production_links", text.filled(gbps=gbps, needed=needed))
 
 
 def check_uplinks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -106,21 +96,25 @@ def _describe_uplinks(stack: SwitchStack, target: str, per_switch: int) -> Text:
 
 
 def check_port_speeds(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Report storage networks that are slower than a new design would have them."""
-    for need, kind in cluster.network.ports:
-        recommended = need.gbps
-        if need.name == CEPH_NETWORK and context.answers.rebuild_hours is None:
-            # Many NVMe drives could fill faster ports, but only the VMs' traffic calls for them.
-            usual = max(context.rules.whole("network.ceph_gbps"), ceph_traffic_gbps(cluster.shape, context))
-            recommended = min(recommended, usual)
-        if need.name in ("ceph", "replication", "storage") and kind.gbps < recommended:
-            text = Text(
-                "{network} runs at {gbps} Gbit/s; {recommended} Gbit/s is recommended.",
-                network=NETWORK_LABELS[need.name],
-                gbps=kind.gbps,
-                recommended=recommended,
-            )
-            yield context.finding(Level.ADVICE, "network.ceph_gbps", text)
+    """Warn of a network that is slower than its load, and report one below its usual speed."""
+    for network, gbps in known_speeds(cluster, context):
+        label = NETWORK_LABELS[network.name]
+        load = load_need(network, cluster.shape, context)
+        if load is not None and load.gbps > gbps:
+            text = Text("{network} runs at {gbps} Gbit/s. {reason}", network=label, gbps=gbps, reason=load.reason)
+            yield context.finding(Level.WARNING, f"network.link_share/{network.name}-load", text)
+        elif network.name == VM_NETWORK:
+            # Between the floors of economy and the project's standard, it is only a deviation.
+            needed = standard_limits(context.answers, context.rules, "economy").vm_gbps
+            if gbps < needed:
+                text = Text("The VM network runs at only {gbps} Gbit/s; this workload needs {needed}.")
+                yield context.finding(Level.WARNING, "network.production_links", text.filled(gbps=gbps, needed=needed))
+        elif network.name in (*NODE_STORAGE_NETWORKS, "storage"):
+            need = largest_need(network, cluster.shape, NO_LIMITS, context)
+            if gbps < need.gbps:
+                text = Text("{network} runs at {gbps} Gbit/s; {recommended} Gbit/s is recommended.")
+                text = text.filled(network=label, gbps=gbps, recommended=recommended_gbps(need, context))
+                yield context.finding(Level.ADVICE, "network.ceph_gbps", text)
 
 
 def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

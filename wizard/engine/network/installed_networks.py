@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
+from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.switch_selection import stack_layouts, stack_request
 from wizard.engine.requirements.context import Context
@@ -74,6 +75,27 @@ def planned_lan_gbps(context: Context) -> int:
     if stated is None:
         return enforced_limits(context.answers, context.rules).vm_gbps
     return max(1, floor_exact(stated))
+
+
+def has_unknown_ports(cluster: ResolvedCluster, network: str) -> bool:
+    """Return whether a network uses ports of an existing server that nobody has entered."""
+    for group in cluster.hardware.groups:
+        if group.server is not None and not group.server.ports and not group.connections_to(network):
+            return True
+    return False
+
+
+def known_speeds(cluster: ResolvedCluster, context: Context) -> Iterator[tuple[NetworkNeed, int]]:
+    """Yield each network with the speed of its ports or of the customer's slower switches, if either is known."""
+    network = cluster.network
+    for need, kind in network.ports:
+        limits = []
+        if not has_unknown_ports(cluster, need.name):
+            limits.append(kind.gbps)
+        if network.is_on_lan(need) and context.answers.switch_gbps_stated is not None:
+            limits.append(network.lan_gbps)
+        if limits:
+            yield need, min(limits)
 
 
 def _slowest_first(link: PortClass) -> tuple[int, bool]:

@@ -7,10 +7,11 @@ from dataclasses import replace
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.installed_networks import POINT_TO_POINT
-from wizard.engine.network.port_speeds import CEPH_NETWORK, planned_ceph_gbps
+from wizard.engine.network.port_speeds import CEPH_NETWORK, largest_need, recommended_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits
 from wizard.engine.topologies.networks import production_network
+from wizard.model.values.units import ceil_exact
 
 BONDED_NETWORKS = ("production", "ceph", "replication", "storage")
 """The networks whose two ports a standard can require on different cards."""
@@ -31,7 +32,8 @@ def _plan_production(shape: Shape, context: Context, backup_servers: int) -> Net
     too slow, so that no topology pays for VM switches that another one takes for granted.
     """
     answers = context.answers
-    gbps = context.limits.vm_gbps
+    on_any_switch = replace(shape.networks[0], gbps=context.limits.vm_gbps)
+    gbps = recommended_gbps(largest_need(on_any_switch, shape, context.limits, context), context)
     has_storage_switches = any(need.fabric is Fabric.PAIR and need.name != "backup" for need in shape.networks[1:])
     stated_gbps = answers.switch_gbps_stated
     is_too_slow = stated_gbps is not None and gbps > 1 and gbps > stated_gbps
@@ -57,10 +59,9 @@ def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> Network
         need = replace(need, gbps=limits.existing_switch_gbps)
     data_centre = limits.data_centre_switches and need.fabric is Fabric.PAIR
     pin = need.pin._replace(data_centre=data_centre, two_cards=needs_two_cards(need, shape, limits))
-    if need.name == CEPH_NETWORK:
-        gbps = planned_ceph_gbps(shape, context)
-        if gbps is not None:
-            return replace(need, pin=pin, gbps=gbps)
+    # Without a floor, the search is at its last resort: no port carries the load, and the evaluation warns.
+    if need.name == CEPH_NETWORK and limits.ceph_gbps is not None:
+        return replace(need, pin=pin, gbps=ceil_exact(largest_need(need, shape, limits, context).gbps))
     return need if pin == need.pin else replace(need, pin=pin)
 
 

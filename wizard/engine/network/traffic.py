@@ -10,7 +10,8 @@ from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
 from wizard.engine.compute.cores import osd_kind
-from wizard.engine.network.port_speeds import CEPH_NETWORK
+from wizard.engine.network.installed_networks import has_unknown_ports
+from wizard.engine.network.port_speeds import CEPH_NETWORK, io_load_of, vm_load
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import total_guest_memory
 from wizard.engine.storage import ceph_rebuild
@@ -23,7 +24,15 @@ from wizard.model.results.findings import Finding
 from wizard.model.values.calculation import ExactFigure, WholeFigure
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.model.values.units import BITS_PER_BYTE, GB, HOURS_PER_DAY, SECONDS_PER_HOUR, SECONDS_PER_MINUTE
+from wizard.model.values.units import (
+    BITS_PER_BYTE,
+    GB,
+    HOURS_PER_DAY,
+    MINUTES_PER_HOUR,
+    SECONDS_PER_HOUR,
+    SECONDS_PER_MINUTE,
+    ceil_exact,
+)
 
 EVACUATION_FORMULA = "ceil(memory * bits / (gbps * gb * link_share) / minute)"
 REBUILD_FORMULA = "ceil((waits + data / rate) / minute)"
@@ -55,17 +64,21 @@ def calculate_traffic(cluster: ResolvedCluster, context: Context, ledger: Ledger
     if cluster.shape.nodes == 1:
         return None
     figures = _evacuation_figures(cluster, context, ledger)
+    if cluster.shape.sites > 1:
+        figures |= _site_link_figures(cluster, context, ledger)
     match cluster.shape.storage:
         case StorageKind.CEPH:
-            figures |= _ceph_figures(cluster, context, ledger)
+            figures |= _ceph_figures(cluster, figures.get("rebuild_site_gbps"), context, ledger)
         case StorageKind.ZFS:
             figures |= _resync_figures(cluster, context, ledger)
         case _:
             figures["text"] = Text("The data is on shared storage: nothing has to be copied after a node failure.")
     if cluster.shape.storage is not StorageKind.ZFS and context.demand.expected_iops:
         figures["io_gbps"] = _record_io_load(cluster, context, ledger)
-    if cluster.shape.sites > 1:
-        figures |= _site_link_figures(cluster, context, ledger)
+    if context.demand.network_mbps:
+        load = vm_load(context.demand.network_mbps, cluster.shape.survivors)
+        title = Text("VM traffic on each node’s port")
+        figures["vm_gbps"] = ledger.record_fraction("traffic.vm_gbps", title, load.formula, "gbps", load.given)
     return Traffic(**figures)
 
 
@@ -119,7 +132,9 @@ def _allows_migration(need: NetworkNeed) -> bool:
     return need.name not in ("corosync", "backup", "management") and need.fabric is not Fabric.ARRAY
 
 
-def _ceph_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> dict[str, Any]:
+def _ceph_figures(
+    cluster: ResolvedCluster, site_gbps: Fraction | None, context: Context, ledger: Ledger
+) -> dict[str, Any]:
     shape = cluster.shape
     gbps = ceph_port_gbps(cluster)
     figures: dict[str, Any] = {"write_limit_bytes_per_second": _record_write_limit(cluster, gbps, context, ledger)}
@@ -131,7 +146,7 @@ def _ceph_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) ->
             "one. They are rebuilt once the node is repaired."
         )
         return figures | {"text": text}
-    return figures | _rebuild_figures(cluster, gbps, context, ledger)
+    return figures | _rebuild_figures(cluster, gbps, site_gbps, context, ledger)
 
 
 def _record_write_limit(cluster: ResolvedCluster, gbps: int, context: Context, ledger: Ledger) -> int:
@@ -185,7 +200,15 @@ def ceph_port_gbps(cluster: ResolvedCluster) -> int:
     return next(kind.gbps for need, kind in cluster.network.ports if need.name == CEPH_NETWORK)
 
 
-def _rebuild_figures(cluster: ResolvedCluster, gbps: int, context: Context, ledger: Ledger) -> dict[str, Any]:
+def rebuild_minutes_at(gbps: int, cluster: ResolvedCluster, traffic: Traffic, context: Context) -> int:
+    """Return how long the rebuild of a failed Ceph node would take with ports of another speed."""
+    figures = _rebuild_figures(cluster, gbps, traffic.rebuild_site_gbps, context, Ledger(context.rules))
+    return int(figures["rebuild_minutes"])
+
+
+def _rebuild_figures(
+    cluster: ResolvedCluster, gbps: int, site_gbps: Fraction | None, context: Context, ledger: Ledger
+) -> dict[str, Any]:
     shape = cluster.shape
     title = Text("Data to read for the rebuild of a failed node") if shape.erasure else Text("Data on a failed node")
     size = ledger.record_amount("traffic.rebuild_bytes", title, ceph_rebuild.lost_bytes(shape, context), "bytes")
@@ -195,7 +218,16 @@ def _rebuild_figures(cluster: ResolvedCluster, gbps: int, context: Context, ledg
         ceph_rebuild.link_recovery_rate(shape, gbps),
         "bytes/s",
     )
+    text = Text("The other nodes rebuild a failed node’s replicas; {limit} limit the speed.")
     drive_limit = _record_drive_rate(cluster, size, context, ledger)
+    text = text.filled(limit=Text("the ports") if link_limit <= drive_limit else Text("the drives"))
+    if site_gbps is not None:
+        title = Text("Rebuild rate that the inter-site link allows")
+        rate = ceph_rebuild.site_recovery_rate(shape.sites, site_gbps)
+        site_limit = ledger.record_amount("traffic.rebuild_site_rate", title, rate, "bytes/s")
+        if site_limit < min(link_limit, drive_limit):
+            link_limit = site_limit
+            text = Text("The other nodes rebuild a failed node’s replicas; the inter-site link limits the speed.")
     minutes = ledger.record_figure(
         "traffic.rebuild_minutes",
         Text("Time to rebuild a failed node’s replicas"),
@@ -209,13 +241,12 @@ def _rebuild_figures(cluster: ResolvedCluster, gbps: int, context: Context, ledg
         waits="ceph.recovery_out_s",
     )
     load, share = _record_rebuild_load(link_limit, drive_limit, ceph_rebuild.receiving_nodes(shape), gbps, ledger)
-    limit = Text("the ports") if link_limit <= drive_limit else Text("the drives")
     return {
         "rebuild_bytes": size,
         "rebuild_minutes": minutes,
         "rebuild_gbps": load,
         "rebuild_link_share": share,
-        "text": Text("The other nodes rebuild a failed node’s replicas; {limit} limit the speed.", limit=limit),
+        "text": text,
     }
 
 
@@ -306,19 +337,9 @@ def _resync_figures(cluster: ResolvedCluster, context: Context, ledger: Ledger) 
 
 
 def _record_io_load(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> ExactFigure:
-    """Return the VMs' I/O on each surviving node [Gbit/s]: each read once, each write once per copy."""
-    shape = cluster.shape
-    inputs: dict[str, tuple[Any, str]] = {
-        "iops": (context.demand.expected_iops, "iops"),
-        "write_share": (context.demand.write_share, "share"),
-        "copies": (shape.copies if shape.storage is StorageKind.CEPH else 1, "copies"),
-        "nodes": (shape.survivors, "nodes"),
-        "bits": (BITS_PER_BYTE, ""),
-        "gb": (GB, ""),
-    }
-    formula = "iops * (1 + write_share * (copies - 1)) * io * bits / gb / nodes"
     title = Text("VM read and write load on each node’s storage port")
-    return ledger.record_fraction("traffic.io_gbps", title, formula, "gbps", inputs, io="network.operation_bytes")
+    load = io_load_of(cluster.shape, context)
+    return ledger.record_fraction("traffic.io_gbps", title, load.formula, "gbps", load.given, **load.rules)
 
 
 def _record_site_load(cluster: ResolvedCluster, context: Context, ledger: Ledger) -> ExactFigure:
@@ -362,21 +383,28 @@ def _site_link_figures(cluster: ResolvedCluster, context: Context, ledger: Ledge
         minimum_rule = "network.ceph_gbps_minimum"
     else:
         minimum_rule = "network.ceph_gbps"
-    needed = ledger.record_fraction(
-        "traffic.site_gbps_needed",
-        Text("Required inter-site bandwidth"),
-        "max(load / link_share, least)",
-        "gbps",
-        {"load": load},
-        link_share="network.link_share",
-        least=minimum_rule,
-    )
+    formula = "max(load / link_share, least)"
+    inputs: dict[str, Any] = {"load": load}
+    rules = {"link_share": "network.link_share", "least": minimum_rule}
+    rebuild_rate = ceph_rebuild.required_rebuild_rate(cluster.shape, context)
+    if rebuild_rate:
+        formula = "max(load / link_share, ceil(rebuild * bits / gb / sites / share), least)"
+        inputs["rebuild"] = (ceil_exact(rebuild_rate), "bytes/s")
+        inputs |= {"sites": (cluster.shape.sites, "sites"), "bits": (BITS_PER_BYTE, ""), "gb": (GB, "")}
+        rules["share"] = "ceph.recovery_link_share"
+    title = Text("Required inter-site bandwidth")
+    needed = ledger.record_fraction("traffic.site_gbps_needed", title, formula, "gbps", inputs, **rules)
     stated = slowest_site_gbps(context)
     if stated is not None:
         ledger.record_figure(
             "traffic.site_gbps", Text("Specified inter-site bandwidth"), "gbps", "gbps", {"gbps": (stated, "gbps")}
         )
-    return {"site_load_gbps": load, "site_gbps_needed": needed, "site_gbps": stated}
+    figures = {"site_load_gbps": load, "site_gbps_needed": needed, "site_gbps": stated}
+    if ceph_rebuild.can_self_heal(cluster.shape):
+        # A link of unknown speed is a prerequisite, so it has what the design asks for.
+        limits = {"line": needed, **_inter_site_limits(cluster, context)}
+        figures["rebuild_site_gbps"] = Fraction(min(limits.values()))
+    return figures
 
 
 def check_traffic(cluster: ResolvedCluster, figures: Traffic | None, context: Context) -> tuple[Finding, ...]:
@@ -410,6 +438,8 @@ def _evacuation_finding(cluster: ResolvedCluster, figures: Traffic, context: Con
         minutes=figures.evacuation_minutes,
         gbps=figures.evacuation_gbps,
     )
+    if has_unknown_ports(cluster, figures.evacuation_network):
+        text = Text("Evacuating a node by live migration moves {size:size} of memory.", size=figures.evacuation_bytes)
     if not cluster.shape.failures:
         text = Text(
             "{told} No node reserves capacity for another node’s VMs, so some may have to be stopped.", told=text
@@ -435,6 +465,10 @@ def _check_site_link(cluster: ResolvedCluster, figures: Traffic, context: Contex
             stated=stated,
             needed=needed,
         )
+        hours = context.answers.rebuild_hours
+        if hours is not None and (figures.rebuild_minutes or 0) > hours * MINUTES_PER_HOUR:
+            slow_rebuild = Text("{told} A rebuild takes {time:minutes} instead of the required {hours:number} h.")
+            text = slow_rebuild.filled(told=text, time=figures.rebuild_minutes, hours=hours)
         yield context.finding(Level.WARNING, "network.ceph_gbps_minimum/site-link-too-slow", text)
 
 

@@ -268,6 +268,14 @@ def reserve_on_disks(answers: Answers) -> Fraction:
     return max(Fraction(0), Fraction(answers.guests.disk_bytes, used_bytes) - 1)
 
 
+def ceph_floor_reason(gbps: int, rules: Rulebook) -> Text:
+    """Return what Proxmox recommends for Ceph ports of this speed."""
+    recommended = rules.whole("network.ceph_gbps")
+    if gbps >= recommended:
+        return Text("Proxmox recommends {gbps} Gbit/s or more for Ceph.", gbps=recommended)
+    return Text("Proxmox recommends at least {gbps} Gbit/s for Ceph.", gbps=rules.whole("network.ceph_gbps_minimum"))
+
+
 class _LimitBuilder:
     """Applies the rules ``standard.<name>.<level>`` to a workload. A rule that a level lacks sets no limit."""
 
@@ -335,14 +343,21 @@ class _LimitBuilder:
             return "premium"
         return "standard" if self.exceeds("standard.support_above", size) else "basic"
 
-    def _ceph_speed(self) -> tuple[int | None, Text]:
-        """Return the speed of the Ceph ports with its reason. Above economy, it depends on the size alone."""
+    def _ceph_speed(self) -> tuple[int, Text]:
+        """Return the floor of the Ceph ports with its reason."""
+        fast_gbps = self.rules.whole("standard.ceph_gbps.performance")
         if self.exceeds("standard.fast_ceph_above"):
-            reason = Text("Our standard for Ceph in a cluster of this size.")
-            return self.rules.whole("standard.ceph_gbps.performance"), reason
+            if self.level == "performance":
+                return fast_gbps, Text("NVMe drives reach their full speed only with such ports.")
+            if (self.answers.switch_gbps_stated or 0) >= fast_gbps:
+                return fast_gbps, Text("Your switches support this speed.")
+            on_flash = ceil_exact(self.by_medium.flash.disk_bytes * self.data_growth)
+            if on_flash > self.rules("network.fast_ceph_flash_above"):
+                text = Text("With {data:size} on flash, slower ports would hold back a rebuild.", data=on_flash)
+                return fast_gbps, text
         level = "economy" if self.level == "economy" else "standard"
-        reason = Text("Our standard for Ceph, which sends every write to other nodes.")
-        return self.rules.whole(f"standard.ceph_gbps.{level}"), reason
+        gbps = self.rules.whole(f"standard.ceph_gbps.{level}")
+        return gbps, ceph_floor_reason(gbps, self.rules)
 
     def _wants_failover(self) -> bool:
         """Return whether the VMs must restart at another site by themselves, with no other target for that loss."""
@@ -442,18 +457,23 @@ class _LimitBuilder:
         return max(hours, Fraction(ceil_exact(fastest_hours)))
 
     def _vm_speed(self) -> tuple[int, Text]:
-        """Return the speed of the VM ports, which also carry the restore, with the requirement that sets it."""
-        size = max(self.size, Fraction(self.answers.guests.vm_count))
-        for_size = Text("Our standard for the traffic of a workload of this size.")
-        if self.exceeds("standard.fast_ports_above", size):
-            return self.rules.whole("standard.fast_gbps"), for_size
+        """Return the floor of the VM ports, which also carry the restore, with its reason."""
+        guests = self.answers.guests
         usual_gbps = self.rules.whole("network.production_gbps")
+        steps = {
+            "standard.fast_ports_above": self.rules.whole("standard.fast_gbps"),
+            "standard.slow_ports_up_to": usual_gbps,
+        }
+        for threshold, gbps in steps.items():
+            if guests.vm_count > 1 and self.exceeds(threshold, Fraction(guests.vm_count)):
+                return gbps, Text("{n:VM|VMs} share these ports.", n=guests.guest_count)
+            if self.exceeds(threshold):
+                text = Text("These ports serve {n:VM|VMs} with {memory:size} of memory.")
+                return gbps, text.filled(n=guests.guest_count, memory=guests.memory_bytes)
         hours = self.value("standard.restore_hours")
         slow_rate = self._link_rate(self.rules("default.switch_gbps"))
-        restored = self._restored_bytes(self.answers.guests.disk_bytes)
+        restored = self._restored_bytes(guests.disk_bytes)
         if hours is not None and restored > slow_rate * hours * SECONDS_PER_HOUR:
             text = Text("At 1 Gbit/s, restoring all VMs would take more than {hours:hour|hours}.", hours=hours)
             return usual_gbps, text
-        if self.exceeds("standard.slow_ports_up_to", size):
-            return usual_gbps, for_size
         return 1, Text("Enough for a workload of this size.")

@@ -155,6 +155,8 @@ class Demand:
     gpus: tuple[GpuGuests, ...] = ()
     assumed_iops: int = 0
     """IOPS assumed for the guests on flash that specify none. Unlike ``iops``, missing them is only a warning."""
+    network_mbps: int = 0
+    """The traffic that the guests state. None is assumed for the others."""
     restarts_manually: bool = False
     """Whether an administrator restarts the surviving guests instead of HA."""
     coded: CodedShare = NOTHING_CODED
@@ -258,6 +260,9 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         surviving_memory = ceil_exact(factor * sum(number * guest.required_memory_bytes for number, guest in surviving))
 
     iops = None if guests.iops is None else _record_grown_total("iops", guests.iops, answers, ledger)
+    network_mbps = 0
+    if guests.network_mbps:
+        network_mbps = _record_grown_total("network_mbps", ceil_exact(guests.network_mbps), answers, ledger)
     coded = _coded_share(guests, answers, ledger.rules)
     storage = StorageDemand(disk_bytes, iops, answers.write_share, guests.max_disk_bytes, coded)
     flash, disk = _split_by_medium(storage, answers, ledger)
@@ -292,6 +297,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         disk=disk,
         coded=coded,
         assumed_iops=_record_assumed_iops(answers, ledger),
+        network_mbps=network_mbps,
         used_bytes=_record_used_bytes(answers, ledger),
     )
 
@@ -397,6 +403,7 @@ _TITLES = {
     "disk_bytes": (Text("VM disks at the end of the planning period"), "bytes"),
     "used_bytes": (Text("Used space with its headroom at the end of the planning period"), "bytes"),
     "iops": (Text("IOPS at the end of the planning period"), "iops"),
+    "network_mbps": (Text("VM traffic at the end of the planning period"), "mbps"),
 }
 
 

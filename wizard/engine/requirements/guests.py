@@ -65,6 +65,8 @@ class GuestSummary:
     """Operations per second; None where no group states them."""
     iops_by_write_percent: dict[Fraction | None, int]
     """Operations per second by their groups' write share [%], with None for an unspecified share."""
+    network_mbps: Fraction
+    """The traffic that the groups state."""
     largest: GuestGroup | None
     """The first group whose guests have the most memory, then the most vCPUs."""
     max_vcpus: int
@@ -138,6 +140,7 @@ def _summarise(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         disk_bytes=sum(group.count * group.disk for group in groups),
         iops=sum(iops_by_share.values()) if with_iops else None,
         iops_by_write_percent=iops_by_share,
+        network_mbps=Fraction(sum(group.count * group.network_mbps for group in running if group.network_mbps)),
         largest=max(first_groups, key=lambda group: (group.memory, group.vcpus), default=None),
         max_vcpus=max((group.vcpus for group in first_groups), default=0),
         max_disk_bytes=max(map(_GET_DISK, groups), default=0),

@@ -16,6 +16,7 @@ from wizard.model.values.units import BITS_PER_BYTE, GB, SECONDS_PER_HOUR, ceil_
 LOST_BYTES_FORMULA = Formula("ceil(data * copies / nodes)")
 _LOST_CODED_FORMULA = Formula("ceil(data * (copies * (1 - coded) + chunks * coded) / nodes)")
 LINK_RATE_FORMULA = Formula("receivers * link_share * client_share * gbps * gb / bits")
+SITE_RATE_FORMULA = Formula("sites * link_share * line * gb / bits")
 DRIVE_RATE_FORMULA = Formula("receivers * osds * rate")
 
 
@@ -68,6 +69,20 @@ def link_recovery_rate(shape: Shape, gbps: int) -> BoundFormula:
         link_share="ceph.recovery_link_share",
         client_share="ceph.recovery_client_share",
     )
+
+
+def site_recovery_rate(sites: int, gbps: Fraction) -> BoundFormula:
+    """Return the recovery rate that the link between two sites allows [bytes/s].
+
+    The primary copy sends the data, wherever it is, so each site sends an equal share.
+    """
+    inputs: dict[str, tuple[Fraction | int, str]] = {
+        "sites": (sites, "sites"),
+        "line": (gbps, "gbps"),
+        "gb": (GB, ""),
+        "bits": (BITS_PER_BYTE, ""),
+    }
+    return BoundFormula(SITE_RATE_FORMULA, inputs, link_share="ceph.recovery_link_share")
 
 
 def required_rebuild_rate(shape: Shape, context: Context) -> Fraction | None:

@@ -112,6 +112,8 @@ class Network:
     """What ``redundancy`` says in words."""
     speed_reason: Text | None = None
     """Why the ports have this speed. Null for a fleet's totals, and for a revision that was sent without it."""
+    notes: tuple[Text, ...] = ()
+    """A load that was stated, and the times that slower ports would lengthen."""
 
     def __post_init__(self) -> None:
         if self.scheme is None:
@@ -176,6 +178,10 @@ class Traffic:
     """Specified bandwidth between the sites."""
     io_gbps: Exact | None = None
     """The VMs' reads and writes, with their copies, on the storage port of each node that survives a failure."""
+    vm_gbps: Exact | None = None
+    """The traffic that the VMs state, on the VM port of each such node."""
+    rebuild_site_gbps: Annotated[Exact | None, Field(exclude=True)] = None
+    """The bandwidth between the sites with which a rebuild is calculated."""
 
 
 @dataclass(frozen=True, slots=True)

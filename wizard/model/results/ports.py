@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from fractions import Fraction
-from math import ceil
 
 from wizard.model.labels.names import join_texts, short_part_name
 from wizard.model.parts.node_group import NodeGroup
@@ -36,7 +34,7 @@ class NetworkPorts:
     reason: Text | None = None
     """Why the ports have this speed."""
     loads: tuple[Text, ...] = ()
-    """The traffic that was calculated for them."""
+    """A load that was stated, and the times that slower ports would lengthen."""
 
     @property
     def explanation(self) -> Text:
@@ -88,7 +86,7 @@ def _connected_ports(design: Design, group: NodeGroup, device: str) -> Iterator[
     """Yield a node's ports in each network: those that the design cables, then those assumed to be cabled."""
     sharing = _networks_without_ports(design, group, device)
     for network in design.networks:
-        loads = tuple(_describe_loads(design, network.name))
+        loads = network.notes
         cabled = _cable_ends(design.cabling, device, network.name)
         connectors = {connection.gbps: connection.connector for connection in group.connections_to(network.name)}
         for gbps, ends in cabled.items():
@@ -118,30 +116,6 @@ def _networks_without_ports(design: Design, group: NodeGroup, device: str) -> se
             else:
                 free -= needed
     return sharing
-
-
-def _describe_loads(design: Design, network: str) -> Iterator[Text]:
-    """Yield a network's traffic. A rebuild takes a share of any port, so only its duration says something."""
-    traffic = design.traffic
-    if traffic is not None and network in ("ceph", "storage") and traffic.io_gbps is not None:
-        yield Text("The VMs’ I/O needs {gbps:number} Gbit/s.", gbps=_rounded_up(traffic.io_gbps))
-    if traffic is not None and network == "ceph" and traffic.rebuild_minutes:
-        yield Text("A rebuild takes {time:minutes}.", time=traffic.rebuild_minutes)
-    if traffic is not None and network == "replication" and traffic.rebuild_minutes:
-        yield Text("Copying a node’s data takes {time:minutes}.", time=traffic.rebuild_minutes)
-    if network == "corosync":
-        yield Text("Heartbeat only.")
-    if network != "production":
-        return
-    # The backup leaves the nodes through the VM network, wherever its bottleneck is.
-    for load in design.contention:
-        if load.causes == ("backup",):
-            yield Text("The backup uses {gbps:number} Gbit/s.", gbps=_rounded_up(load.load_gbps))
-    yield Text("The VMs’ own traffic is not known.")
-
-
-def _rounded_up(gbps: Fraction) -> Fraction:
-    return Fraction(ceil(gbps * 10), 10)
 
 
 def _cable_ends(runs: Sequence[CableRun], device: str, network: str) -> dict[int, list[PortEnd]]:

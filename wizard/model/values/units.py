@@ -268,3 +268,8 @@ IntOrUnknown = Annotated[int, WithJsonSchema({"anyOf": [{"type": "integer"}, {"t
 def months_between(start: date, end: date) -> int:
     """Return the number of calendar months from one date to another, ignoring the days."""
     return (end.year - start.year) * MONTHS_PER_YEAR + end.month - start.month
+
+
+def rounded_up_to_tenths(value: Fraction) -> Fraction:
+    """Round up to one decimal, so that a need is never understated."""
+    return Fraction(ceil_exact(value * 10), 10)
