@@ -118,7 +118,8 @@ def test_unknown_ports_are_not_called_slow():
     assert design.keeps_servers
     assert all(network.gbps for network in design.networks)
     texts = [str(record.text) for record in (*design.findings, *design.deviations)]
-    assert not [text for text in texts if "runs at" in text or " at 1 Gbit/s" in text]
+    assert not [text for text in texts if "runs at" in text or " at 1 Gbit/s" in text or "of 1 Gbit/s" in text]
+    assert design.known_gbps("production") is None
 
 
 @pytest.mark.slow

@@ -38,10 +38,11 @@ def _network_blocks(source: DocumentSource) -> Iterable[Block]:
     design = source.offer.design
     render = source.formatter.render
     yield from traffic_section(source)
-    if design.contention:
+    on_known_ports = [load for load in design.contention if design.known_gbps(load.network)]
+    if on_known_ports:
         title = render(Text("Traffic on shared ports"))
         yield Heading(2, title, "contention") if source.site is None else Paragraph(title, "strong")
-        yield FactList(tuple(_contention_fact(contention, source) for contention in design.contention))
+        yield FactList(tuple(_contention_fact(contention, source) for contention in on_known_ports))
 
 
 def _contention_fact(contention: Contention, source: DocumentSource) -> Fact:

@@ -80,9 +80,12 @@ def _write_network(sheet: Worksheet, book: WorkbookWriter, row: int, network: Ne
             book.cell_index.register_input(with_site_prefix(network.links, number), ports_cell)
     else:
         book.cell_index.register_input(network.links, ports_cell)
-    book.write_number(sheet, row, 2, network.gbps, INTEGER_FORMAT)
-    total_formula = f"={cell_ref(row, 1)}*{cell_ref(row, 2)}"
-    book.write_formula(sheet, row, 3, total_formula, network.links * network.gbps, num_format=INTEGER_FORMAT)
+    if network.speed_known:
+        book.write_number(sheet, row, 2, network.gbps, INTEGER_FORMAT)
+        total_formula = f"={cell_ref(row, 1)}*{cell_ref(row, 2)}"
+        book.write_formula(sheet, row, 3, total_formula, network.links * network.gbps, num_format=INTEGER_FORMAT)
+    else:
+        book.write_text(sheet, row, 2, formatter.render(Text("not known")))
     texts = [
         network.connector,
         formatter.yes_no(network.dedicated),

@@ -49,6 +49,7 @@ from wizard.engine.network.cabling_table import CablingTable, auxiliary_cable_ru
 from wizard.engine.network.card_selection import redundancy_scheme
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.diagram_links import diagram_links
+from wizard.engine.network.installed_networks import has_unknown_ports
 from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
 from wizard.engine.network.speed_reasons import speed_reason
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
@@ -128,7 +129,8 @@ def build_design(
         findings.append(restart_warning(failed_restart, context))
     findings += layout_findings
     findings += check_traffic(cluster, traffic, context)
-    findings += check_bandwidth_contention(contention, context)
+    on_known_ports = [load for load in contention if not has_unknown_ports(cluster, load.network)]
+    findings += check_bandwidth_contention(on_known_ports, context)
     figures = ClusterFigures(
         nodes=tuple(cluster_node_sets(cluster, context)),
         compute=compute,
@@ -201,6 +203,7 @@ def _describe_networks(
             fallback=need.fallback,
             scheme=scheme,
             speed_reason=reason,
+            speed_known=not has_unknown_ports(cluster, need.name),
             notes=tuple(note for note in notes if note != reason),
         )
 

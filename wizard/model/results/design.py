@@ -114,6 +114,8 @@ class Network:
     """Why the ports have this speed. Null for a fleet's totals, and for a revision that was sent without it."""
     notes: tuple[Text, ...] = ()
     """A load that was stated, and the times that slower ports would lengthen."""
+    speed_known: bool = True
+    """False for ports of existing servers that nobody has entered. ``gbps`` is then what the calculations assume."""
 
     def __post_init__(self) -> None:
         if self.scheme is None:
@@ -500,6 +502,10 @@ class Design:
     def has_items_only(self) -> bool:
         """Whether this is the bill of a sent revision whose hardware is unknown."""
         return not self.nodes and any(line.as_sent for line in self.bill)
+
+    def known_gbps(self, network: str) -> int | None:
+        """Return the speed of a network's ports; None without that network, or if the speed is only assumed."""
+        return next((ports.gbps for ports in self.networks if ports.name == network and ports.speed_known), None)
 
     @property
     def has_assumed_cabling(self) -> bool:

@@ -132,7 +132,8 @@ def _existing_ports(group: NodeGroup, network: Network, count: int, gbps: int) -
     """Return ports that are already cabled. They have figures only if the server is known to have such ports."""
     ports = group.server.ports if group.server else ()
     if sum(port.count for port in ports if port.gbps >= gbps) < count:
-        return NetworkPorts(network.name, None, None, "", Text("existing"), _UNKNOWN)
+        reason = None if network.speed_known else network.speed_reason
+        return NetworkPorts(network.name, None, None, "", Text("existing"), _UNKNOWN, reason)
     assumed = Text("assumed: {text}", text=network.redundancy)
     return NetworkPorts(network.name, count, gbps, "", Text("existing"), assumed, Text("The existing ports."))
 

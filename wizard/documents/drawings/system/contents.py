@@ -101,9 +101,8 @@ class Cluster:
         return len({run.end.device for run in self.runs if _is_switch(run.end.device)})
 
     def gbps(self, *networks: str) -> int | None:
-        """Return the speed of the first of these networks that it has."""
-        speeds = {network.name: network.gbps for network in self.design.networks}
-        return next((speeds[name] for name in networks if name in speeds), None)
+        """Return the speed of the first of these networks that it has, if that is known."""
+        return next(filter(None, map(self.design.known_gbps, networks)), None)
 
     @property
     def storage_gbps(self) -> int | None:
