@@ -29,7 +29,7 @@ def test_a_stated_requirement_is_the_reason():
     [
         ({}, {}, "assumption", "We assume that no data may be lost"),
         ({"ha": False}, {}, "requirement", "The VMs may wait for a repair, so one server is enough."),
-        ({"rpo_minutes": 15}, {}, "price", "Among the designs that meet our standard, we chose ZFS replication"),
+        ({"rpo_minutes": 15}, {}, "price", "ZFS replication copies the VMs to another node"),
         ({}, {"topology": "hci-ceph"}, "specified", "We use Ceph, as specified."),
     ],
 )
@@ -41,7 +41,10 @@ def test_the_cause_of_the_topology_is_named(availability, pins, cause, beginning
 def test_the_cause_of_the_node_count_is_named():
     assert reasons(sized(12, nodes_per_site=4))["nodes"] == ("specified", "The cluster has the specified 4 nodes.")
     cause, text = reasons(sized(100))["nodes"]
-    assert (cause, text.startswith("Our standard asks for 4 nodes")) == ("standard", True)
+    assert (cause, text) == (
+        "standard",
+        "All 100 VMs fit on 3 of the 4 nodes. Ceph rebuilds a failed node’s copies by itself.",
+    )
 
 
 @pytest.mark.parametrize(
@@ -70,8 +73,8 @@ def test_a_stated_reason_is_true_of_the_design(seed):
     assessment = size_every_topology(plain_project(count, parts={"availability": availability}, vm=vm))
     design = assessment.chosen
     (topology_cause, topology), (_, nodes) = reasons(assessment)["topology"], reasons(assessment)["nodes"]
-    assert not re.search("cheapest|warning|rank", str(assessment.recommendation))
-    assert f"{design.node_count} nodes" in nodes or nodes == "Fewer, larger nodes would cost more."
+    assert not re.search("cheapest|warning|rank|standard|price|cost", str(assessment.recommendation))
+    assert f"{design.node_count} nodes" in nodes
     if "We assume" in topology:
         assert not availability
         assert sized(count, {"rpo_minutes": 15}, vm=vm).chosen.topology is not design.topology
@@ -80,13 +83,6 @@ def test_a_stated_reason_is_true_of_the_design(seed):
     if topology_cause == "price":
         others = [judged.design for judged in assessment.topologies if judged.design and not judged.design.deviations]
         assert all(other.ranking_net >= design.ranking_net for other in others if other.node_count <= design.node_count)
-    if match := re.search(r"All (\d+) VMs fit on (\d+) of", nodes):
-        assert (int(match[1]), int(match[2])) == (count, design.node_count - 1)
-        assert int(match[2]) * design.nodes[0].guest_memory_bytes >= count * int(vm["memory"].split()[0]) * GIB
-        return
-    fewer = sized(count, availability, vm=vm, topology=design.topology, nodes_per_site=design.node_count - 1).chosen
-    is_possible = fewer is not None and fewer.topology is design.topology and not fewer.deviations
-    if "would cost more" in nodes:
-        assert not is_possible or fewer.price.total_net > design.price.total_net
-    else:
-        assert not is_possible
+    assert f"All {count} VMs fit on {design.node_count - 1} of" in nodes
+    assert (design.node_count - 1) * design.nodes[0].guest_memory_bytes >= count * int(vm["memory"].split()[0]) * GIB
+    assert ("rebuilds" in nodes) == (design.storage.is_ceph and design.traffic.rebuild_minutes is not None)

@@ -54,8 +54,6 @@ class SearchResult:
     nodes_tried: int
     restart_cost: RestartCost | None = None
     """Set if a cheaper candidate failed only to restart a VM."""
-    has_smaller_candidate: bool = False
-    """Whether fewer nodes would do, but cost more."""
 
 
 def find_cheapest_design(
@@ -114,8 +112,6 @@ class _SearchState:
     """The highest price of interest: the caller's, then that of the best candidate [cents]."""
     node_saving: Fraction
     best: Candidate | None = None
-    first_nodes: int | None = None
-    """The node count of the first candidate that was found."""
     evaluated: int = 0
     unplaced: UnplacedGuest | None = None
     nodes: int = 0
@@ -129,18 +125,15 @@ class _SearchState:
 
     def result(self) -> SearchResult:
         restart_cost = None
-        has_smaller_candidate = False
         if self.best is not None:
             cheaper = [failed for failed in self.failed_restarts if failed.cents < self.best.cents]
             restart_cost = min(cheaper, key=lambda failed: failed.cents, default=None)
-            has_smaller_candidate = self.first_nodes != self.best.shape.nodes
         return SearchResult(
             candidate=self.best,
             evaluated=self.evaluated,
             unplaced=self.unplaced,
             nodes_tried=self.nodes,
             restart_cost=restart_cost,
-            has_smaller_candidate=has_smaller_candidate,
         )
 
 
@@ -321,7 +314,6 @@ def _try_cpus_and_memory(
         unplaced_guest = find_unplaced_guest(candidate, search_cache)
         if unplaced_guest is None:
             state.best = candidate
-            state.first_nodes = state.first_nodes or shape.nodes
             state.limit = candidate.cents
             return
         state.unplaced = unplaced_guest

@@ -88,19 +88,16 @@ def search_new_cluster(
         candidates=result.evaluated,
         restart_note=_describe_restart_cost(result, context),
         is_searched=True,
-        node_reason=_node_reason(kind, search, result, limits, is_complete=limit is None),
+        node_reason=_node_reason(kind, search, result.candidate.shape, limits),
     )
 
 
-def _node_reason(
-    kind: TopologySpec, search: _ShapeSearch, result: SearchResult, limits: Limits, *, is_complete: bool
-) -> DesignReason | None:
-    assert result.candidate is not None
-    nodes = result.candidate.shape.nodes
+def _node_reason(kind: TopologySpec, search: _ShapeSearch, shape: Shape, limits: Limits) -> DesignReason | None:
+    nodes = shape.nodes
     if not search.needs_restart and nodes > 1:  # the evaluation warns about the VM that cannot restart
         return DesignReason("nodes", "specified", Text("{n:node|nodes}.", n=nodes))
     context = search.cache.with_limits(limits).context
-    return describe_node_count(kind, search.shapes, result, context, is_complete=is_complete)
+    return describe_node_count(kind, search.shapes, shape, context)
 
 
 def _describe_restart_cost(result: SearchResult, context: Context) -> Text | None:

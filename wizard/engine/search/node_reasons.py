@@ -1,24 +1,25 @@
-"""Say which step of the search ruled out a cluster with fewer nodes."""
+"""Name the answer that ruled out fewer nodes, or else say what the nodes do for the customer."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from wizard.engine.availability.node_recovery import meets_rto
-from wizard.engine.cluster.shape import Shape, StorageKind
+from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.anti_affinity import filter_by_anti_affinity
-from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import Demand
+from wizard.engine.storage.ceph_rebuild import can_self_heal
 from wizard.engine.topologies.node_counts import missed_node_limits
 from wizard.engine.topologies.racks import distribute_over_racks
 from wizard.engine.topologies.spec import TopologySpec
+from wizard.model.labels.names import join_texts
 from wizard.model.results.design_reasons import DesignReason, ReasonCause
 from wizard.model.values.text import Text
 
 
 def describe_node_count(
-    kind: TopologySpec, allowed: Sequence[Shape], result: SearchResult, context: Context, *, is_complete: bool
+    kind: TopologySpec, allowed: Sequence[Shape], shape: Shape, context: Context
 ) -> DesignReason | None:
     """Return why the cluster that was found has this many nodes; None for a single server.
 
@@ -28,15 +29,11 @@ def describe_node_count(
         The topology.
     allowed
         Its shapes that the requirements allow, by ascending node count.
-    result
-        The search among these, which found a candidate.
+    shape
+        The one that the search chose.
     context
         The context with the limits that the search kept.
-    is_complete
-        Whether the search had no price limit, so that it knows every smaller cluster that would do.
     """
-    assert result.candidate is not None
-    shape = result.candidate.shape
     if shape.nodes == 1:
         return None
     if context.answers.pins.nodes_per_site is not None:
@@ -47,14 +44,14 @@ def describe_node_count(
     fewer = smaller[-1]
     if all(other.nodes != fewer.nodes for other in allowed):
         return _reason("requirement", _requirement_against(fewer, context), shape)
-    if any(missed_node_limits(fewer, context.limits, context)):
-        return _reason("standard", _standard_against(fewer, context), shape)
-    if result.has_smaller_candidate:
-        return _reason("price", Text("Fewer, larger nodes would cost more."), shape)
-    if not is_complete:
-        return _reason("price", Text("Fewer than {n:node|nodes} would cost more or not suffice."), shape)
-    text = Text("With the available servers, the requirements and our standard need {n:node|nodes}.")
-    return _reason("standard", text, shape)
+    # The standard's limits and the price act together, so the text says what the nodes do.
+    cause: ReasonCause = "standard" if any(missed_node_limits(fewer, context.limits, context)) else "price"
+    if shape.survivors == shape.nodes:
+        return _reason(cause, Text("The VMs are spread over {n:node|nodes}."), shape)
+    text = _enough_nodes_reason(shape, context.demand).text
+    if can_self_heal(shape) and shape.failure_domains == 1:
+        text = join_texts((text, Text("Ceph rebuilds a failed node’s copies by itself.")), " ")
+    return DesignReason("nodes", cause, text)
 
 
 def _enough_nodes_reason(shape: Shape, demand: Demand) -> DesignReason:
@@ -85,16 +82,6 @@ def _requirement_against(fewer: Shape, context: Context) -> Text:
     if not meets_rto(on_racks[0], context):
         return Text("Fewer than {n:node|nodes} would take too long to restart the VMs.")
     return Text("Fewer than {n:node|nodes} do not meet the requirements.")
-
-
-def _standard_against(fewer: Shape, context: Context) -> Text:
-    limits = context.limits
-    if fewer.storage is StorageKind.CEPH and fewer.nodes < limits.min_ceph_nodes:
-        return Text("Our standard asks for {n:node|nodes} here, so that Ceph can repair itself after a failure.")
-    if limits.vms_per_node is not None and context.demand.guests > limits.vms_per_node * fewer.survivors:
-        text = Text("Our standard allows {most:VM|VMs} on a node after a failure, so we need {n:node|nodes}.")
-        return text.filled(most=limits.vms_per_node)
-    return Text("Our standard asks for at least {n:node|nodes} at this size.")
 
 
 def _reason(cause: ReasonCause, text: Text, shape: Shape) -> DesignReason:

@@ -1,4 +1,4 @@
-"""Say which requirement decided a design's topology; if none did, the price or the user."""
+"""Say which requirement decided a design's topology; if none did, what the topology does for the customer."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def _requirement_for(design: Design, answers: Answers, rules: Rulebook) -> tuple
             return None
         return "requirement", Text("The VMs may wait for a repair, so one server is enough.")
     if design.storage.is_ceph and not enforced_limits(answers, rules).replication:
-        return "standard", Text("Ceph is our standard at this size.")
+        return "standard", _describe_benefit(design)
     if answers.rpo_minutes != 0 or design.topology in REPLICATED_TOPOLOGIES or answers.relaxed.allows_data_loss:
         return None
     if answers.assumes_no_data_loss:
@@ -61,21 +61,29 @@ def with_assumption_named(design: Design) -> Design:
 
 
 def _choice_of(design: Design, is_searched: bool) -> tuple[ReasonCause, Text]:
-    if not is_searched:
-        return "specified", _with_data_loss(Text("We use {topology}."), design)
+    """Return no claim about the price: it decides only among the designs that keep the same rules."""
+    cause: ReasonCause = "price" if is_searched else "specified"
+    if design.blockers:
+        return cause, Text("We use {topology}.")
+    return cause, _describe_benefit(design)
+
+
+def _describe_benefit(design: Design) -> Text:
     if design.uses_owned_storage:
-        return "price", Text("New storage would not cost less, so we use {topology}.")
-    text = Text("Among the designs that meet our standard, we chose {topology} by price.")
-    if design.deviations:
-        text = Text("Among the designs closest to our standard, we chose {topology} by price.")
-    return "price", _with_data_loss(text, design)
-
-
-def _with_data_loss(reason: Text, design: Design) -> Text:
-    if design.topology not in REPLICATED_TOPOLOGIES or not design.recovery.rpo_minutes:
-        return reason
-    text = Text("{reason} If a node fails, up to {n:minute|minutes} of data may be lost.")
-    return text.filled(reason=reason.filled(topology=_short_name(design)), n=ceil_exact(design.recovery.rpo_minutes))
+        return Text("The VMs use your storage system, so the nodes need no data drives.")
+    if design.node_count == 1:
+        return Text("One server runs all VMs.")
+    if design.topology in SHARED_FAMILY:
+        return Text("All nodes share one storage system, so a failed node loses no data.")
+    if design.storage.is_ceph and design.storage.copies > 1:
+        return Text("With Ceph, a failed node loses no data, and the VMs depend on no single storage system.")
+    if design.topology not in REPLICATED_TOPOLOGIES or design.storage.copies == 1 or not design.recovery.rpo_minutes:
+        return Text("We use {topology}.")
+    return Text(
+        "ZFS replication copies the VMs to another node, without shared storage. If a node fails, up to "
+        "{n:minute|minutes} of data may be lost.",
+        n=ceil_exact(design.recovery.rpo_minutes),
+    )
 
 
 def _short_name(design: Design) -> Text:
@@ -94,10 +102,9 @@ def fleet_reason(design: Design, *, is_searched: bool) -> DesignReason:
     """Return why a design has several clusters."""
     if design.standby is not None:
         method = REPLICATION_LABELS[design.standby.method]
-        if is_searched and not design.missed_requirements:
-            text = Text("{method} meets the requirements for a lost site, and was chosen by price.")
-            return DesignReason("topology", "price", text.filled(method=method))
         text = Text("{method} keeps a copy of the VMs at the standby site.", method=method)
+        if is_searched and not design.missed_requirements:
+            return DesignReason("topology", "price", text)
     elif design.active_site_count > max(1, len(design.failover_rooms)):
         text = Text("Each site has its own servers, because VMs run at {n:site|sites}.", n=design.active_site_count)
     else:
