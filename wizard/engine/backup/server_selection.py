@@ -23,7 +23,7 @@ from wizard.engine.cluster.backup_storage import BackupMedia, Datastore
 from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, PortPin, Shape, StorageKind
 from wizard.engine.network.cable_selection import cheapest_cable
-from wizard.engine.network.card_selection import CablingPlanner
+from wizard.engine.network.card_selection import CablingPlanner, card_links
 from wizard.engine.part_search.platforms import PlatformVariant
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.answers import Answers
@@ -82,10 +82,9 @@ def _match_new_switch_ports(need: NetworkNeed, context: Context) -> NetworkNeed:
     """Return ``need`` with the slowest sufficient type of card that has a cable, if possible also a switch."""
     catalogue = context.catalogue
     kinds = []
-    for card in catalogue.adapters:
-        if card.ports.medium != "ethernet" or card.ports.gbps < need.gbps:
+    for card, kind in card_links(catalogue.adapters):
+        if card.ports.medium != "ethernet" or kind.gbps < need.gbps:
             continue
-        kind = PortClass(card.ports.gbps, card.ports.connector)
         if cheapest_cable(kind, catalogue) is not None:
             kinds.append(kind)
     if not kinds:

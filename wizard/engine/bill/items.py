@@ -27,6 +27,7 @@ from wizard.model.parts.article import ACCESSORY_LABELS
 from wizard.model.parts.catalogue import Part, Platform
 from wizard.model.parts.configuration import BackupConfiguration, Configuration, unowned
 from wizard.model.parts.node_group import BootDevices, Cables, Cards, NodeGroup, PoolLayout, StorageMedium, total_count
+from wizard.model.parts.port_types import running_types
 from wizard.model.parts.servers import ASSUMED_SOCKETS
 from wizard.model.results.bill import UNNAMED_SERVER, ConfigurationPath, PartSource, ServerRole, ServerType
 from wizard.model.results.line_keys import distribute_total
@@ -274,14 +275,15 @@ def _added_items(nodes: _Owner) -> Iterator[BillItem]:
 
 
 def _card_purpose(group: NodeGroup, card: Cards) -> Text:
-    kind = (card.part.ports.gbps, card.part.ports.connector)
-    connections = [ports for ports in group.connections if group.port_type_of(ports) == kind]
+    running = zip(group.adapters, running_types(group.adapters, group.links), strict=True)
+    links = {link for adapter, ports in running if adapter.id == card.part.id for link in ports}
+    connections = [ports for ports in group.connections if (ports.gbps, ports.connector) in links]
     if not connections:
         return Text("Spare ports")
     networks = join_labels(NETWORK_LABELS, *dict.fromkeys(ports.network for ports in connections))
     slowest = min(ports.gbps for ports in connections)
     fastest = max(ports.gbps for ports in connections)
-    if slowest < fastest:
+    if slowest < fastest and not card.part.one_speed:
         text = Text("Ports for: {networks}; must run {slowest} and {fastest} Gbit/s at once")
         return text.filled(networks=networks, slowest=slowest, fastest=fastest)
     return Text("Ports for: {networks}", networks=networks)

@@ -25,9 +25,9 @@ from wizard.engine.violations.cluster import needs_third_vote
 from wizard.model.inputs.answers import validated_copy
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, allows_node_count
 from wizard.model.parts.node_group import BootDevices, Cards, Controllers, NodeGroup
+from wizard.model.parts.port_types import PortType, lacking_links, link_types, port_type
 from wizard.model.parts.server_options import options_for
 from wizard.model.parts.topology import SHARED_FAMILY, ZFS_FAMILY, Topology
-from wizard.model.values.units import ceil_div
 
 
 def cluster_context(configuration: Configuration, index: int, context: Context) -> tuple[Context, BackupPlan | None]:
@@ -115,32 +115,33 @@ def _without_unused_ports(
 def _with_at_most(group: NodeGroup, links: Counter[str]) -> NodeGroup:
     """Return a machine with at most these links in each network, less the bought cards that this frees."""
     connections = []
-    freed = Counter[tuple[int, str | None]]()
+    freed = Counter[PortType]()
     for connection in group.connections:
         kept = min(connection.count, links[connection.network])
         links[connection.network] -= kept
-        freed[group.port_type_of(connection)] += connection.count - kept
+        freed[connection.gbps, connection.connector] += connection.count - kept
         connections += [connection.model_copy(update={"count": kept})] if kept else []
     group = group.changed(connections=tuple(connections))
     return group.changed(cards=tuple(_needed_cards(group, +freed))[::-1])
 
 
-def _needed_cards(group: NodeGroup, freed: Counter[tuple[int, str | None]]) -> Iterator[Cards]:
+def _needed_cards(group: NodeGroup, freed: Counter[PortType]) -> Iterator[Cards]:
     """Yield the cards from last to first, without those whose ports are all among the ones no longer used."""
-    unused = Counter[tuple[int, str | None]]()
-    for cards in group.cards:
-        unused[cards.part.ports.gbps, cards.part.ports.connector] += cards.count * cards.part.ports.count
-    for connection in group.connections:
-        unused[group.port_type_of(connection)] -= connection.count
+    kept = list(group.adapters)
+    lacking = lacking_links(kept, group.links).total()
     for cards in reversed(group.cards):
-        ports = cards.part.ports
-        kind = (ports.gbps, ports.connector)
-        most = min(cards.count, max(0, unused[kind]) // ports.count, ceil_div(freed[kind], ports.count))
-        removed = 0 if cards.owned else max(0, most)
-        unused[kind] -= removed * ports.count
-        freed[kind] -= removed * ports.count
-        if removed < cards.count:
-            yield cards.changed(count=cards.count - removed)
+        count = cards.count
+        while count and not cards.owned:
+            link = next((link for link in link_types(port_type(cards.part)) if freed[link] > 0), None)
+            others = list(kept)
+            others.remove(cards.part)
+            if link is None or lacking_links(others, group.links).total() > lacking:
+                break
+            kept = others
+            freed[link] -= cards.part.ports.count
+            count -= 1
+        if count:
+            yield cards.changed(count=count)
 
 
 def with_third_vote(configuration: Configuration, context: Context) -> Configuration:

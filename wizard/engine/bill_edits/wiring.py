@@ -12,7 +12,7 @@ from wizard.engine.cluster.shape import NetworkNeed
 from wizard.engine.evaluation.resolve import resolve_cluster
 from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.cabling_table import cluster_links, find_cable
-from wizard.engine.network.card_selection import connection_for
+from wizard.engine.network.card_selection import card_links, connection_for
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps
 from wizard.engine.network.switch_selection import SwitchPlanner, stack_request
 from wizard.engine.requirements.context import Context
@@ -20,6 +20,7 @@ from wizard.engine.violations.network import lacks_fast_switches, missing_ports
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.configuration import ClusterConfiguration, SwitchSet
 from wizard.model.parts.node_group import Cables, Cards, NodeGroup, with_total
+from wizard.model.parts.port_types import lacking_links, link_types, port_type
 from wizard.model.parts.server_options import options_for
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import ceil_div, floor_exact
@@ -97,8 +98,7 @@ def choose_port_class(
         if connection.connector is not None and (connection.gbps >= gbps or need.name not in NODE_STORAGE_NETWORKS):
             return PortClass(connection.gbps, connection.connector)
     prices: dict[PortClass, int] = {}
-    for card in options_for(catalogue, groups[-1].model).adapters:
-        kind = PortClass(card.ports.gbps, card.ports.connector)
+    for card, kind in card_links(options_for(catalogue, groups[-1].model).adapters):
         fits = card.ports.medium == need.medium and kind.gbps >= gbps and need.connector in (None, kind.connector)
         if fits and "pcie" in card.slots and (cable := cheapest_cable(kind, catalogue)) is not None:
             cents = ceil_div(need.links, card.ports.count) * card.cents + need.links * cable.cents
@@ -146,24 +146,16 @@ def _needs_switches(cluster: ResolvedCluster, need: NetworkNeed, context: Contex
 
 def with_missing_cards(group: NodeGroup, catalogue: Catalogue) -> NodeGroup:
     """Return a group with the cheapest cards for the ports that its connections lack."""
-    lacking: Counter[PortClass] = Counter()
-    for connection in group.connections:
-        lacking[PortClass(*group.port_type_of(connection))] += connection.count
-    for installed in group.cards:
-        lacking[PortClass(installed.part.ports.gbps, installed.part.ports.connector)] -= (
-            installed.count * installed.part.ports.count
-        )
     added = []
-    for kind, ports in (+lacking).items():
-        options = (
+    for link, ports in lacking_links(group.adapters, group.links).items():
+        options = [
             (ceil_div(ports, card.ports.count), card)
             for card in options_for(catalogue, group.model).adapters
-            if "pcie" in card.slots and PortClass(card.ports.gbps, card.ports.connector) == kind
-        )
-        if (
-            best := min(options, key=lambda option: (option[0] * option[1].cents, option[0]), default=None)
-        ) is not None:
-            added.append(Cards(part=best[1], count=best[0]))
+            if "pcie" in card.slots and link in link_types(port_type(card))
+        ]
+        if options:
+            count, card = min(options, key=lambda option: (option[0] * option[1].cents, option[0]))
+            added.append(Cards(part=card, count=count))
     return group.changed(cards=(*group.cards, *added)) if added else group
 
 

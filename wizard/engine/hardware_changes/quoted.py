@@ -11,12 +11,14 @@ from wizard.engine.cluster.network import PortClass
 from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.network.cable_selection import cheapest_cable
+from wizard.engine.network.card_selection import card_links
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.parts.catalogue import Cable, Part, Switch
 from wizard.model.parts.configuration import BackupServers, Configuration, map_components
 from wizard.model.parts.node_group import Cables, Component, NodeGroup, PoolLayout
+from wizard.model.parts.port_types import lacking_links
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -56,12 +58,11 @@ def _datastore(servers: NodeGroup, context: Context) -> PoolLayout:
 def _connected_like(servers: NodeGroup, designed: NodeGroup, context: Context) -> NodeGroup:
     """Return servers with the designed links: on their own ports if these are fast enough, else on an added card."""
     link = designed.connections[0]
-    ports = Counter[PortClass]()
-    for card in (card for card in servers.cards if card.part.ports.medium == "ethernet"):
-        ports[PortClass(card.part.ports.gbps, card.part.ports.connector)] += card.count * card.part.ports.count
+    cards = servers.adapters
+    kinds = [kind for card, kind in card_links(cards) if card.ports.medium == "ethernet" and kind.gbps >= link.gbps]
+    possible = [kind for kind in kinds if not lacking_links(cards, Counter({(kind.gbps, kind.connector): link.count}))]
     same = PortClass(link.gbps, link.connector)
-    faster = (kind for kind in sorted(ports, key=lambda kind: (kind != same, kind.gbps)) if kind.gbps >= link.gbps)
-    kind = next((kind for kind in faster if ports[kind] >= link.count), same)
+    kind = min(possible, key=lambda kind: (kind != same, kind.gbps), default=same)
     if kind == same or (cable := cheapest_cable(kind, context.catalogue)) is None:
         as_designed = servers.changed(connections=designed.connections, cables=designed.cables)
         return with_missing_cards(as_designed, context.catalogue)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from wizard.engine.bill_edits.gpu_choice import with_enough_gpus
@@ -19,7 +19,7 @@ from wizard.engine.hardware_changes.network import with_backup_ports
 from wizard.engine.hardware_changes.switches import has_owned_switches, switched_networks, with_planned_switches
 from wizard.engine.licences.subscriptions import cheapest_subscription
 from wizard.engine.network.cable_selection import cheapest_cable
-from wizard.engine.network.card_selection import connection_for
+from wizard.engine.network.card_selection import card_links, connection_for
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps, planned_lan_gbps
 from wizard.engine.network.switch_selection import SwitchPlanner, stack_request
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
@@ -30,9 +30,10 @@ from wizard.engine.topologies.spec import across_rooms, planned_rooms
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.violations.network import network_violations
 from wizard.model.labels.names import TOPOLOGY_LABELS
-from wizard.model.parts.catalogue import ConfiguredPlatform
+from wizard.model.parts.catalogue import Adapter, ConfiguredPlatform
 from wizard.model.parts.configuration import ClusterConfiguration, StorageArray, allows_node_count, storage_family
 from wizard.model.parts.node_group import NodeGroup, Subscriptions
+from wizard.model.parts.port_types import PortType, lacking_links
 from wizard.model.parts.topology import SHARED_FAMILY, ZFS_FAMILY, Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -213,9 +214,8 @@ def _with_own_ports(
     another card that must be added is a slow one for Corosync or management.
     """
     context = edit.context
-    free: Counter[PortClass] = Counter()
-    for card in cluster.groups[-1].cards:
-        free[PortClass(card.part.ports.gbps, card.part.ports.connector)] += card.count * card.part.ports.count
+    cards = cluster.groups[-1].adapters
+    taken = Counter[PortType]()
     resolved = resolve_cluster(cluster, context, edit.backup)
     needs = [
         replace(need, gbps=max(need.gbps, planned_lan_gbps(context))) if need.name == "production" else need
@@ -223,12 +223,13 @@ def _with_own_ports(
     ]
     connections = {}
     for need in sorted(needs, key=lambda need: (need.name not in _STORAGE, need.name != "production", -need.gbps)):
+        free = _free_links(need, cards, taken)
         suitable = list(_suitable_ports(need, free, resolved, context))
         kind = designed.get(need.name)
         if kind is None or (kind not in suitable and need.name not in required):
             kind = next(iter(suitable), None)
         if kind is not None:
-            free[kind] -= need.links
+            taken[kind.gbps, kind.connector] += need.links
         elif need.name == "production":  # a further card has the speed that sized nodes would get
             kind = choose_port_class(need, cluster.groups, resolved, context)
         if kind is not None:
@@ -239,22 +240,26 @@ def _with_own_ports(
     )
 
 
+def _free_links(need: NetworkNeed, cards: Sequence[Adapter], taken: Counter[PortType]) -> list[PortClass]:
+    """Return the types of link for which some cards still have a network's ports, the slowest first."""
+    lacking = lacking_links(cards, taken)
+    free = []
+    # Of two equally fast types, a slower card's own comes first, which leaves the faster card free.
+    for card, kind in card_links(sorted(cards, key=lambda card: card.ports.gbps)):
+        if kind in free or card.ports.medium != need.medium or need.connector not in (None, kind.connector):
+            continue
+        if lacking_links(cards, taken + Counter({(kind.gbps, kind.connector): need.links})) == lacking:
+            free.append(kind)
+    return sorted(free, key=lambda kind: kind.gbps)
+
+
 def _suitable_ports(
-    need: NetworkNeed, free: Counter[PortClass], cluster: ResolvedCluster, context: Context
+    need: NetworkNeed, kinds: Sequence[PortClass], cluster: ResolvedCluster, context: Context
 ) -> Iterator[PortClass]:
     """Yield the slowest ports that are fast enough, then the fastest of those with which the network still works.
 
     The fastest come first where no pin and no existing equipment sets the speed.
     """
-    kinds = sorted(
-        (
-            kind
-            for kind, ports in free.items()
-            if ports >= need.links and need.connector in (None, kind.connector)
-            if {"FC": "fc", "SAS": "sas"}.get(kind.connector or "", "ethernet") == need.medium
-        ),
-        key=lambda kind: kind.gbps,
-    )
     if need.pin == NO_PORT_PIN and not any(group.owned for group in cluster.hardware.groups):
         fastest = [kind for kind in reversed(kinds) if kind.gbps >= need.gbps]
         if need.name in NODE_STORAGE_NETWORKS:

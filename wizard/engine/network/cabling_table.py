@@ -6,6 +6,7 @@ card or switch failure takes down all of them.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
@@ -22,7 +23,8 @@ from wizard.engine.topologies.site_pairs import backup_location, qdevice_locatio
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import Cable
 from wizard.model.parts.configuration import BackupConfiguration, BackupMachine, Configuration
-from wizard.model.parts.node_group import Cables, Cards, NodeGroup, card_port_type
+from wizard.model.parts.node_group import Cables, Cards, NodeGroup
+from wizard.model.parts.port_types import PortType, running_types
 from wizard.model.results.cabling import BMC_NETWORK, CableRun, PortEnd
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.text import Text
@@ -39,36 +41,35 @@ class Link(NamedTuple):
 
 
 class _NodePortAllocator:
-    """Allocates the ports of one machine's cards, each once."""
+    """Allocates the ports of one machine's cards to its links, each once."""
 
-    def __init__(self, device: str, cards: Sequence[Cards]) -> None:
+    def __init__(self, device: str, cards: Sequence[Cards], links: Counter[PortType]) -> None:
         self.device = device
         self.cards: list[Cards] = []
         for card in cards:
             self.cards += [card] * card.count
-        self.used = [0] * len(self.cards)
+        running = running_types([card.part for card in self.cards], links)
+        self.free = [dict(enumerate(ports, start=1)) for ports in running]
+        """For each card, the type of each free port by its number."""
 
     def allocate(self, kind: PortClass, network: str) -> PortEnd:
         """Allocate the next port of a type, on the network's card with the most free ports; unnamed if none is left."""
-        port_type = card_port_type((kind.gbps, kind.connector), self.cards)
+        link = (kind.gbps, kind.connector)
         fitting = [
             index
             for index, card in enumerate(self.cards)
-            if (card.part.ports.gbps, card.part.ports.connector) == port_type
-            and card.network in (None, network)
-            and self.used[index] < card.part.ports.count
+            if link in self.free[index].values() and card.network in (None, network)
         ]
         if not fitting:
             return PortEnd(self.device)
         index = max(fitting, key=self._preference)
-        self.used[index] += 1
-        return PortEnd(self.device, card=index + 1, port=self.used[index])
+        port = next(number for number, running in self.free[index].items() if running == link)
+        del self.free[index][port]
+        return PortEnd(self.device, card=index + 1, port=port)
 
     def _preference(self, index: int) -> tuple[bool, int, int]:
         """Rank a card: first one that is reserved for the network, then by free ports, then the earlier one."""
-        card = self.cards[index]
-        free_ports = card.part.ports.count - self.used[index]
-        return bool(card.network), free_ports, -index
+        return bool(self.cards[index].network), len(self.free[index]), -index
 
 
 class _SwitchPortAllocator:
@@ -152,8 +153,9 @@ def _cabled_nodes(cards: _NodeCards, network: ClusterNetwork) -> list[_CabledNod
     """Return the nodes with their ports, which each allocates in the same order, so that equal ones are alike."""
     nodes: list[_CabledNode] = []
     for (count, group_cards), links in zip(cards, network.links, strict=True):
+        by_type = Counter((kind.gbps, kind.connector) for kinds in links for kind in kinds)
         for _ in range(count):
-            allocator = _NodePortAllocator(f"node-{len(nodes) + 1}", group_cards)
+            allocator = _NodePortAllocator(f"node-{len(nodes) + 1}", group_cards, by_type)
             ports = []
             for (need, _), kinds in zip(network.ports, links, strict=True):
                 ports.append(tuple(_NodePort(kind, allocator.allocate(kind, need.name)) for kind in kinds))
@@ -280,7 +282,7 @@ def _standalone_runs(
     context: Context,
 ) -> Iterator[CableRun]:
     """Yield the cable runs of a machine that is connected to the customer's switches, given its links by network."""
-    ports = _NodePortAllocator(device, machine.cards)
+    ports = _NodePortAllocator(device, machine.cards, machine.links)
     lan_gbps = planned_lan_gbps(context)
     for network, kinds in links:
         for path, kind in enumerate(kinds, start=1):
@@ -338,7 +340,7 @@ def _backup_network_links(
     for device, machine in _backup_server_devices(backup):
         if machine.location >= sites:
             continue
-        server = _NodePortAllocator(device, machine.build.cards)
+        server = _NodePortAllocator(device, machine.build.cards, machine.build.links)
         site = backup_location(machine.location, context)
         for link in range(context.rules.whole("backup.links")):
             switch = allocator.switch_set(machine.location, 0)[link % stack.width]

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from itertools import chain, combinations_with_replacement, groupby, product
+from itertools import chain, combinations_with_replacement, product
 from typing import NamedTuple, Self, get_args
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.switch_selection import NetworkPurchase, SwitchPlanner, uses_existing_switches
 from wizard.model.parts.catalogue import Adapter, Catalogue, Connector
-from wizard.model.parts.node_group import FASTER_PORT_TYPES, Cables, Cards, Connection
+from wizard.model.parts.node_group import Cables, Cards, Connection
+from wizard.model.parts.port_types import PortType, link_types, port_type
 from wizard.model.results.cabling import BMC_NETWORK, RedundancyScheme
 
 PEER_NETWORK = "peer"
@@ -50,7 +52,9 @@ class NetworkCards:
 
     def as_components(self) -> tuple[Cards, ...]:
         """Return the cards as a configuration stores them."""
-        return tuple(Cards(part=card, count=len(list(equal))) for card, equal in groupby(self.adapters))
+        models = {card.id: card for card in self.adapters}
+        counts = Counter(card.id for card in self.adapters)
+        return tuple(Cards(part=models[part], count=count) for part, count in counts.items())
 
     def fit_in_slots(self, pcie: int, ocp: int) -> bool:
         """Return whether the cards fit in these free slots."""
@@ -173,22 +177,26 @@ def _port_assignments(
         yield tuple(zip(shape.networks, chosen, strict=True))
 
 
+def card_links(cards: Iterable[Adapter]) -> Iterator[tuple[Adapter, PortClass]]:
+    """Yield each card with each type of link that it can run."""
+    for card in cards:
+        for link in link_types(port_type(card)):
+            yield card, PortClass(*link)
+
+
 def _suitable_port_classes(need: NetworkNeed, existing_gbps: int, catalogue: Catalogue) -> list[PortClass]:
     port_types = set()
-    for adapter in catalogue.adapters:
-        ports = adapter.ports
-        if ports.medium != need.medium or need.connector not in (None, ports.connector):
+    for card, kind in card_links(catalogue.adapters):
+        if card.ports.medium != need.medium or need.connector not in (None, kind.connector):
             continue
-        if not _has_required_speed(need, ports.gbps):
+        if not _has_required_speed(need, kind.gbps):
             continue
-        if _is_port_compatible(need, ports.connector, existing_gbps, catalogue, ports.gbps):
-            port_types.add(PortClass(ports.gbps, ports.connector))
-    by_speed = sorted(
-        port_types, key=lambda port_type: (port_type.gbps, get_args(Connector).index(port_type.connector))
-    )
+        if _is_port_compatible(need, kind.connector or "", existing_gbps, catalogue, kind.gbps):
+            port_types.add(kind)
+    by_speed = sorted(port_types, key=lambda kind: (kind.gbps, get_args(Connector).index(kind.connector)))
     # At most twice the required speed can pay off, by sharing a card or a switch with another network.
-    speeds = sorted({port_type.gbps for port_type in by_speed})[:2]
-    return [port_type for port_type in by_speed if port_type.gbps in speeds]
+    speeds = sorted({kind.gbps for kind in by_speed})[:2]
+    return [kind for kind in by_speed if kind.gbps in speeds]
 
 
 def _has_required_speed(need: NetworkNeed, gbps: int) -> bool:
@@ -252,7 +260,7 @@ class _PortNeed(NamedTuple):
     kind: PortClass
     ports: int
     on_two_cards: bool
-    with_two_speeds: bool
+    with_two_speeds: bool = False
 
 
 class CardSetCache:
@@ -267,41 +275,56 @@ class CardSetCache:
         """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
         required: dict[PortClass, int] = {}
         on_two_cards = set()
-        with_two_speeds = set()
-        for (need, link), kind in zip(ports, _card_port_classes(ports), strict=True):
+        for need, kind in ports:
             required[kind] = required.get(kind, 0) + need.links
             if need.pin.two_cards or need.separate_paths:
                 on_two_cards.add(kind)
-            if link != kind:
-                with_two_speeds.add(kind)
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
-        needs = tuple(
-            _PortNeed(kind, count, kind in on_two_cards, kind in with_two_speeds) for kind, count in required.items()
-        )
+        needs = tuple(_PortNeed(kind, count, kind in on_two_cards) for kind, count in required.items())
         if needs not in self._cache:
             self._cache[needs] = tuple(self._undominated_sets(needs))
         return self._cache[needs]
 
     def _undominated_sets(self, needs: tuple[_PortNeed, ...]) -> Iterator[NetworkCards]:
-        kept: list[_SlotUsage] = []
-        card_sets = _enumerate_card_sets(needs, self.slots, self.adapters)
-        for cards in sorted(card_sets, key=lambda option: option.cents):
-            if not any(other.fits_within(cards.slots) for other in kept):
-                kept.append(cards.slots)
-                yield cards
+        ways = dict.fromkeys((_on_shared_cards(needs, self.adapters), needs))
+        return _undominated(chain.from_iterable(_enumerate_card_sets(way, self.slots, self.adapters) for way in ways))
 
 
-def _card_port_classes(ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> Iterator[PortClass]:
-    """Yield the type of card port that each network uses.
+def _cards_for(kind: PortClass, adapters: tuple[Adapter, ...]) -> dict[PortType, list[Adapter]]:
+    """Return the cards to buy for a type of link, by their own type of port.
 
-    Ceph on two cards leaves a port free on each, so slower links that these ports can run need no card of their own.
+    A faster card stands in only if no card of the link's type costs less. Bought merely to save a slot, it would favour
+    clusters of many small servers.
     """
-    ceph_ports = [kind for need, kind in ports if need.name == "ceph" and need.pin.two_cards]
-    for _, kind in ports:
-        faster = FASTER_PORT_TYPES.get((kind.gbps, kind.connector))
-        if faster is not None and PortClass(*faster) in ceph_ports:
-            kind = PortClass(*faster)
-        yield kind
+    link = (kind.gbps, kind.connector)
+    own_cents = min((card.cents for card in adapters if port_type(card) == link), default=None)
+    by_type: dict[PortType, list[Adapter]] = {}
+    for card in adapters:
+        is_worth_buying = port_type(card) == link or own_cents is None or card.cents < own_cents
+        if link in link_types(port_type(card)) and is_worth_buying:
+            by_type.setdefault(port_type(card), []).append(card)
+    return by_type
+
+
+def _on_shared_cards(needs: tuple[_PortNeed, ...], adapters: tuple[Adapter, ...]) -> tuple[_PortNeed, ...]:
+    """Return the needs with slower links on the cards of a faster network, where those ports can run them."""
+    cards_for: dict[PortClass, PortClass] = {}
+    for need in needs:
+        _, *slower = link_types((need.kind.gbps, need.kind.connector))
+        for link in slower:
+            # A bond over two cards leaves a port free on each.
+            if need.on_two_cards or set(_cards_for(PortClass(*link), adapters)) != {link}:
+                cards_for[PortClass(*link)] = need.kind
+    shared: dict[PortClass, _PortNeed] = {}
+    for need in needs:
+        kind = cards_for.get(need.kind, need.kind)
+        if kind in shared:
+            other = shared[kind]
+            need = _PortNeed(
+                kind, need.ports + other.ports, need.on_two_cards or other.on_two_cards, with_two_speeds=True
+            )
+        shared[kind] = need
+    return tuple(shared.values())
 
 
 def _enumerate_card_sets(
@@ -313,24 +336,34 @@ def _enumerate_card_sets(
         fewest_cards = 2 if need.on_two_cards else 1
         card_counts = range(fewest_cards, slots + 1)
         suitable = tuple(adapter for adapter in adapters if not (need.with_two_speeds and adapter.one_speed))
-        choices_per_port_type.append(list(_card_combinations(need.kind, need.ports, card_counts, suitable)))
+        # A bond spans only cards of one type, because links take the ports of their own type first.
+        by_type = _cards_for(need.kind, suitable)
+        combinations = (_card_combinations(need.ports, card_counts, cards) for cards in by_type.values())
+        choices_per_port_type.append(list(_undominated(map(_as_card_set, chain.from_iterable(combinations)))))
     for chosen in product(*choices_per_port_type):
-        cards = tuple(chain.from_iterable(chosen))
-        cents = sum(card.cents for card in cards)
-        lanes = sum(card.lanes for card in cards)
-        yield NetworkCards(cards, cents, lanes, _SlotUsage.from_cards(cards))
+        yield _as_card_set(tuple(chain.from_iterable(cards.adapters for cards in chosen)))
 
 
-def _card_combinations(
-    kind: PortClass, port_count: int, sizes: range, adapters: tuple[Adapter, ...]
-) -> Iterator[tuple[Adapter, ...]]:
+def _as_card_set(cards: tuple[Adapter, ...]) -> NetworkCards:
+    cents = sum(card.cents for card in cards)
+    lanes = sum(card.lanes for card in cards)
+    return NetworkCards(cards, cents, lanes, _SlotUsage.from_cards(cards))
+
+
+def _undominated(card_sets: Iterable[NetworkCards]) -> Iterator[NetworkCards]:
+    """Yield the cheapest set, then each that fits where no cheaper one does."""
+    kept: list[_SlotUsage] = []
+    for cards in sorted(card_sets, key=lambda option: option.cents):
+        if not any(other.fits_within(cards.slots) for other in kept):
+            kept.append(cards.slots)
+            yield cards
+
+
+def _card_combinations(port_count: int, sizes: range, matching: list[Adapter]) -> Iterator[tuple[Adapter, ...]]:
     """Yield card sets with ``port_count`` ports of a type.
 
     Where ``sizes`` requires several cards, they have equally many ports, so that a bond's links alternate between them.
     """
-    matching = [
-        adapter for adapter in adapters if (adapter.ports.gbps, adapter.ports.connector) == (kind.gbps, kind.connector)
-    ]
     for size in sizes:
         any_sufficient = False
         for cards in combinations_with_replacement(matching, size):

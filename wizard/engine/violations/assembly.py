@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from wizard.engine.cluster.shape import StorageKind
@@ -23,6 +22,7 @@ from wizard.model.labels.names import describe_servers_of, short_part_name
 from wizard.model.parts.catalogue import ConfiguredPlatform, Drive, Part, Platform
 from wizard.model.parts.configuration import StorageArray
 from wizard.model.parts.node_group import Component, Cpus, NodeGroup, total_count
+from wizard.model.parts.port_types import lacking_links
 from wizard.model.parts.server_options import is_option_for
 from wizard.model.parts.servers import Server
 from wizard.model.results.findings import Reason
@@ -205,15 +205,12 @@ def _controller_faults(group: NodeGroup, platform: Platform, storage: StorageKin
 
 def _port_faults(group: NodeGroup) -> Iterator[Text]:
     """Yield each port type of which the networks use more than the cards provide."""
-    used: Counter[tuple[int, str | None]] = Counter()
-    for connection in group.connections:
-        used[group.port_type_of(connection)] += connection.count
-    for (gbps, connector), needed in used.items():
-        cards = (card for card in group.cards if (card.part.ports.gbps, card.part.ports.connector) == (gbps, connector))
-        ports = sum(card.count * card.part.ports.count for card in cards)
-        if ports < needed and (connector is not None or group.server is None):
+    links = group.links
+    for (gbps, connector), lacking in lacking_links(group.adapters, links).items():
+        if connector is not None or group.server is None:
+            needed = links[gbps, connector]
             text = Text("the networks need {n} × {gbps} Gbit/s {connector}, the cards have {ports}")
-            yield text.filled(n=needed, gbps=gbps, connector=connector or "", ports=ports)
+            yield text.filled(n=needed, gbps=gbps, connector=connector or "", ports=needed - lacking)
 
 
 def _subscription_faults(group: NodeGroup) -> Iterator[Text]:

@@ -28,6 +28,7 @@ from wizard.model.parts.catalogue import (
     Platform,
     Subscription,
 )
+from wizard.model.parts.port_types import PortType
 from wizard.model.parts.servers import Server
 from wizard.model.values.faults import FieldFault
 from wizard.model.values.input_model import InputModel, Name
@@ -212,22 +213,6 @@ class Connection(InputModel):
     """Connector type. Unset for ports of an existing server that are already cabled."""
 
 
-PortType = tuple[int, Connector | None]
-"""The speed in Gbit/s and the connector of a port."""
-
-FASTER_PORT_TYPES: dict[PortType, PortType] = {(10, "SFP+"): (25, "SFP28")}
-"""The ports that also run a slower type of link: an SFP28 cage takes an SFP+ cable."""
-
-
-def card_port_type(link: PortType, cards: Iterable[Cards]) -> PortType:
-    """Return the type of card port that a link uses: its own, or a faster one if only that is installed."""
-    installed = {(card.part.ports.gbps, card.part.ports.connector) for card in cards}
-    faster = FASTER_PORT_TYPES.get(link)
-    if faster is not None and link not in installed and faster in installed:
-        return faster
-    return link
-
-
 class NodeGroup(InputModel):
     """Identical machines: either a chassis with its parts, or an existing server with the parts added to it."""
 
@@ -348,9 +333,18 @@ class NodeGroup(InputModel):
         """Return the machine's drives in the pool of a medium."""
         return next((pool for pool in self.pools if pool.medium == medium), None)
 
-    def port_type_of(self, connection: Connection) -> PortType:
-        """Return the type of card port that a connection uses."""
-        return card_port_type((connection.gbps, connection.connector), self.cards)
+    @property
+    def adapters(self) -> tuple[Adapter, ...]:
+        """Each network card of one machine, in the order of the cabling plan."""
+        return tuple(cards.part for cards in self.cards for _ in range(cards.count))
+
+    @property
+    def links(self) -> Counter[PortType]:
+        """The links of one machine in all networks, by type."""
+        links = Counter[PortType]()
+        for connection in self.connections:
+            links[connection.gbps, connection.connector] += connection.count
+        return links
 
     def connections_to(self, network: str) -> tuple[Connection, ...]:
         """Return the machine's ports in a network."""

@@ -140,7 +140,7 @@ def _existing_ports(group: NodeGroup, network: Network, count: int, gbps: int) -
 
 def _describe_cards(group: NodeGroup, numbers: Sequence[int]) -> Text:
     """Name the cards with these numbers, which are those of the cabling plan."""
-    cards = [card.part for card in group.cards for _ in range(card.count)]
+    cards = group.adapters
     by_model: dict[str, list[str]] = {}
     for number in numbers:
         by_model.setdefault(short_part_name(cards[number - 1]), []).append(str(number))

@@ -1,0 +1,59 @@
+"""What a port can run. The search, changes by hand, suppliers' quotes and the cabling plan all ask here."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Final
+
+from wizard.model.parts.catalogue import Adapter, Connector
+
+PortType = tuple[int, Connector | None]
+"""The speed in Gbit/s and the connector of a port, or of the link that it runs."""
+
+_SLOWER_LINKS: Final[dict[PortType, PortType]] = {(25, "SFP28"): (10, "SFP+")}
+"""An SFP28 cage takes an SFP+ cable."""
+
+
+def port_type(card: Adapter) -> PortType:
+    """Return the type of a card's ports."""
+    return card.ports.gbps, card.ports.connector
+
+
+def link_types(port: PortType) -> tuple[PortType, ...]:
+    """Return the links that a port can run, its own type first."""
+    if port in _SLOWER_LINKS:
+        return port, _SLOWER_LINKS[port]
+    return (port,)
+
+
+def running_types(cards: Sequence[Adapter], links: Counter[PortType]) -> list[list[PortType]]:
+    """Return the type of link that each port of each card runs, so that a machine has as many of its links as it can.
+
+    A port runs slower only for a link that finds no port of its own type. On a card with ``one_speed``, all ports do.
+    """
+    running = [[port_type(card)] * card.ports.count for card in cards]
+    for fast, slow in _SLOWER_LINKS.items():
+        lacking = links[slow] - sum(ports.count(slow) for ports in running)
+        if lacking <= 0:
+            continue
+        fast_cards = [(card, ports) for card, ports in zip(cards, running, strict=True) if port_type(card) == fast]
+        flexible = [ports for card, ports in fast_cards if not card.one_speed]
+        spare = sum(len(ports) for _, ports in fast_cards) - links[fast]
+        for card, ports in reversed(fast_cards):
+            # Spare cards are shared between both speeds, so that each bond can span two cards.
+            is_spare = not flexible and (not links[fast] or spare + lacking > len(ports))
+            is_wanted = lacking > sum(map(len, flexible)) or is_spare
+            if card.one_speed and is_wanted and len(ports) <= spare:
+                ports[:] = [slow] * len(ports)
+                lacking -= len(ports)
+                spare -= len(ports)
+        for _ in range(min(lacking, sum(map(len, flexible)))):
+            ports = min((ports for ports in flexible if fast in ports), key=lambda ports: ports.count(slow))
+            ports[ports.index(fast)] = slow
+    return running
+
+
+def lacking_links(cards: Sequence[Adapter], links: Counter[PortType]) -> Counter[PortType]:
+    """Return the links for which some cards have no port."""
+    return links - Counter(link for ports in running_types(cards, links) for link in ports)
