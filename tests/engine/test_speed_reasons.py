@@ -142,3 +142,20 @@ def test_the_link_between_two_rooms_limits_their_rebuild():
     assert limited.traffic.site_gbps_needed == -(-crossing_bits / (170 * 60) // 0.67e9) == 15
     assert not limited.blockers
     assert any("instead of the required 3 h" in text for text in warnings(limited))
+
+
+@pytest.mark.parametrize(("stated", "gbps", "needs_transceivers"), [(10, 10, False), (1, 25, True), (None, 25, False)])
+def test_uplinks_have_the_speed_of_the_stated_switches_where_a_cable_exists(stated, gbps, needs_transceivers):
+    design = design_for(100, existing__switch_gbps=stated)
+    uplinks = [run for run in design.cabling if run.network == "uplink" and run.gbps > 1]
+    assert [(run.gbps, run.part) for run in uplinks] == [(gbps, f"cable-dac-{gbps}g-3m")] * 2
+    prerequisites = [str(finding.text) for finding in design.findings if finding.role == "prerequisite"]
+    assert any("transceivers: 2 × 25 Gbit/s SFP28" in text for text in prerequisites) == needs_transceivers
+
+
+def test_the_uplinks_of_kept_hardware_follow_the_stated_switches():
+    deal = deal_of(100).keep()
+    for stated, gbps in ((10, 10), (None, 25)):
+        design = deal.answer({"existing.switch_gbps": stated}).design
+        assert max(run.gbps for run in design.cabling if run.network == "uplink") == gbps
+        assert not design.blockers

@@ -176,7 +176,7 @@ def _switch_sets(cluster: ResolvedCluster, context: Context) -> Iterator[SwitchS
             continue
         kind = choose_port_class(need, cluster.hardware.groups, cluster, context)
         if kind is not None and (stack := planner.cheapest_stack(stack_request(cluster.shape, kind, [need], rules))):
-            yield stack.as_configuration()
+            yield planner.with_uplinks(stack, floor_exact(context.answers.switch_gbps)).as_configuration()
 
 
 def with_cables(

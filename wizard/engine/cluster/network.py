@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.model.parts.catalogue import Connector, Switch
 from wizard.model.parts.configuration import Switches, SwitchSet
+from wizard.model.parts.port_types import link_types
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +49,22 @@ class SwitchStack:
     peer_cable_cents: int
     uplinks: tuple[tuple[str, int], ...]
     """Number of uplink ports per switch, by destination."""
+    slower_lan_link: PortClass | None = None
+    """The type of the cables to the customer's network, if that is slower than these ports."""
+
+    def with_lan_at(self, gbps: int | None) -> SwitchStack:
+        """Return the stack with its uplinks at the speed of the customer's switches, if its ports can run that."""
+        _, *slower = link_types((self.kind.gbps, self.kind.connector))
+        link = next((PortClass(speed, connector) for speed, connector in slower if speed == gbps), None)
+        if link is None or "lan" not in dict(self.uplinks):
+            return self
+        return replace(self, slower_lan_link=link)
+
+    def uplink_kind(self, target: str) -> PortClass:
+        """Return the type of the cables to ``target``."""
+        if target == "lan" and self.slower_lan_link is not None:
+            return self.slower_lan_link
+        return self.kind
 
     @property
     def switch_count(self) -> int:
@@ -61,6 +78,7 @@ class SwitchStack:
             "networks": self.networks,
             "peer_connector": self.peer_port.connector if self.peer_port else None,
             "peer_gbps": self.peer_port.gbps if self.peer_port else None,
+            "uplink_gbps": self.slower_lan_link.gbps if self.slower_lan_link else None,
         }
         return SwitchSet.model_validate(fields)
 
@@ -74,7 +92,7 @@ class SwitchStack:
     def uplink_gbps(self, target: str) -> int:
         """Return the total bandwidth of one site's uplinks to ``target`` [Gbit/s]."""
         ports_per_switch = sum(ports for destination, ports in self.uplinks if destination == target)
-        return self.sets * self.width * ports_per_switch * self.kind.gbps
+        return self.sets * self.width * ports_per_switch * self.uplink_kind(target).gbps
 
     @property
     def cents(self) -> int:

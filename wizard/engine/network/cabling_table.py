@@ -234,7 +234,7 @@ def _uplinks(allocator: _StackPortAllocator, sites: Sequence[str | None]) -> Ite
                 path_index = port if target == "array" else index % stack.width
                 start = switch.allocate_first(stack.kind)
                 end = PortEnd(target, path=path_index + 1)
-                yield Link(uplink_network_name(target), stack.kind, start, end, site)
+                yield Link(uplink_network_name(target), stack.uplink_kind(target), start, end, site)
 
 
 def _array_links(network: ClusterNetwork, site: str | None, context: Context) -> Iterator[Link]:

@@ -435,7 +435,7 @@ def _required_cables(
         if stack.peer_port is not None and stack.inter_switch_cables:
             yield stack.peer_port, PEER_NETWORK, stack.sites * stack.inter_switch_cables
         for target, per_switch in stack.uplinks:
-            yield stack.kind, uplink_network_name(target), stack.switch_count * per_switch
+            yield stack.uplink_kind(target), uplink_network_name(target), stack.switch_count * per_switch
 
 
 def is_array_on_lan(need: NetworkNeed, stacks: tuple[SwitchStack, ...]) -> bool:

@@ -64,7 +64,7 @@ def resolve_network(
             continue
         stack = _arrange_switches(switch_set, needs, shape, groups, context.rules)
         if stack is not None:
-            stacks.append(stack)
+            stacks.append(stack.with_lan_at(switch_set.uplink_gbps))
             served.update(stack.networks)
     return ClusterNetwork(tuple(slowest_ports), tuple(stacks), links, lan_gbps)
 

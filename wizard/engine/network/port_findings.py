@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from wizard.engine.network.card_selection import UPLINK_NETWORK
 from wizard.engine.requirements.context import Context
 from wizard.model.labels.names import NETWORK_LABELS, join_labels, join_texts
 from wizard.model.parts.catalogue import Cable, Part
@@ -75,26 +74,28 @@ def _check_lan_ports(runs: Sequence[CableRun], parts: Mapping[str, Part], contex
     required = _count_port_types(lan_runs, parts)
     if not required:
         return
-    text = Text("These ports must be free in the existing network: {ports}.", ports=_format_port_counts(required))
+    ports = _format_port_counts(required)
     existing_gbps = context.answers.switch_gbps_stated
     has_fast_nodes = any(run.network == "production" and run.gbps > 1 for run in lan_runs)
     if existing_gbps is None and has_fast_nodes:
-        text = Text("Two existing switches must have these ports free: {ports}.")
-        yield context.advice("prerequisite", _TWO_SWITCHES_KEY, text.filled(ports=_format_port_counts(required)))
-    elif existing_gbps is not None and existing_gbps < max(gbps for gbps, _ in required):
+        text = Text("Two existing switches must have these ports free: {ports}.", ports=ports)
+        yield context.advice("prerequisite", _TWO_SWITCHES_KEY, text)
+        return
+    text = Text("These ports must be free in the existing network: {ports}.", ports=ports)
+    yield context.finding(Level.ADVICE, FREE_PORTS_KEY, text)
+    too_fast = Counter[tuple[int, str]]()
+    for (gbps, connector), count in required.items():
+        # Copper ports adapt to a slower switch.
+        if existing_gbps is not None and gbps > existing_gbps and connector != "RJ45":
+            too_fast[gbps, connector] = count
+    if too_fast:
         text = Text(
-            "{told} That network is assumed to run at {stated} Gbit/s. RJ45 ports adapt to this speed; other types "
-            "need a faster port or a matching transceiver there.",
-            told=text,
+            "Your switches run at {stated:number} Gbit/s. For these links to them, you provide faster ports or "
+            "matching transceivers: {ports}.",
             stated=existing_gbps,
+            ports=_format_port_counts(too_fast),
         )
-        # A new switch's SFP28 uplink also runs at the 10 Gbit/s of a fast existing network.
-        too_fast = {run.network for run in lan_runs if run.gbps > existing_gbps}
-        is_minor = too_fast == {UPLINK_NETWORK} and existing_gbps >= context.rules("network.production_gbps")
-        key = _SLOWER_NETWORK_KEY
-        yield context.finding(Level.ADVICE, key, text) if is_minor else context.advice("prerequisite", key, text)
-    else:
-        yield context.finding(Level.ADVICE, FREE_PORTS_KEY, text)
+        yield context.advice("prerequisite", _SLOWER_NETWORK_KEY, text)
 
 
 def check_existing_array_ports(

@@ -151,8 +151,13 @@ class SwitchPlanner:
                 stack = self.cheapest_stack(stack_request(shape, kind, needs, self.rules))
                 if stack is None:
                     return None
-                selected.append(stack)
+                selected.append(self.with_uplinks(stack, existing_gbps))
         return tuple(selected)
+
+    def with_uplinks(self, stack: SwitchStack, existing_gbps: int) -> SwitchStack:
+        """Return a stack whose uplinks have the speed of the customer's switches, where a cable for that exists."""
+        slower = stack.with_lan_at(existing_gbps)
+        return slower if self.cable_for_port(slower.uplink_kind("lan")) else stack
 
     def cable_for_port(self, kind: PortClass) -> Cable | None:
         """Return the cheapest cable that fits a port type and supports its speed, cached."""

@@ -112,6 +112,8 @@ class SwitchSet(_Changeable):
     """The type of the ports that connect the switches to each other."""
     peer_gbps: int | None = None
     """The speed of those ports in Gbit/s."""
+    uplink_gbps: int | None = Field(default=None, exclude_if=not_)
+    """The speed of the cables to the customer's network in Gbit/s, if they are slower than the ports."""
     shared: bool = Field(default=False, exclude_if=not_)
     """Whether these are the switches of an earlier cluster at the same site. They are then listed as owned."""
 
