@@ -159,3 +159,11 @@ def test_the_uplinks_of_kept_hardware_follow_the_stated_switches():
         design = deal.answer({"existing.switch_gbps": stated}).design
         assert max(run.gbps for run in design.cabling if run.network == "uplink") == gbps
         assert not design.blockers
+
+
+@pytest.mark.parametrize("pin", [{"preferences__storage_gbps": 10}, {"preferences__switch": "sw-crs326"}])
+@pytest.mark.parametrize("count", [12, 100])
+def test_slower_ports_do_not_turn_ceph_into_an_array(count, pin):
+    design = design_for(count, **pin)
+    assert design.known_gbps("ceph") == 10
+    assert "ports" in {deviation.rule for deviation in design.deviations}

@@ -13,6 +13,7 @@ from wizard.engine.compute.chassis import occupied_bays
 from wizard.engine.network.installed_networks import known_speeds
 from wizard.engine.network.planning import needs_two_cards
 from wizard.engine.network.port_findings import single_card_networks
+from wizard.engine.network.traffic import ceph_port_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, enforced_limits, lowered_level, standard_limits
 from wizard.engine.storage.arrays import missed_array_limits
@@ -67,7 +68,19 @@ def cluster_deviations(
             for text in texts:
                 yield rule, text
 
-    return _with_causes(check, context)
+    deviations = _with_causes(check, context)
+    if not _has_slow_pin(cluster, context):
+        return deviations
+    # Switches of data-centre class start at the recommended speed.
+    return tuple(replace(missed, is_pinned=missed.rule in ("ports", "switches")) for missed in deviations)
+
+
+def _has_slow_pin(cluster: ResolvedCluster, context: Context) -> bool:
+    """Return whether a pinned speed or switch holds Ceph's ports below the standard, which other storage escapes."""
+    pins = context.answers.pins
+    if cluster.shape.storage is not StorageKind.CEPH or not (pins.storage_gbps or pins.switch):
+        return False
+    return ceph_port_gbps(cluster) < (standard_limits(context.answers, context.rules).ceph_gbps or 0)
 
 
 def project_deviations(

@@ -48,8 +48,8 @@ def apply_budget(
 
 
 def unexplained_deviations(design: Design) -> set[StandardRule]:
-    """Return the rules that a design misses although neither a waiver nor the budget has lowered them."""
-    return {deviation.rule for deviation in design.deviations if deviation.cause is None}
+    """Return the rules that a design misses although no waiver, budget or pinned port speed explains it."""
+    return {deviation.rule for deviation in design.deviations if deviation.cause is None and not deviation.is_pinned}
 
 
 def rank_designs(judged: Iterable[JudgedTopology], limits: Limits) -> tuple[JudgedTopology, ...]:

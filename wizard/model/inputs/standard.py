@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Literal, NamedTuple, get_args
+from typing import Annotated, Literal, NamedTuple, get_args
+
+from pydantic import Field
 
 from wizard.model.values.text import Text
 
@@ -101,3 +103,5 @@ class Deviation:
     """Whether the user waived the rule or the budget relaxed it; null if pins, hardware or catalogue prevent it."""
     lowered_to: DesignStandard | None = None
     """If there is a cause: the standard whose limit the design keeps instead."""
+    is_pinned: Annotated[bool, Field(exclude=True)] = False
+    """Whether a pinned port speed or switch forces it, so that it does not count against the topology."""
