@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.engine.layouts import LAYOUTS, project_of
 from tests.support.prices.distributor_list import write_distributor_list
 from tests.support.property_runs import example_count
@@ -219,3 +220,31 @@ def test_the_prices_command_confirms_subscriptions_only_on_request(tmp_path, fla
     out = tmp_path / "own.json"
     assert main(["prices", str(path), "--accept", "--out", str(out), *flags]) == 0
     assert {part.price.indicative for part in read_catalogue(out).subscriptions} == {not flags}
+
+
+def outline(design):
+    return design.topology, design.node_count, design.backup is None, design.known_gbps("production")
+
+
+@pytest.mark.parametrize("vms", [8, 30, 100])
+@pytest.mark.parametrize("lacking", ["nic-10g", "nic-25g", "cable-dac-10g", "cable-"])
+def test_a_missing_card_or_cable_changes_no_topology(vms, lacking):
+    missing = {part for part in BUNDLED.parts if part.startswith(lacking)}
+    deal = deal_of(vms, sizer=sizer_without(*sorted(missing)))
+    assert outline(deal.design) == outline(deal_of(vms).design)
+    is_on_bill = any(line.part in missing for line in deal.design.bill)
+    assert bool(deal.assessment.missing_prices) == is_on_bill
+
+
+def test_an_own_card_with_one_speed_serves_at_ten():
+    others = [card.id for card in BUNDLED.adapters if card.id not in ("nic-25g-2-bcm", "nic-1g-4")]
+    deal = deal_of(30, sizer=sizer_without(*others))
+    assert outline(deal.design) == outline(deal_of(30).design)
+    assert not deal.assessment.missing_prices
+    speeds = {(run.start.card, run.gbps) for run in deal.design.cabling if run.start.device == "node-1"}
+    assert len(speeds) == len(dict(speeds))
+
+
+def test_missing_switches_are_named_where_a_mesh_would_be_too_large():
+    deal = deal_of(120, sizer=sizer_without("switches"))
+    assert (deal.design.topology, deal.assessment.unpriced_kinds) == ("hci-ceph", ("switches",))

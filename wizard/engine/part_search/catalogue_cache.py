@@ -6,7 +6,7 @@ import hashlib
 import json
 from decimal import Decimal
 from functools import cached_property, lru_cache, partial
-from typing import Any
+from typing import Any, Final
 
 from wizard.engine.cluster.shape import Shape
 from wizard.engine.compute.chassis import bay_kind_of
@@ -18,8 +18,11 @@ from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, Drive, Part, P
 from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.results.conversion import UNRATED_FACTOR
 from wizard.model.values.exchange import DEFAULTS_CURRENCY, rough_factor
-from wizard.model.values.money import to_cents
+from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
+
+WIRING_LISTS: Final = frozenset({"adapters", "cables"})
+"""The lists whose parts cost too little to shape a design. One that a vendor lacks is a gap to price."""
 
 
 class CatalogueCache:
@@ -103,7 +106,8 @@ class CatalogueCache:
         """Return a catalogue in which the search takes these parts only as a last resort: their prices are multiplied.
 
         They are removed from each list that has other parts, except ``kept_lists``. No list becomes empty, since
-        a design would then go without its QDevice or tape drive.
+        a design would then go without its QDevice or tape drive. Cards and cables only lose to the vendor's own, so
+        that the search buys no other servers to avoid them.
         """
         factor = 1 + sum(int(part.price.net) for part in self.catalogue.parts.values() if not part.price.currency)
         unit = int(rough_factor(DEFAULTS_CURRENCY, self.catalogue.currency))
@@ -120,6 +124,9 @@ class CatalogueCache:
             others = tuple(part for part in parts if part.id not in ids)
             if others and name not in kept_lists:
                 groups[name] = others
+            elif name in WIRING_LISTS:
+                surcharge = max((part.price.net for part in others), default=ZERO)
+                groups[name] = tuple(part.at(part.price.net + surcharge) if part.id in ids else part for part in parts)
             else:
                 groups[name] = tuple(avoided(part) if part.id in ids else part for part in parts)
         return self.catalogue.replaced(groups)

@@ -10,6 +10,7 @@ from functools import partial
 from typing import NamedTuple
 
 from wizard.engine.bill.pricing import OfferPrices
+from wizard.engine.part_search.catalogue_cache import WIRING_LISTS
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
@@ -106,7 +107,7 @@ class Proposer:
         if topology.design is None:
             return topology
         parts = self.unpriced_parts(topology.design)
-        if not parts:
+        if parts.keys() <= WIRING_LISTS:
             return topology
         reason = context.reason("choice.priced_parts", describe_missing_prices(parts))
         return JudgedTopology(topology.id, Verdict.EXCLUDED, (reason,), None, candidates=topology.candidates)

@@ -8,15 +8,19 @@ from datetime import date
 from typing import Final, NamedTuple
 
 from wizard.engine.evaluation.omissions import has_omissions
+from wizard.engine.part_search.catalogue_cache import WIRING_LISTS
 from wizard.engine.part_search.pin_validation import PART_PINS
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.revisions.positions import split_key
 from wizard.engine.search.missing_parts import MissingParts
 from wizard.engine.search.ranked_proposal import Proposal, Proposer
+from wizard.engine.search.ranking import unexplained_deviations
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.parts.catalogue import Catalogue, Part
+from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology
+from wizard.model.results.design import Design
 
 _SERVER_LISTS: Final = ("platforms", "cpus", "memory", "drives")
 """A vendor with own parts in each of these lists has a range from which whole servers are built."""
@@ -98,30 +102,68 @@ def restrict_to_priced_parts(
     parts_with
         Returns the catalogue to search if the given lists also have their unpriced parts, as a last resort.
     """
+    widened = _lists_to_widen(replace(proposer, catalogue=parts_with(WIRING_LISTS)), answers, parts_with)
+    kept_lists = WIRING_LISTS.union(widened or ())
+    proposer = replace(proposer, catalogue=parts_with(kept_lists), has_last_resorts=widened is not None)
+    allowed: MissingParts = {}
+    if widened is not None:
+        allowed = _fewest_unpriced_parts(replace(proposer, unpriced=frozenset()).propose(answers), proposer)
+    design = proposer.allowing(allowed).propose(answers).best_design
+    if design is None:
+        return proposer, {}
+    missing = proposer.unpriced_parts(design)
+    # The topology is settled. The vendor's own cards and cables come first wherever they can build it.
+    for kind in sorted(WIRING_LISTS & missing.keys() & _partly_priced_lists(proposer)):
+        narrower = replace(proposer, catalogue=parts_with(kept_lists - {kind}))
+        other = narrower.allowing(allowed).propose(answers).best_design
+        if other is not None and _is_same_system(other, design):
+            kept_lists -= {kind}
+            proposer = narrower
+            missing = proposer.unpriced_parts(other)
+    return proposer, missing
+
+
+def _is_same_system(design: Design, wanted: Design) -> bool:
+    """Return whether a design has the topologies, nodes and switches of another, and misses no more but a card."""
+
+    return _outline(design) == _outline(wanted)
+
+
+def _outline(design: Design) -> object:
+    clusters = []
+    for cluster in design.configuration.clusters:
+        switches = [switch_set.model.id for switch_set in cluster.switch_sets]
+        clusters.append((cluster.topology, cluster.nodes, switches))
+    return clusters, has_omissions(design), unexplained_deviations(design) - {"cards"}
+
+
+def _lists_to_widen(
+    proposer: Proposer, answers: Answers, parts_with: Callable[[frozenset[str]], Catalogue]
+) -> frozenset[str] | None:
+    """Return the partly priced lists whose example parts a complete design needs; None if no example part helps."""
     with_priced_parts = _shortcomings(proposer.propose(answers))
     if not any(with_priced_parts):
-        return proposer, {}
-    proposer = replace(proposer, has_last_resorts=True)
+        return None
 
     def propose_with(kinds: frozenset[str]) -> Proposal:
-        return replace(proposer, catalogue=parts_with(kinds), unpriced=frozenset()).propose(answers)
+        catalogue = parts_with(kinds | WIRING_LISTS)
+        return replace(proposer, catalogue=catalogue, unpriced=frozenset(), has_last_resorts=True).propose(answers)
 
-    widened: frozenset[str] = frozenset()
-    if any(_shortcomings(propose_with(widened))):
-        widened = _partly_priced_lists(proposer)
-        complete = propose_with(widened)
-        if complete.best is None:
-            return replace(proposer, catalogue=parts_with(widened)), {}
-        if _shortcomings(complete) >= with_priced_parts:  # the example parts do not help
-            return proposer, {}
-        # Keep only the lists whose example parts the design uses, and of these only those that it cannot do without.
-        used = _fewest_unpriced_parts(complete, replace(proposer, catalogue=parts_with(widened)))
-        widened = widened.intersection(used)
-        for kind in sorted(widened):
-            if _shortcomings(propose_with(widened - {kind})) <= _shortcomings(complete):
-                widened -= {kind}
-    proposer = replace(proposer, catalogue=parts_with(widened))
-    return proposer, _fewest_unpriced_parts(propose_with(widened), proposer)
+    if not any(_shortcomings(propose_with(frozenset()))):
+        return frozenset()
+    widened = _partly_priced_lists(proposer) - WIRING_LISTS
+    complete = propose_with(widened)
+    if complete.best is None:
+        return widened
+    if _shortcomings(complete) >= with_priced_parts:
+        return None
+    # Keep only the lists whose example parts the design uses, and of these only those that it cannot do without.
+    used = _fewest_unpriced_parts(complete, replace(proposer, catalogue=parts_with(widened | WIRING_LISTS)))
+    widened = widened.intersection(used)
+    for kind in sorted(widened):
+        if _shortcomings(propose_with(widened - {kind})) <= _shortcomings(complete):
+            widened -= {kind}
+    return widened
 
 
 def _partly_priced_lists(proposer: Proposer) -> frozenset[str]:
@@ -143,7 +185,8 @@ def _fewest_unpriced_parts(proposal: Proposal, proposer: Proposer) -> MissingPar
         candidates = sorted(topologies, key=lambda topology: topology.rank or 0)
     designs = [topology.design for topology in candidates if topology.design]
     complete = [design for design in designs if not has_omissions(design)] or designs
-    return min(map(proposer.unpriced_parts, complete), key=len, default={})
+    sound = [design for design in complete if not _is_makeshift(design)] or complete
+    return min(map(proposer.unpriced_parts, sound), key=lambda parts: len(parts.keys() - WIRING_LISTS), default={})
 
 
 class _Shortcomings(NamedTuple):
@@ -153,6 +196,7 @@ class _Shortcomings(NamedTuple):
     lacks_pinned_topology: bool
     omits_request: bool
     leaves_storage_unused: bool
+    is_makeshift: bool
 
 
 def _shortcomings(proposal: Proposal) -> _Shortcomings:
@@ -163,7 +207,16 @@ def _shortcomings(proposal: Proposal) -> _Shortcomings:
         lacks_pinned_topology=answers.pinned not in (None, proposal.recommended),
         omits_request=design is not None and has_omissions(design),
         leaves_storage_unused=bool(answers.storage) and answers.pinned is None and not _on_existing_storage(proposal),
+        is_makeshift=design is not None and answers.pinned is None and _is_makeshift(design),
     )
+
+
+def _is_makeshift(design: Design) -> bool:
+    """Return whether a design could win only for want of switches: an entry-level array, or an outgrown mesh."""
+    missed = unexplained_deviations(design)
+    if design.topology is Topology.HCI_CEPH_MESH:
+        return not missed.isdisjoint({"nodes", "headroom", "capacity"})
+    return "array" in missed
 
 
 def _on_existing_storage(proposal: Proposal) -> list[JudgedTopology]:
