@@ -120,13 +120,13 @@ def _write_ports(sheet: Worksheet, book: WorkbookWriter, cluster: Design, top: i
     for position in range(_LAST_COLUMN + 1):
         sheet.write_blank(top, position, None, book.header_format())
     titles = [column.title for column in table.columns]
-    for position, title in ((0, titles[0]), (1, titles[1]), (3, titles[3])):
+    for position, title in ((0, titles[0]), (1, titles[1]), (3, titles[2])):
         book.write_text(sheet, top, position, title, book.header_format())
     for row, table_row in enumerate(table.rows, start=top + 1):
-        name, ports, load, reason = table_row.cells
+        name, ports, reason = table_row.cells
         book.write_text(sheet, row, 0, str(name))
         book.write_text(sheet, row, 1, str(ports), book.cell_format(indent=1, align="left"))
-        book.write_across(sheet, row, range(3, len(_WIDTHS)), " ".join(str(text) for text in (reason, load) if text))
+        book.write_across(sheet, row, range(3, len(_WIDTHS)), str(reason or ""))
     row = top + len(table.rows) + 1
     book.write_across(sheet, row, range(len(_WIDTHS)), describe_redundancy(book.source, cluster))
     return row + 1
