@@ -167,3 +167,25 @@ def test_slower_ports_do_not_turn_ceph_into_an_array(count, pin):
     design = design_for(count, **pin)
     assert design.known_gbps("ceph") == 10
     assert "ports" in {deviation.rule for deviation in design.deviations}
+
+
+def speeds(deal):
+    backup_gbps = deal.hardware.backup.servers.connections[0].gbps
+    return deal.design.known_gbps("ceph"), deal.design.known_gbps("production"), backup_gbps
+
+
+def test_ports_that_share_cephs_switches_follow_it():
+    deal = deal_of(100, preferences__standard="performance")
+    total = deal.total
+    assert speeds(deal) == (100, 100, 100)
+    deal.apply(deal.editor().set("storage_gbps", 25).project)
+    assert speeds(deal) == (25, 25, 25)
+    assert deal.total < total
+    assert str(ports(deal.design, "ceph").reason) == "As specified."
+
+
+def test_ports_that_the_user_has_set_do_not_follow():
+    deal = deal_of(100)
+    for pin, gbps in (("vm_gbps", 100), ("storage_gbps", 100), ("storage_gbps", 25)):
+        deal.apply(deal.editor().set(pin, gbps).project)
+    assert speeds(deal) == (25, 100, 100)

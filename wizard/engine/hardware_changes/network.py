@@ -14,6 +14,8 @@ from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
 from wizard.engine.network.card_selection import Cabling
 from wizard.engine.network.planning import with_planned_networks
+from wizard.engine.network.port_speeds import VM_NETWORK
+from wizard.engine.network.speed_reasons import is_specified
 from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS
@@ -40,16 +42,27 @@ def has_new_network(cluster: ClusterConfiguration) -> bool:
 
 
 def set_network(edit: ClusterEdit, pin: str, value: object) -> ClusterEdit:
-    """Return the cluster with a port speed or switch model. Of the other two, as many as possible stay."""
+    """Return the cluster with a port speed or switch model. Of the other two, as many as possible stay.
+
+    The VM ports follow the storage's speed where sharing its switches costs less, unless the user has set them.
+    """
     asked = describe_pin(pin, value, edit.context.catalogue.parts)
     if pin == "storage_gbps" and pin not in edit.values:
         raise InputFault(Text("This topology has no storage network."))
     if pin == "storage_gbps" and edit.cluster.array is not None:
         raise InputFault(Text("The storage system determines this speed."))
     reason = Text("needed for {asked}", asked=asked)
-    for changed in rewired(edit, {pin: value}, reason):
-        if changed.values.get(pin) == value:
-            return fit_nodes(changed, edit, pin)
+    pins = {pin: value}
+    if pin == "storage_gbps" and not is_specified(VM_NETWORK, edit.values["vm_gbps"], edit.cluster, edit.context):
+        pins["vm_gbps"] = None
+    for changed in rewired(edit, pins, reason):
+        if changed.values.get(pin) != value:
+            continue
+        if pin == "vm_gbps":
+            changed = changed.with_cluster(changed.cluster.changed(chosen_vm_gbps=value))
+        elif pin == "storage_gbps":
+            changed = changed.with_cluster(changed.cluster.changed(chosen_storage_gbps=value))
+        return fit_nodes(changed, edit, pin)
     if pin == "switch":
         raise InputFault(Text("This switch has no suitable ports for these networks."))
     raise InputFault(Text("No network with {asked} can be built for this design.", asked=asked))
@@ -82,8 +95,10 @@ def _cheapest_cabling(edit: ClusterEdit, pins: Mapping[str, object], *, keeps_sl
     slot_counts = [(unlimited, 0)]
     if keeps_slots:
         slot_counts.insert(0, (slots.pcie_slots - (nodes.controller is not None), slots.ocp_slots))
+    any_switch = edit.limits.with_rule("switches", NO_LIMITS)
+    only_speeds = NO_LIMITS.with_rule("ports", edit.limits)
     for pcie, ocp in slot_counts:
-        for limits in (edit.limits, edit.limits.with_rule("cards", NO_LIMITS), NO_LIMITS):
+        for limits in (edit.limits, edit.limits.with_rule("cards", NO_LIMITS), any_switch, only_speeds, NO_LIMITS):
             context = replace(cache.context, limits=limits)
             planned = with_planned_networks([shape], context, local_server_count(edit.backup))
             for wired in with_pinned_ports(planned, context):

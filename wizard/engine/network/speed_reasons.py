@@ -15,6 +15,7 @@ from wizard.engine.network.port_speeds import (
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.model.labels.names import NETWORK_LABELS
+from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.values.text import Text
 
 _AT_ANY_SPEED = ("corosync", "management", "backup")
@@ -27,7 +28,7 @@ def speed_reason(network: NetworkNeed, gbps: int, cluster: ResolvedCluster, cont
     need = largest_need(network, cluster.shape, limits, context)
     if network.name in _AT_ANY_SPEED:
         return need.reason
-    if gbps == _pinned_gbps(network, context):
+    if is_specified(network.name, gbps, cluster.hardware, context):
         return Text("As specified.")
     needed_gbps = recommended_gbps(need, context)
     if has_unknown_ports(cluster, network.name):
@@ -65,9 +66,12 @@ def _why_faster(network: NetworkNeed, gbps: int, needed_gbps: int, cluster: Reso
 def _asks_for(network: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> bool:
     """Return whether a network is the reason for switches of this speed."""
     need = largest_need(network, cluster.shape, enforced_limits(context.answers, context.rules), context)
-    return gbps == _pinned_gbps(network, context) or recommended_gbps(need, context) >= gbps
+    return is_specified(network.name, gbps, cluster.hardware, context) or recommended_gbps(need, context) >= gbps
 
 
-def _pinned_gbps(network: NetworkNeed, context: Context) -> int | None:
+def is_specified(network: str, gbps: int, cluster: ClusterConfiguration, context: Context) -> bool:
+    """Return whether the user has pinned a network's speed, or set it by hand."""
     pins = context.answers.pins
-    return pins.vm_gbps if network.name == VM_NETWORK else pins.storage_gbps
+    if network == VM_NETWORK:
+        return gbps in (pins.vm_gbps, cluster.chosen_vm_gbps)
+    return gbps in (pins.storage_gbps, cluster.chosen_storage_gbps)

@@ -177,6 +177,10 @@ class ClusterConfiguration(_Changeable):
     """How the cluster at the standby site receives the VMs. Default: a daily backup sync."""
     erasure: ErasureProfile | None = None
     """The profile of Ceph's erasure-coded pool. Default: the widest that fits, if a VM group asks for one."""
+    chosen_vm_gbps: int | None = Field(default=None, exclude_if=not_)
+    """The speed that the user set by hand for the VM ports. They then do not follow the storage ports."""
+    chosen_storage_gbps: int | None = Field(default=None, exclude_if=not_)
+    """The speed that the user set by hand for the storage ports."""
 
     @model_validator(mode="after")
     def _validate_nodes(self) -> Self:
