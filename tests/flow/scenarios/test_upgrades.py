@@ -10,6 +10,7 @@ from tests.support.flow.sent_examples import RELEASES
 from wizard.flow.export.status import with_revision_outcome
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.design_prices import further_prices
+from wizard.flow.scenarios.purchases import keeps_nodes
 from wizard.flow.scenarios.remedies import find_remedies, with_remedies
 from wizard.flow.scenarios.topology_prices import price_topology, server_alternatives
 from wizard.model.parts.topology import Topology
@@ -161,3 +162,17 @@ def test_more_memory_and_then_switches_leave_the_drives_and_the_standard_alone()
     for key in ("switches", "healing"):
         (after,) = found[key].design.cluster_nodes
         assert (after.drives, after.memory_modules) == (before.drives, before.memory_modules)
+
+
+@pytest.mark.slow
+def test_faster_ceph_ports_rewire_the_same_servers_where_they_save_a_quarter():
+    assert "ceph-ports" not in deal_of(100).buttons()
+    deal = deal_of(300, preferences__drives_per_node=8)
+    before = deal.design
+    upgrade = deal.buttons()["ceph-ports"]
+    after = deal.apply(upgrade.project).design
+    assert keeps_nodes(before, after)
+    assert (before.known_gbps("ceph"), after.known_gbps("ceph")) == (25, 100)
+    assert after.traffic.rebuild_minutes <= before.traffic.rebuild_minutes * 3 / 4
+    assert f"takes {after.traffic.rebuild_minutes} min instead of" in str(upgrade.details)
+    assert after.configuration.backup.servers.connections[0].gbps == after.known_gbps("production")

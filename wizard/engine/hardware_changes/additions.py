@@ -10,6 +10,7 @@ from wizard.engine.backup.planning import backup_configuration, plan_backup, res
 from wizard.engine.bill_edits.backup_additions import with_backup_additions
 from wizard.engine.bill_edits.quantity import with_backup
 from wizard.engine.bill_edits.wiring import connect_cluster
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.evaluation.backup_requests import unwanted_items, without_items
 from wizard.engine.evaluation.part_findings import is_at_memory_limit
@@ -21,6 +22,7 @@ from wizard.engine.hardware_changes.machines import fit_nodes, with_larger_memor
 from wizard.engine.hardware_changes.network import has_new_network, rewired
 from wizard.engine.hardware_changes.switches import with_planned_switches
 from wizard.engine.hardware_changes.topology import fit_cards
+from wizard.engine.network.traffic import calculate_traffic, faster_ceph_ports
 from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.pin_validation import parts_required_by_pins
 from wizard.engine.part_search.search_cache import SearchCache
@@ -141,6 +143,22 @@ def with_nvme_drives(hardware: Configuration, context: Context) -> Iterator[Conf
         is_ceph = storage_family(edit.cluster.topology) == "ceph"
         can_change = is_ceph and "drive_kind" in changeable_pins(edit.configuration, edit.index)
         return changed_cluster(edit, "drive_kind", "nvme") if can_change else edit
+
+    return _in_each_cluster(hardware, context, change)
+
+
+def with_faster_ceph_ports(hardware: Configuration, context: Context) -> Iterator[Configuration]:
+    """Yield the same servers with the Ceph ports that clearly shorten a rebuild."""
+
+    def change(edit: ClusterEdit) -> ClusterEdit:
+        if storage_family(edit.cluster.topology) != "ceph" or not has_new_network(edit.cluster):
+            return edit
+        traffic = calculate_traffic(edit.resolved, edit.context, Ledger(context.rules))
+        faster = None if traffic is None else faster_ceph_ports(edit.resolved, traffic, edit.context)
+        if faster is None:
+            return edit
+        changed = changed_cluster(edit, "storage_gbps", faster.gbps)
+        return changed if changed.nodes.chassis == edit.nodes.chassis else edit
 
     return _in_each_cluster(hardware, context, change)
 

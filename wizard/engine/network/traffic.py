@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from fractions import Fraction
-from typing import Any
+from typing import Any, NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, StorageKind
 from wizard.engine.compute.cores import osd_kind
 from wizard.engine.network.installed_networks import has_unknown_ports
-from wizard.engine.network.port_speeds import CEPH_NETWORK, io_load_of, vm_load
+from wizard.engine.network.port_speeds import CEPH_NETWORK, io_load_of, usual_port_speeds, vm_load
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import total_guest_memory
 from wizard.engine.storage import ceph_rebuild
@@ -45,6 +45,7 @@ SITE_LOAD_FORMULA = (
 )
 REPLICATION_LOAD_FORMULA = "change * peak / day * bits / gb"
 
+FASTER_PORTS_RULE = "network.faster_rebuild_share"
 _REPLICATION_NETWORK = "replication"
 """The network that carries replication and, if it exists, live migration."""
 
@@ -204,6 +205,27 @@ def rebuild_minutes_at(gbps: int, cluster: ResolvedCluster, traffic: Traffic, co
     """Return how long the rebuild of a failed Ceph node would take with ports of another speed."""
     figures = _rebuild_figures(cluster, gbps, traffic.rebuild_site_gbps, context, Ledger(context.rules))
     return int(figures["rebuild_minutes"])
+
+
+class FasterPorts(NamedTuple):
+    """A speed of the Ceph ports, and the time of a rebuild with it."""
+
+    gbps: int
+    minutes: int
+
+
+def faster_ceph_ports(cluster: ResolvedCluster, traffic: Traffic, context: Context) -> FasterPorts | None:
+    """Return faster ports that would shorten the rebuild clearly, up to the speed above which none would again."""
+    if traffic.rebuild_minutes is None or any(group.owned for group in cluster.hardware.groups):
+        return None
+    offered = FasterPorts(ceph_port_gbps(cluster), traffic.rebuild_minutes)
+    best = offered
+    for gbps in usual_port_speeds(context.rules):
+        if gbps > offered.gbps:
+            minutes = rebuild_minutes_at(gbps, cluster, traffic, context)
+            if minutes <= best.minutes * (1 - context.rules(FASTER_PORTS_RULE)):
+                best = FasterPorts(gbps, minutes)
+    return None if best is offered else best
 
 
 def _rebuild_figures(
@@ -426,6 +448,10 @@ def _check_cluster_traffic(cluster: ResolvedCluster, figures: Traffic, context: 
             minutes=figures.rebuild_minutes,
         )
         yield context.finding(Level.ADVICE, "ceph.recovery_link_share", text)
+        faster = faster_ceph_ports(cluster, figures, context)
+        if faster is not None:
+            text = Text("With Ceph ports of {gbps} Gbit/s, a rebuild would take {time:minutes}.")
+            yield context.finding(Level.ADVICE, FASTER_PORTS_RULE, text.filled(gbps=faster.gbps, time=faster.minutes))
     if figures.site_gbps_needed is not None:
         yield from check_site_links(cluster, figures.site_gbps_needed, context)
         yield from _check_site_link(cluster, figures, context)

@@ -24,7 +24,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import ENGLISH, Language, Text
 
-_UPGRADE_KEYS = ("switches", "healing", "cards", "offsite", "ups", "network")
+_UPGRADE_KEYS = ("switches", "healing", "cards", "ceph-ports", "offsite", "ups", "network")
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,7 +22,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.failure_levels import LEVEL_TITLES, achieved_failure_level
 from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES, RemedyRule
-from wizard.flow.scenarios.upgrades import describe_other_nodes, further_node_title
+from wizard.flow.scenarios.upgrades import describe_faster_rebuild, describe_other_nodes, further_node_title
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.inputs.project import Project
@@ -41,7 +41,7 @@ from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_exact
 
-_UPGRADES_OF_NODES = ("healing", "switches", "cards")
+_UPGRADES_OF_NODES = ("healing", "switches", "cards", "ceph-ports")
 
 
 def with_remedies(offer: Offer, full_project: Project, size: SizeFunction) -> Offer:
@@ -204,6 +204,8 @@ def _build_remedy(key: RemedyKey, purchase: Purchase, before: Offer, after: Offe
     effect = _describe_effect(key, purchase.effect, after)
     if key == "healing":
         title = further_node_title(before.sized, after.sized)
+    elif key == "ceph-ports":
+        effect = describe_faster_rebuild(before.sized, after.sized)
     is_alternative = not _only_adds(before, after)
     if is_alternative and key in _UPGRADES_OF_NODES:
         effect = join_texts((effect, describe_other_nodes(before.sized, after.sized)), " ")

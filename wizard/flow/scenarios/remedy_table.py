@@ -21,6 +21,7 @@ from wizard.engine.hardware_changes.additions import (
     with_topology,
 )
 from wizard.engine.network.port_findings import ONE_CARD_RULE
+from wizard.engine.network.traffic import FASTER_PORTS_RULE
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.guests import summarise_guests
 from wizard.engine.requirements.storage_media import groups_with_open_medium
@@ -264,6 +265,7 @@ REMEDY_RULES = (
         for_advice=True,
         withdrawn=(upgrades.RESIZED_WITH_SWITCHES,),
     ),
+    _remedy((FASTER_PORTS_RULE,), upgrades.FASTER_CEPH_PORTS, max_sites=1, for_advice=True),
     _remedy(("network.production_gbps",), upgrades.VM_SWITCHES, max_sites=_FEW_SITES, for_advice=True),
     _remedy(
         ("ups.units",),

@@ -7,6 +7,7 @@ from functools import partial
 
 from wizard.engine.fixed_parts.sources import given_parts
 from wizard.engine.hardware_changes.additions import (
+    with_faster_ceph_ports,
     with_one_more_node,
     with_requested_networks,
     with_second_cards,
@@ -81,6 +82,26 @@ def _ask_for_vm_switches(_project: Project, design: Design) -> AnswerChanges | N
     return {"preferences.new_switches": True}
 
 
+def _ask_for_faster_ports(project: Project, _design: Design) -> AnswerChanges | None:
+    """Return no answer: a search with a pinned speed may choose fewer drives, which rebuild more slowly."""
+    is_pinned = any(pins.storage_gbps or pins.switch for pins in project.pins_by_path.values())
+    return None if is_pinned else {}
+
+
+def describe_faster_rebuild(before: Design, after: Design) -> Text:
+    """Say what faster Ceph ports gain."""
+    for old, new in zip(before.clusters, after.clusters, strict=True):
+        gbps = new.design.known_gbps("ceph")
+        if old.design.traffic and new.design.traffic and gbps != old.design.known_gbps("ceph"):
+            return Text(
+                "With {gbps} Gbit/s, a rebuild takes {new:minutes} instead of {old:minutes}.",
+                gbps=gbps,
+                new=new.design.traffic.rebuild_minutes,
+                old=old.design.traffic.rebuild_minutes,
+            )
+    return FASTER_CEPH_PORTS.effect
+
+
 def _has_switches(_before: Design, after: Design) -> bool:
     return main_site_design(after).topology is Topology.HCI_CEPH
 
@@ -153,6 +174,14 @@ SECOND_CARD_IN_LARGER_SERVER = Purchase(
     SECOND_CARD.effect,
     lambda project, design: None if _servers_stay(project, design) else SECOND_CARD.answers(project, design),
     with_slots_for_second_cards,
+)
+FASTER_CEPH_PORTS = Purchase(
+    "ceph-ports",
+    Text("Faster Ceph ports"),
+    Text("Ceph rebuilds a failed node’s copies sooner."),
+    _ask_for_faster_ports,
+    with_faster_ceph_ports,
+    has_answer=False,
 )
 VM_SWITCHES = Purchase(
     "network",

@@ -27,6 +27,7 @@ RemedyKey = Literal[
     "ups",
     "nvme",
     "cards",
+    "ceph-ports",
 ]
 
 
