@@ -260,6 +260,8 @@ class _PortNeed(NamedTuple):
     kind: PortClass
     ports: int
     on_two_cards: bool
+    has_free_ports: bool = False
+    """Whether these are Ceph's ports on two cards, which leave a port free on each."""
     with_two_speeds: bool = False
 
 
@@ -279,8 +281,11 @@ class CardSetCache:
             required[kind] = required.get(kind, 0) + need.links
             if need.pin.two_cards or need.separate_paths:
                 on_two_cards.add(kind)
+        with_free_ports = [kind for need, kind in ports if need.name == "ceph" and need.pin.two_cards]
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
-        needs = tuple(_PortNeed(kind, count, kind in on_two_cards) for kind, count in required.items())
+        needs = tuple(
+            _PortNeed(kind, count, kind in on_two_cards, kind in with_free_ports) for kind, count in required.items()
+        )
         if needs not in self._cache:
             self._cache[needs] = tuple(self._undominated_sets(needs))
         return self._cache[needs]
@@ -312,8 +317,7 @@ def _on_shared_cards(needs: tuple[_PortNeed, ...], adapters: tuple[Adapter, ...]
     for need in needs:
         _, *slower = link_types((need.kind.gbps, need.kind.connector))
         for link in slower:
-            # A bond over two cards leaves a port free on each.
-            if need.on_two_cards or set(_cards_for(PortClass(*link), adapters)) != {link}:
+            if need.has_free_ports or set(_cards_for(PortClass(*link), adapters)) != {link}:
                 cards_for[PortClass(*link)] = need.kind
     shared: dict[PortClass, _PortNeed] = {}
     for need in needs:
