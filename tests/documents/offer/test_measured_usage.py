@@ -18,7 +18,7 @@ def usage_texts(edition: Edition, **answers: object) -> tuple[str, str]:
     """Return a document's sentences about measured usage and the text of its table cells."""
     group = {"name": "all", "count": 20, "vcpus": 4, "memory": "16 GiB", "disk": "100 GiB"}
     usage = {"cpu_percent": 20, "memory": "6 GiB", "days": 30}
-    workload = {"groups": [{**group, "measured": usage}], **answers}
+    workload = {"groups": [{**group, "measured": usage, "network_mbps": 17}], **answers}
     project = Project.model_validate({"format": "rackwright-project/1", "workload": workload})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY, view="customer")
     blocks = offer_document(offer, ENGLISH, edition=edition).blocks
@@ -34,7 +34,7 @@ def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
     text, cells = usage_texts(edition, size_by="measured", reserve_percent=40)
     assert "20 % of 80 vCPUs and 120 GiB of 320 GiB memory, measured over 30 days" in text
     assert "measured over 30 days. Cores are sized for the CPU load plus 40 %" in text
-    assert ("20 %, 6 GiB" in cells) is (edition != "offer")
+    assert ("17 20 %, 6 GiB" in cells) is (edition != "offer")
 
 
 def test_usage_note_states_when_sizing_is_by_allocation() -> None:

@@ -10,9 +10,9 @@ import pytest
 
 from tests.support.importers import books
 from tests.support.importers.imported_projects import draft_project
+from tests.support.importers.typed_sheets import Sheets, audit_text, import_list, import_sheets
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.importers import read_inventory
-from wizard.importers.files.tables import ImportSource, build_table
 from wizard.importers.inventory.descriptions import MAX_DESCRIPTION_LENGTH
 from wizard.model.imported.inventory import Inventory
 from wizard.model.inputs.stored_inventory import ImportChoices
@@ -20,8 +20,6 @@ from wizard.model.parts.servers import HostLoad
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import project_text
 
-Sheets = dict[str, list[str]]
-"""The rows of each sheet, with their cells separated by bars."""
 VINFO = ["VM|Powerstate|CPUs|Memory|Cluster|Host", "a|poweredOn|2|4096|A|esx1", "b|poweredOff|2|4096|B|esx3"]
 VHOST = "Host|Cluster|# CPU|# Cores|# Memory|CPU usage %|Memory usage %"
 LIVE_OPTICS = {
@@ -48,29 +46,6 @@ LIVE_OPTICS = {
         "esx1|Disk 0|Local|100|1|0",
     ],
 }
-
-
-def import_sheets(*files: Sheets, **overrides: str) -> Inventory:
-    """Import tables without the detour through a workbook."""
-    sources = []
-    for number, sheets in enumerate(files):
-        tables = {
-            name.casefold(): build_table(name, enumerate(([*row.split("|")] for row in rows), 1))
-            for name, rows in sheets.items()
-        }
-        sources.append(ImportSource(f"file{number}", tables, tuple(sheets), str(number)))
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(read_inventory, "open_sources", lambda *_: sources)
-        return read_inventory.import_files([], overrides=overrides)
-
-
-def import_list(headings: str, *cells: str, **overrides: str) -> Inventory:
-    rows = [f"vm{number}|2|8|80|{row}" for number, row in enumerate(cells)]
-    return import_sheets({"VMs": [f"Name|vCPU|RAM (GB)|Disk (GB)|{headings}", *rows]}, **overrides)
-
-
-def audit_text(inventory: Inventory) -> str:
-    return "\n".join(entry.text for entry in inventory.audit)
 
 
 def datastores_in_gib(inventory: Inventory) -> list[tuple[Any, ...]]:

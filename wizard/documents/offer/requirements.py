@@ -72,6 +72,7 @@ def requirements_chapter(source: DocumentSource) -> Iterable[Block]:
 class _ExtraColumns(NamedTuple):
     """The columns that the workload table has only if some group has a value for them."""
 
+    traffic: bool
     usage: bool
     gpu: bool
     site: bool
@@ -82,6 +83,7 @@ def _workload_table(source: DocumentSource) -> Table:
     render = source.formatter.render
     groups = source.offer.project.workload.groups
     extra = _ExtraColumns(
+        traffic=any(group.network_mbps is not None for group in groups),
         usage=any(group.measured for group in groups),
         gpu=any(group.gpu for group in groups),
         site=any(group.site or group.cluster for group in groups),
@@ -95,6 +97,8 @@ def _workload_table(source: DocumentSource) -> Table:
         Column(render(Text("Disk size per VM")), "size"),
         Column(render(Text("IOPS per VM")), "number"),
     ]
+    if extra.traffic:
+        columns.append(Column(render(Text("Traffic per VM, Mbit/s")), "number"))
     if extra.usage:
         columns.append(Column(render(Text("Usage per VM"))))
     if extra.gpu:
@@ -120,6 +124,8 @@ def _group_row(members: Sequence[GuestGroup], extra: _ExtraColumns, source: Docu
     if VM_ALIAS.fullmatch(name):
         name = "–"
     cells: list[Cell] = [name, group.count, vcpus, memory, group.disk, group.iops]
+    if extra.traffic:
+        cells.append(group.network_mbps)
     if extra.usage:
         cells.append(_format_measured_use(group, source))
     if extra.gpu:
@@ -175,6 +181,7 @@ def _merge_identical_groups(groups: Sequence[GuestGroup]) -> list[list[GuestGrou
             group.memory,
             group.disk,
             group.iops,
+            group.network_mbps,
             group.measured,
             group.disks_only,
             group.gpu,

@@ -44,6 +44,7 @@ _VM_FIELDS: Final = (
     "disk",
     "iops",
     "write_percent",
+    "network_mbps",
     "storage",
     "protection",
     "kind",

@@ -17,6 +17,8 @@ _FIELD_LABELS: Final = {
     "memory": Text("Memory / VM"),
     "disk": Text("Disk / VM"),
     "iops": Text("IOPS"),
+    "write_percent": Text("Writes, %"),
+    "network_mbps": Text("Traffic, Mbit/s"),
     "kind": Text("Kind"),
     "site_links": Text("Links"),
     "site": Text("Site"),

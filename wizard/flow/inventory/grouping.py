@@ -111,7 +111,7 @@ def group_vms(
     for vm, profile in vms:
         if keeps_rows and vm.source.row_name:
             profile = profile._replace(row_name=vm.source.row_name)
-        if vm.source.measured is not None or vm.source.iops is not None:
+        if vm.source.measured is not None or vm.source.iops is not None or vm.source.network_mbps is not None:
             load_class = _load_class(vm.source, profile, shrink, is_exact=len(vms) <= MAX_GUEST_GROUPS)
             profile = GroupProfile._make((*profile[:-1], load_class))
         by_group.setdefault((profile, dict(profile.edits).get("disk", vm.disk)), []).append(vm.source)
@@ -130,13 +130,32 @@ def group_vms(
 def _load_class(
     vm: SourceVm, profile: GroupProfile, shrink: Callable[[int, int], int] | None, *, is_exact: bool
 ) -> Hashable:
-    """Return what was measured, the VM's smaller memory, and its IOPS or else their order of magnitude."""
-    iops = vm.iops if is_exact or vm.iops is None else len(str(vm.iops))
+    """Return what was measured, the VM's smaller memory, and its rates or else their order of magnitude."""
+    rates: Hashable = (vm.iops, vm.write_percent, vm.network_mbps)
+    if not is_exact:
+        rates = (_magnitude(vm.iops), vm.write_percent is None, _magnitude(vm.network_mbps))
     if vm.measured is None:
-        return iops
+        return rates
     used = vm.measured.memory
     memory = shrink(profile.memory, used) if shrink and used and not profile.keeps_memory else bool(used)
-    return iops, memory, vm.measured.cpu_percent is None, vm.measured.core_points is None
+    return rates, memory, vm.measured.cpu_percent is None, vm.measured.core_points is None
+
+
+def _magnitude(rate: int | Fraction | None) -> int | None:
+    return None if rate is None else len(str(int(rate)))
+
+
+def average_rates(vms: Sequence[SourceVm]) -> dict[str, int | Fraction | None]:
+    """Return the fields of a group that keep the total IOPS, writes and traffic of its VMs."""
+    iops = [vm.iops for vm in vms if vm.iops is not None]
+    traffic = [vm.network_mbps for vm in vms if vm.network_mbps is not None]
+    split_iops = sum(vm.iops or 0 for vm in vms if vm.write_percent is not None)
+    weighted_shares = sum((vm.iops or 0) * vm.write_percent for vm in vms if vm.write_percent)
+    return {
+        "iops": _mean(iops) if iops else None,
+        "write_percent": round(Fraction(weighted_shares, split_iops)) if split_iops else None,
+        "network_mbps": round_up_hundredths(sum(traffic) / Fraction(len(traffic))) if traffic else None,
+    }
 
 
 def _build_group(profile: GroupProfile, disk: int, members: Sequence[SourceVm], namer: _GroupNamer) -> GuestGroup:
@@ -145,7 +164,7 @@ def _build_group(profile: GroupProfile, disk: int, members: Sequence[SourceVm], 
         "count": len(members),
         "disk": disk,
         "disk_used": _average_used_space(members, disk),
-        "iops": None if members[0].iops is None else _mean([vm.iops or 0 for vm in members]),
+        **average_rates(members),
         "measured": _average_usage(members),
         "members": tuple(vm.name for vm in members),
     }

@@ -81,6 +81,7 @@ class PastedTable:
         from wizard.importers.inventory.guests import note_excluded_rows, read_machines
         from wizard.importers.inventory.list_reading import combine_rows
         from wizard.importers.inventory.merging import ImportAudit
+        from wizard.importers.inventory.utilisation import rates_of_guest
 
         if has_letter_header(self._table) and (
             _MACHINE_LIST_FIELD not in self.synonyms or len(self._table.header) == 1
@@ -98,8 +99,12 @@ class PastedTable:
         indices = {field: found[0] for field in self.synonyms if (found := columns.columns_for(field))}
         if "software" in self.synonyms and (systems := columns.columns_for("os")):
             indices.setdefault("software", systems[0])
-        has_counts = any(machine.count > 1 for machine in listed.machines)
-        fields = tuple(field for field in self.synonyms if field in indices or (field == "count" and has_counts))
+        present = set(indices)
+        if any(machine.count > 1 for machine in listed.machines):
+            present.add("count")
+        if any("write_percent" in rates_of_guest(machine.amounts) for machine in listed.machines):
+            present.add("write_percent")
+        fields = tuple(field for field in self.synonyms if field in present)
         raw_rows = dict(self._table.rows)
         cells = tuple(
             tuple(_cell_value(machine, field, raw_rows[machine.row], indices.get(field)) for field in fields)
@@ -118,7 +123,12 @@ class PastedTable:
 
 def _cell_value(machine: MachineRow, field: str, cells: Sequence[object], index: int | None) -> str | int:
     from wizard.importers.columns.byte_sizes import is_unknown
+    from wizard.importers.inventory.utilisation import rates_of_guest
 
+    if field == "network_mbps" or (field == "write_percent" and index is None):
+        # The original text is no fallback here: the target would read it in another unit.
+        rate = rates_of_guest(machine.amounts).get(field)
+        return "" if rate is None else f"{float(rate):.2f}"
     if index is None:  # the names state the counts
         return machine.count
     figure = machine.amounts.get(field)

@@ -14,6 +14,7 @@ from wizard.flow.inventory.grouping import (
     AVERAGED_DISKS_NOTE,
     GENERATED_NAME,
     Edits,
+    average_rates,
     group_vms,
     profile_of,
     vms_of_unique_size,
@@ -32,13 +33,31 @@ from wizard.flow.project.answers import remove_sites, validated_copy
 from wizard.flow.project.site_layout import site_names
 from wizard.model.imported.source_clusters import chosen_targets, summarise_clusters
 from wizard.model.inputs.project import Project, Site
-from wizard.model.inputs.stored_inventory import ImportNote, Location, SourceCluster, SourceHosts, StoredInventory
+from wizard.model.inputs.stored_inventory import (
+    ImportNote,
+    Location,
+    SourceCluster,
+    SourceHosts,
+    SourceVm,
+    StoredInventory,
+)
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.servers import Server, server_model
 from wizard.model.values.text import Language
 from wizard.persistence.rulebook import bundled_rulebook
 
-_DERIVED_FIELDS: Final = ("name", "count", "disk", "disk_used", "iops", "measured", "members", "stopped")
+_DERIVED_FIELDS: Final = (
+    "name",
+    "count",
+    "disk",
+    "disk_used",
+    "iops",
+    "write_percent",
+    "network_mbps",
+    "measured",
+    "members",
+    "stopped",
+)
 _DEFAULTS: Final = {name: info.default for name, info in GuestGroup.model_fields.items() if name not in _DERIVED_FIELDS}
 
 
@@ -91,7 +110,11 @@ def with_inventory(
     servers = replace_servers(project.existing.servers, before, planned_servers(inventory, places))
     has_datastores = earlier.datastores or inventory.datastores
     datastores = planned_datastores(inventory, places) if has_datastores else project.existing.datastores
-    derived = {"choice_notes": notes, "average_disks": average_disks} | _derived_averages(groups, by_vm)
+    derived: dict[str, object] = {
+        "choice_notes": notes,
+        "average_disks": average_disks,
+        "derived_used": _derived_used_space(groups, by_vm),
+    }
     if not inventory.choices.targets:
         derived["clusters"] = _with_branches(inventory.clusters, sources)
     updated = validated_copy(
@@ -123,12 +146,15 @@ def _memory_shrinker(project: Project) -> Callable[[int, int], int] | None:
     return partial(shrunk_memory, reserve=usage_reserve(project.workload, rules), rules=rules)
 
 
-def _derived_averages(groups: Sequence[GuestGroup], edits: Mapping[str, Edits]) -> dict[str, tuple[int, ...]]:
-    def values(column: str) -> tuple[int, ...]:
-        unedited = (group for group in groups if column not in dict(edits.get(group.members[0], ())))
-        return tuple(sorted({getattr(group, column) for group in unedited} - {None}))
+def _derived_used_space(groups: Sequence[GuestGroup], edits: Mapping[str, Edits]) -> tuple[int, ...]:
+    unedited = (group for group in groups if "disk_used" not in dict(edits.get(group.members[0], ())))
+    return tuple(sorted({group.disk_used for group in unedited if group.disk_used is not None}))
 
-    return {"derived_used": values("disk_used"), "derived_iops": values("iops")}
+
+def _edited_rates(group: GuestGroup, vms: Mapping[str, SourceVm]) -> dict[str, object]:
+    """Return a group's IOPS, share of writes and traffic where they differ from the average of its VMs."""
+    averages = average_rates([vms[name] for name in group.members if name in vms])
+    return {column: getattr(group, column) for column, average in averages.items() if getattr(group, column) != average}
 
 
 def with_choices(project: Project, language: Language, **choices: Any) -> Project:
@@ -155,13 +181,22 @@ def planned_places(project: Project) -> dict[Location, Place]:
 
 def with_own_rows(project: Project, names: Collection[str], language: Language) -> Project:
     """Return the project with each of these VMs in a row of its own, named after it."""
+    vms = (project.inventory or StoredInventory()).vms_by_name()
     groups: list[GuestGroup] = []
     for group in project.workload.groups:
         single = [name for name in group.members[: group.count] if name in names] if group.count > 1 else []
+        if not single:
+            groups.append(group)
+            continue
+        parts = [group.model_copy(update={"name": name, "count": 1, "members": (name,)}) for name in single]
         if group.count > len(single):
-            rest = tuple(name for name in group.members if name not in names) if single else group.members
-            groups.append(group.model_copy(update={"count": group.count - len(single), "members": rest}))
-        groups += (group.model_copy(update={"name": name, "count": 1, "members": (name,)}) for name in single)
+            rest = tuple(name for name in group.members if name not in names)
+            parts.insert(0, group.model_copy(update={"count": group.count - len(single), "members": rest}))
+        edited = _edited_rates(group, vms)
+        for part in parts:
+            # The average of the whole group would count as an edit of its parts.
+            members = [vms[name] for name in part.members if name in vms]
+            groups.append(validated_copy(part, **(average_rates(members) | edited)) if members else part)
     split = project.model_copy(update={"workload": validated_copy(project.workload, groups=tuple(groups))})
     return with_inventory(split, project.inventory or StoredInventory(), language)
 
@@ -227,7 +262,7 @@ def _find_changed_fields(
     """Return, for each VM, the fields of its group that differ from what the import gives."""
     averages = set(inventory.average_disks)
     used = {*inventory.derived_used, None}
-    iops = set(inventory.derived_iops)
+    sources = inventory.vms_by_name()
     unique = vms_of_unique_size(inventory, is_averaged=bool(averages))
     known: dict[tuple[object, ...], Edits] = {}
     by_vm: dict[str, Edits] = {}
@@ -235,8 +270,7 @@ def _find_changed_fields(
         profile = profile_of(vm, places.get(vm.source.location, MAIN_PLACE))
         name = vm.source.name
         is_same_disk = group.disk == vm.disk or group.disk in averages
-        is_same_iops = group.iops is None if vm.source.iops is None else group.iops in iops
-        key = (id(group), profile, is_same_disk, is_same_iops)
+        key = (id(group), profile, is_same_disk)
         if key not in known:
             is_same_name = GENERATED_NAME.match(group.name) or (group.name == name and name in unique)
             expected = _DEFAULTS | profile._asdict()
@@ -246,8 +280,7 @@ def _find_changed_fields(
             is_row_name = bool(group.name) and group.name == vm.source.row_name
             if not (is_same_name or is_row_name):
                 changed.append("name")
-            if not is_same_iops:
-                changed.append("iops")
+            changed += _edited_rates(group, sources)
             is_cleared = group.disk_used is None and bool(vm.source.used and inventory.derived_used)
             if is_cleared or group.disk_used not in used:
                 changed.append("disk_used")

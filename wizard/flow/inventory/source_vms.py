@@ -79,7 +79,9 @@ def _observations(guest: Guest, usage: Usage | None, all_names: Container[str]) 
     name = guest.name
     notes = guest.description
     is_stopped = guest.power in ("off", "suspended")
-    fields: dict[str, object] = {"measured": usage, "iops": None if is_stopped else guest.iops}
+    fields: dict[str, object] = {"measured": usage}
+    if not is_stopped:
+        fields |= {"iops": guest.iops, "write_percent": guest.write_percent, "network_mbps": guest.network_mbps}
     if guest.power != "on" and (original := replica_original(name)) is not None:
         fields["looks_like"] = "replica" if original.casefold() in all_names else "lone-replica"
     elif is_appliance(name, notes, guest.os or ""):

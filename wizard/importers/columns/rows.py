@@ -24,6 +24,7 @@ from wizard.importers.columns.headings import (
 from wizard.importers.columns.numbers import Number
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.model.imported.column_meanings import SumCompared
+from wizard.model.values.data_rates import split_rate_unit
 
 _HEADER_SEARCH_ROWS: Final = 60
 """Titles and addresses may precede the header row."""
@@ -143,7 +144,7 @@ def _concatenate_rows(above: Sequence[str], below: Sequence[str]) -> list[str]:
 
 
 def _is_unit(cell: Cell) -> bool:
-    return isinstance(cell, str) and split_unit(f"x {cell}").stem == "x"
+    return isinstance(cell, str) and split_unit(f"x {split_rate_unit(cell).rest}").stem == "x"
 
 
 def is_total_row(cells: Sequence[Cell]) -> bool:

@@ -30,7 +30,7 @@ FORMAT = build_tool_format(
             "cpu_use": ("CPU utilization percentage", "CPU Utilization (in %)", "CPU usage(%)"),
             "memory_use": ("Memory utilization percentage", "Memory Utilization (in %)", "Memory usage(%)"),
         },
-        units={"memory": "MB"},
+        units={"memory": "MB", "network_mbps": "MB/s"},
         other_headings=("Hypervisor", "Location", "Network adapters"),
         numbered_disk_heading="Disk size",
         postprocess=_assume_powered_on,

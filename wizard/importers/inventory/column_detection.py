@@ -41,6 +41,7 @@ from wizard.importers.inventory.detected_columns import (
 from wizard.importers.inventory.disk_columns import assign_extra_disks, detect_disk_lists
 from wizard.importers.inventory.load_columns import assign_load_columns
 from wizard.importers.inventory.overrides import apply_overrides
+from wizard.importers.inventory.traffic_columns import assign_traffic_columns, assign_traffic_units
 from wizard.model.imported.column_meanings import (
     HEADING_SEPARATOR,
     IGNORED_COLUMN,
@@ -83,6 +84,7 @@ def detect_columns(
     apply_overrides(columns, overrides)
     if GUEST_HEADINGS in vocabularies:
         assign_load_columns(columns)
+        assign_traffic_columns(columns)
     for vocabulary in vocabularies:
         assign_by_heading(columns, vocabulary)
     if GUEST_HEADINGS in vocabularies:
@@ -100,6 +102,7 @@ def detect_columns(
 def complete_tool_columns(columns: ColumnDetection, overrides: Mapping[str, str]) -> None:
     """Detect the fields that a tool's own headings leave open, as in a plain list."""
     assign_load_columns(columns, ("iops",) if columns.has_fixed_layout else LOAD_FIELDS)
+    assign_traffic_columns(columns)
     # Beside the provisioned space, a column such as “Disk” may count the disks.
     has_storage = columns.columns_for("provisioned") and not any(
         columns.has_size_unit(column)
@@ -334,6 +337,7 @@ def _add_column_question(columns: ColumnDetection, name: str, candidates: Sequen
 
 def assign_units(columns: ColumnDetection) -> None:
     """Infer the unit of unitless numbers, or ask the user if it is ambiguous."""
+    assign_traffic_units(columns)
     for column, meaning in list(columns.assignments.items()):
         if meaning.field not in SIZE_FIELDS or meaning.unit:
             continue

@@ -33,6 +33,7 @@ from wizard.model.imported.column_meanings import (
     cells_as_text,
 )
 from wizard.model.inputs.stored_inventory import Firmware
+from wizard.model.values.data_rates import split_rate_unit
 from wizard.model.values.numerals import parse_quantities
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
@@ -41,7 +42,15 @@ HeadingVocabulary = Mapping[str, Sequence[str]]
 RECLAIMED_FIELDS: Final = ("ballooned", "swapped")
 """Memory that the hypervisor has taken back from a VM."""
 PERCENT_FIELDS: Final = ("cpu_use", "memory_use")
-LOAD_FIELDS: Final = {**dict.fromkeys(PERCENT_FIELDS, "%"), "iops": "IOPS"}
+IOPS_PARTS: Final = {"read": "read_iops", "write": "write_iops"}
+"""The fields that give the share of writes, by direction."""
+IOPS_FIELDS: Final = ("iops", *IOPS_PARTS.values())
+RATE_FIELDS: Final = (*IOPS_FIELDS, "network_mbps")
+LOAD_FIELDS: Final = {
+    **dict.fromkeys(PERCENT_FIELDS, "%"),
+    **dict.fromkeys(IOPS_FIELDS, "IOPS"),
+    "network_mbps": "Mbit/s",
+}
 """The measured loads with their units."""
 SIZE_FIELDS: Final = frozenset(
     {
@@ -79,6 +88,7 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "cores_per_socket": Text("cores per socket"),
     "cores_per_vcpu": Text("cores per vCPU"),
     "iops": Text("IOPS"),
+    "network_mbps": Text("Traffic"),
     "cpu_use": Text("CPU usage"),
     "memory_use": Text("Memory usage"),
     "description": Text("Description"),
@@ -93,6 +103,12 @@ _LETTER: Final = re.compile(r"[^\W\d_]")
 _ZERO_DECIMALS: Final = re.compile(r"\d{1,3}([.,])000")
 _MULTIPLIER: Final = re.compile(r"\s*(\d{1,4})\s*(?:[x×*]\s*(\d{1,3})?|stk\.?|stück|pcs\.?|vms?)\s*", re.IGNORECASE)
 """A count such as “3x”, “3 Stk.” or “3 VMs”, or the product “2 x 4”."""
+_PER_PERIOD: Final = re.compile(
+    r"(?:/|\b(?:per|pro|je) ) ?(?:sec|second|sek|sekunde|hour|stunde|day|tag|week|woche|month|monat|year|jahr)\b"
+    r"|[kmgt]i?b/(?:min|[hd])\b",
+    re.IGNORECASE,
+)
+"""As in “GB/day”, “TB pro Monat” or “MB/h”."""
 _FIRMWARE: Final[Mapping[str, Firmware]] = {
     **dict.fromkeys((*map(normalise_heading, CELL_KEYWORDS["bios"]), "1"), "bios"),
     **dict.fromkeys((*map(normalise_heading, CELL_KEYWORDS["uefi"]), "2"), "uefi"),
@@ -192,6 +208,16 @@ class ColumnDetection:
         """Whether the heading or the cells of a column name a unit of size."""
         return bool(split_unit(self.heading(column)).unit) or any(map(has_unit, self.sample_cells(column)[:20]))
 
+    def rate_unit(self, column: int) -> str | None:
+        """Return the unit of a data rate in a column's heading or first cells, as ``split_rate_unit`` does."""
+        texts = (self.heading(column), *map(str, self.sample_cells(column)[:20]))
+        return next((rate.unit for rate in map(split_rate_unit, texts) if rate.unit is not None), None)
+
+    def has_rate_heading(self, column: int) -> bool:
+        """Whether a heading names an amount per time, which is never a size."""
+        heading = self.heading(column)
+        return split_rate_unit(heading).unit is not None or _PER_PERIOD.search(heading) is not None
+
     def has_flags(self, column: int) -> bool:
         """Whether most filled cells of a column say yes or no."""
         cells = self.sample_cells(column)
@@ -227,6 +253,8 @@ class ColumnDetection:
         if name in RECLAIMED_FIELDS:
             return True  # most of their cells are zero
         if name in SIZE_FIELDS:
+            if self.has_rate_heading(column):
+                return False
             parse = _lenient_size_parser(cells)
         elif name in COUNT_FIELDS:
             parse = parse_count

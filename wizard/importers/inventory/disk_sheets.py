@@ -8,7 +8,7 @@ from typing import Final
 
 from wizard.importers.columns.headings import SHEET_KEYWORDS, heading_words, split_unit
 from wizard.importers.columns.numbers import Number
-from wizard.importers.inventory.detected_columns import ColumnDetection
+from wizard.importers.inventory.detected_columns import IOPS_FIELDS, ColumnDetection
 from wizard.importers.inventory.guests import MachineRow, read_machines
 from wizard.importers.inventory.merging import ImportAudit
 from wizard.importers.inventory.overrides import sheet_answer
@@ -18,7 +18,7 @@ from wizard.importers.inventory.unread_columns import (
     note_unread_columns,
     unread_size_columns,
 )
-from wizard.importers.inventory.utilisation import UNSPECIFIED, note_iops_columns
+from wizard.importers.inventory.utilisation import UNSPECIFIED, note_load_columns
 from wizard.model.imported.column_meanings import (
     DISK_SHEET,
     EXTRA_DISK_SHEET,
@@ -40,7 +40,11 @@ def sum_rows_by_vm(rows: Iterable[MachineRow], key: Callable[[MachineRow], str])
     for row in rows:
         vm_sums = sums.setdefault(key(row), {})
         for name, amount in row.amounts.items():
-            if amount is not None:
+            if amount is None:
+                continue
+            if name == "network_mbps":  # each row of a disk repeats the traffic of its VM
+                vm_sums[name] = max(vm_sums.get(name, 0), amount)
+            else:
                 vm_sums[name] = vm_sums.get(name, 0) + amount
     return sums
 
@@ -63,7 +67,7 @@ def add_disk_sheet(
             return
         known.append("disk")
     sums = _sum_by_name(columns, audit)
-    note_iops_columns(columns, UNSPECIFIED, audit)
+    note_load_columns(columns, UNSPECIFIED, audit)
     if not answer:
         _ask_if_sizes_differ(machines, sums, columns, audit)
     changed = sum(_apply_sizes(machine, sums.get(machine.name.casefold(), {}), answer) for machine in machines)
@@ -100,8 +104,7 @@ def _apply_sizes(machine: MachineRow, sizes: Mapping[str, Number], answer: str |
     if answer == EXTRA_DISK_SHEET:
         added = {**dict.fromkeys(_SIZE_FIELDS, disks), "used": sizes.get("used", disks)}
         changes |= {name: (amounts[name] or 0) + size for name, size in added.items() if amounts.get(name) and size}
-        if "iops" in sizes:
-            changes["iops"] = (amounts.get("iops") or 0) + sizes["iops"]
+        changes |= {name: (amounts.get(name) or 0) + sizes[name] for name in IOPS_FIELDS if name in sizes}
         if disks and not amounts.get("disk"):
             changes["disk"] = _disk_size(amounts) + disks
     amounts |= changes

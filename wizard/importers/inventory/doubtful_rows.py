@@ -176,7 +176,8 @@ def _doubt_row_sums(sheet: MachineTable) -> Iterator[_Doubt]:
     headings = {
         meaning.field: meaning.heading
         for meaning in sheet.columns.assignments.values()
-        if meaning.field in SIZING_FIELDS and heading_words(meaning.heading) & HEADING_KEYWORDS["total"]
+        if meaning.field in (*SIZING_FIELDS, "network_mbps")
+        and heading_words(meaning.heading) & HEADING_KEYWORDS["total"]
     }
     groups = [machine for machine in sheet.machines if machine.count > 1]
     if not headings or not groups:

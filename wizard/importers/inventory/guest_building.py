@@ -19,7 +19,7 @@ from wizard.importers.inventory.guests import (
     short_host_name,
 )
 from wizard.importers.inventory.merging import ImportedGuest
-from wizard.importers.inventory.utilisation import MAX_IOPS
+from wizard.importers.inventory.utilisation import rates_of_guest
 from wizard.model.imported.inventory import Guest
 
 _CONTAINER_TYPES: Final = frozenset({"container", "lxc", "ct"})
@@ -43,9 +43,7 @@ def expand_to_guests(machines: Sequence[MachineRow], digest: str) -> Iterator[Im
 def _utilisation_fields(machine: MachineRow) -> dict[str, Any]:
     """Return the measurements of a running machine; zero memory means unmeasured."""
     amounts = machine.amounts
-    fields: dict[str, Any] = {}
-    if (iops := amounts.get("iops")) is not None:
-        fields["iops"] = min(iops, MAX_IOPS)
+    fields: dict[str, Any] = rates_of_guest(amounts)
     if amounts.get("ballooned") or amounts.get("swapped"):
         fields["is_short_of_memory"] = True
     memory = amounts.get("memory")

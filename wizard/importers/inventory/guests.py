@@ -20,7 +20,9 @@ from wizard.importers.inventory.descriptions import read_descriptions
 from wizard.importers.inventory.detected_columns import (
     COUNT_FIELDS,
     DISK_FIELDS,
+    IOPS_FIELDS,
     LOAD_FIELDS,
+    RATE_FIELDS,
     SIZE_FIELDS,
     ColumnDetection,
     parse_count,
@@ -29,7 +31,7 @@ from wizard.importers.inventory.load_columns import column_statistic
 from wizard.importers.inventory.merging import ExclusionReason, ImportAudit
 from wizard.importers.inventory.os_names import is_bare_windows, join_os_version
 from wizard.importers.inventory.surplus_cells import check_surplus_cells
-from wizard.importers.inventory.utilisation import SNAPSHOT, UNSPECIFIED, Measurement, read_iops, read_percentages
+from wizard.importers.inventory.utilisation import SNAPSHOT, UNSPECIFIED, Measurement, read_percentages, read_rates
 from wizard.model.imported.column_meanings import SumCompared
 from wizard.model.values.progress import iter_with_progress
 from wizard.model.values.text import Text
@@ -55,7 +57,7 @@ DISK_LABEL: Final = re.compile(
     re.IGNORECASE,
 )
 """A cell that names a disk, such as “web01.vmdk”, “Hard disk 2”, “D:” or “vm-100-disk-0”."""
-_DRIVE_FIELDS: Final = frozenset({*DISK_FIELDS, "iops"})
+_DRIVE_FIELDS: Final = frozenset({*DISK_FIELDS, *IOPS_FIELDS})
 T = TypeVar("T")
 PowerState = Literal["on", "off", "suspended"]
 _EXCLUSION_NOTES: Final[Mapping[ExclusionReason, Text]] = {
@@ -142,7 +144,7 @@ class MachineRow:
     texts: dict[str, str]
     """Text values such as power state and cluster, by field."""
     amounts: dict[str, Number | None]
-    """The counts, the IOPS and the sizes in exact bytes, by field."""
+    """The counts, the IOPS, the traffic in Mbit/s and the sizes in exact bytes, by field."""
     excluded: ExclusionReason | None = None
     count: int = 1
     cpu_percent: Fraction | None = None
@@ -154,6 +156,11 @@ class MachineRow:
     def declines_ha(self) -> bool:
         """Whether the list says that the VM needs no HA; an empty cell says nothing."""
         return bool(self.texts.get("ha")) and parse_bool(self.texts["ha"]) is False
+
+    @property
+    def without_rates(self) -> dict[str, Number | None]:
+        """The figures that add up exactly; IOPS are rounded, and the busier direction differs between VMs."""
+        return {name: amount for name, amount in self.amounts.items() if name not in RATE_FIELDS}
 
     def with_amount(self, name: str, amount: Number) -> MachineRow:
         """Return the row with another figure or number of VMs."""
@@ -289,7 +296,7 @@ def _is_labelled_total(machine: MachineRow, totals: RunningTotals, above: Sequen
         )
     words = machine.name.split()
     named = len(words) > 1 and any(map(is_total_label, words))
-    return named and (totals.matches_totals(machine.amounts) or totals.rows[-1:] == [machine.row - 1])
+    return named and (totals.matches_totals(machine.without_rates) or totals.rows[-1:] == [machine.row - 1])
 
 
 def _is_extra_disk_row(machine: MachineRow, cells: Sequence[Cell], totals: RunningTotals) -> bool:
@@ -301,7 +308,7 @@ def _is_extra_disk_row(machine: MachineRow, cells: Sequence[Cell], totals: Runni
         return False
     # A second drive may be as large as all above it, like a total without a label.
     has_label = any(DISK_LABEL.search(str(cell)) for cell in cells)
-    return has_label or not totals.matches_totals(machine.amounts)
+    return has_label or not totals.matches_totals(machine.without_rates)
 
 
 def _note_suspicious_rows(machine_table: MachineTable, audit: ImportAudit) -> None:
@@ -319,7 +326,7 @@ def _note_suspicious_rows(machine_table: MachineTable, audit: ImportAudit) -> No
     if rows := [machine.row for machine in machines if is_bare_windows(machine.texts.get("os", ""))]:
         text = Text("Windows without a version is not counted as Windows Server: mark the VMs that need its licences")
         audit.add("warning", machine_table.name, text, rows)
-    last = {name: amount for name, amount in machines[-1].amounts.items() if amount} if len(machines) > 2 else {}
+    last = {name: amount for name, amount in machines[-1].without_rates.items() if amount} if len(machines) > 2 else {}
     if len(last) > 1 and all(sum_amounts(machines[:-1], name) == last[name] for name in last):
         text = Text(
             "“{name}” is as large as all the others combined: delete it if it is their total",
@@ -384,8 +391,7 @@ def parse_rows(
 ) -> Iterator[MachineRow]:
     """Yield a machine for each row. Parsing column by column handles each distinct cell only once."""
     texts, amounts = _parse_columns(columns, parsers)
-    if columns.columns_for("iops"):
-        amounts["iops"] = [*read_iops(columns, audit)]
+    amounts |= read_rates(columns, audit)
     if statistic := column_statistic(columns, "cpu_use" if columns.columns_for("cpu_use") else "memory_use"):
         measurement = SNAPSHOT if statistic == "snapshot" else measurement._replace(statistic=statistic)
     for (number, _), row_texts, row_amounts, cpu_percent, memory_percent, description in zip(

@@ -20,10 +20,12 @@ from wizard.importers.inventory.load_columns import assign_load_columns, holds_l
 from wizard.importers.inventory.merging import ImportAudit, InventoryPart
 from wizard.importers.inventory.overrides import apply_overrides, sheet_answer
 from wizard.importers.inventory.tool_sheets import ToolSheets, add_vm_details, read_vm_details
+from wizard.importers.inventory.traffic_columns import assign_traffic_columns
 from wizard.importers.inventory.utilisation import SNAPSHOT, find_measurement
 from wizard.model.imported.column_meanings import IGNORED_COLUMN, IGNORED_SHEET, ColumnCertainty
 from wizard.model.imported.inventory import SourceFile
 from wizard.model.inputs.project import Hypervisor
+from wizard.model.values.data_rates import split_rate_unit
 from wizard.model.values.text import Text
 from wizard.model.values.units import MIB, TIB
 
@@ -106,8 +108,19 @@ def detect_tool_columns(table: RawTable, tool: ToolProfile, overrides: Mapping[s
     _assign_tool_headings(columns, tool, tool.columns)
     extra = _extra_headings(tool, table) or {}
     _assign_tool_headings(columns, tool, {name: extra[name] for name in PERCENT_FIELDS if name in extra})
+    if "network_mbps" in tool.units:
+        _assign_tool_traffic(columns, tool.units["network_mbps"])
     complete_tool_columns(columns, overrides)
     return columns
+
+
+def _assign_tool_traffic(columns: ColumnDetection, unit: str) -> None:
+    """Assign the traffic, in the tool's unit unless the heading or the user names another."""
+    assign_traffic_columns(columns)
+    for column in columns.columns_for("network_mbps"):
+        meaning = columns.assignments[column]
+        if not meaning.unit and not split_rate_unit(meaning.heading).unit:
+            columns.assignments[column] = replace(meaning, unit=unit)
 
 
 def _extra_headings(tool: ToolProfile, table: RawTable) -> ToolHeadings | None:
@@ -123,6 +136,8 @@ def _detect_other_sheet(
     apply_overrides(columns, {name: answer for name, answer in overrides.items() if name in mappable})
     _assign_tool_headings(columns, tool, headings)
     assign_load_columns(columns, loads)
+    if "network_mbps" in loads:
+        assign_traffic_columns(columns)
     return columns
 
 
@@ -234,7 +249,7 @@ def _find_other_sheets(tool: ToolProfile, source: ImportSource, lists: Sequence[
         if table.header in listed or sheet_answer(overrides, table.name) == IGNORED_SHEET:
             continue
         if headings := _extra_headings(tool, table):
-            sheets.vm_details.append(_detect_other_sheet(table, tool, headings, overrides, ("iops",)))
+            sheets.vm_details.append(_detect_other_sheet(table, tool, headings, overrides, ("iops", "network_mbps")))
         elif tool.datastore_signature and has_headings(table, tool.datastore_signature):
             sheets.datastores.append(table)
         elif tool.host_sheet is None:

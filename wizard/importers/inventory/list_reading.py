@@ -38,7 +38,7 @@ from wizard.importers.inventory.unread_columns import (
     note_unread_text_columns,
     unread_size_columns,
 )
-from wizard.importers.inventory.utilisation import Measurement, names_vmware, note_iops_columns
+from wizard.importers.inventory.utilisation import Measurement, names_vmware, note_load_columns
 from wizard.model.imported.column_meanings import (
     DISK_SHEET,
     EXTRA_DISK_SHEET,
@@ -179,7 +179,7 @@ def combine_rows(sheets: Sequence[MachineTable], overrides: Mapping[str, str], a
 
 def _read_sheet(columns: ColumnDetection, source: ImportSource, origin: ListOrigin, audit: ImportAudit) -> MachineTable:
     sheet = read_vm_rows(columns, source.column_overrides, audit, origin.measurement)
-    note_iops_columns(columns, origin.measurement, audit)
+    note_load_columns(columns, origin.measurement, audit)
     origin.adjust(sheet, audit)
     if any(machine.memory_percent for machine in sheet.machines) and _may_be_active_memory(columns, source, origin):
         for machine in sheet.machines:

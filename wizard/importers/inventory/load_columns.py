@@ -8,15 +8,22 @@ from typing import Final, NamedTuple
 
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import IGNORED_HEADINGS, LOAD_WORDS
-from wizard.importers.inventory.detected_columns import LOAD_FIELDS, ColumnDetection
+from wizard.importers.inventory.detected_columns import (
+    IOPS_PARTS,
+    LOAD_FIELDS,
+    ColumnDetection,
+)
 from wizard.model.imported.column_meanings import REASON_HEADING, ColumnCertainty
 from wizard.model.parts.servers import Statistic
+from wizard.model.values.data_rates import split_rate_unit
 from wizard.model.values.numerals import parse_quantities
 
 STATISTICS: Final[tuple[Statistic, ...]] = ("p95", "peak", "average", "snapshot")
 """The best basis for sizing comes first."""
 _WORD: Final = re.compile("|".join((*map(re.escape, sorted(LOAD_WORDS, key=len, reverse=True)), r"\d+")))
 _DIRECTIONS: Final = frozenset({"read", "write"})
+_TRAFFIC_KINDS: Final = frozenset({"network", "traffic", "throughput", "bandwidth", "received", "sent"})
+_STORAGE_KINDS: Final = frozenset({"disk", "storage", *_DIRECTIONS})
 
 
 class LoadHeading(NamedTuple):
@@ -27,9 +34,11 @@ class LoadHeading(NamedTuple):
     statistic: Statistic | None
     is_percent: bool
     direction: str
-    """``read``, ``write``, or empty for both."""
+    """``read``, ``write``, ``received``, ``sent``, or empty for both."""
     disk: str
     """The number of a disk, or empty for the whole machine."""
+    kinds: frozenset[str]
+    """The kinds of its words, as ``[load]`` in ``tables.toml`` names them."""
 
 
 def parse_load_heading(heading: str) -> LoadHeading:
@@ -40,12 +49,19 @@ def parse_load_heading(heading: str) -> LoadHeading:
     >>> [parse_load_heading(text)[:2] for text in ("Peak vCPU %", "95% IOPS", "RAM-Auslastung", "IOPS limit")]
     [('cpu_use', 'peak'), ('iops', 'p95'), ('memory_use', None), (None, None)]
     """
-    text = normalise_heading(heading)
+    rate = split_rate_unit(heading)
+    text = normalise_heading(rate.rest)
     words = _WORD.findall(text)
     kinds = {LOAD_WORDS[word] for word in words if word in LOAD_WORDS}
     number = "".join(word for word in words if word not in LOAD_WORDS)
     fields = kinds & LOAD_FIELDS.keys()
     directions = kinds & _DIRECTIONS
+    if rate.unit is not None or kinds & _TRAFFIC_KINDS:
+        fields = set() if fields or kinds & _STORAGE_KINDS else {"network_mbps"}
+        directions = kinds & {"received", "sent"}
+        # In “Network out in MB/s” and “Total traffic in Mbit/s”, “in” only leads to the unit.
+        if "in" in words and not directions and "total" not in kinds:
+            directions = {"received"}
     is_load = len(fields) == 1 and "".join(words) == text and (not number or "disk" in kinds)
     if "iops" in fields and ("percent" in kinds or text in IGNORED_HEADINGS):
         is_load = False
@@ -55,6 +71,7 @@ def parse_load_heading(heading: str) -> LoadHeading:
         "percent" in kinds or "%" in text,
         directions.pop() if len(directions) == 1 else "",
         number,
+        frozenset(kinds),
     )
 
 
@@ -70,10 +87,10 @@ def holds_load(columns: ColumnDetection, name: str, column: int) -> bool:
 
 
 def assign_load_columns(columns: ColumnDetection, fields: Collection[str] = tuple(LOAD_FIELDS)) -> None:
-    """Assign those of ``fields`` that have no column yet."""
+    """Assign those of ``fields`` that have no column yet. Traffic has its own rules, in ``traffic_columns``."""
     headings = {column: parse_load_heading(columns.heading(column)) for column in columns.free_columns()}
     for name in fields:
-        if columns.columns_for(name):
+        if name == "network_mbps" or columns.columns_for(name):
             continue
         by_statistic: dict[Statistic, list[int]] = {}
         for column, heading in headings.items():
@@ -89,6 +106,32 @@ def assign_load_columns(columns: ColumnDetection, fields: Collection[str] = tupl
         choices.sort(key=lambda choice: {headings[column].direction for column in choice} < _DIRECTIONS)
         for column in choices[0]:
             columns.assign(column, name, REASON_HEADING, ColumnCertainty.CERTAIN)
+    if "iops" in fields:
+        _assign_parts_of_total(columns, headings)
+
+
+def _assign_parts_of_total(columns: ColumnDetection, headings: dict[int, LoadHeading]) -> None:
+    """Assign the reads and writes beside a column of all IOPS. They give only the share of writes."""
+    if not columns.columns_for("iops") or any(iops_part_columns(columns, direction) for direction in IOPS_PARTS):
+        return
+    parts = [
+        column
+        for column, heading in headings.items()
+        if heading.field == "iops" and heading.direction and holds_load(columns, "iops", column)
+    ]
+    for statistic in STATISTICS:
+        alike = [column for column in parts if (headings[column].statistic or "average") == statistic]
+        chosen = _without_overlap(alike, headings)
+        if {headings[column].direction for column in chosen} == _DIRECTIONS:
+            for column in chosen:
+                columns.assign(column, IOPS_PARTS[headings[column].direction], REASON_HEADING, ColumnCertainty.CERTAIN)
+            return
+
+
+def iops_part_columns(columns: ColumnDetection, direction: str) -> list[int]:
+    """Return the columns of the reads or of the writes."""
+    assigned = (*columns.columns_for("iops"), *columns.columns_for(IOPS_PARTS[direction]))
+    return [column for column in assigned if parse_load_heading(columns.heading(column)).direction == direction]
 
 
 def _has_percentages(columns: ColumnDetection, column: int, heading: LoadHeading) -> bool:

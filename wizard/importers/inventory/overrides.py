@@ -19,6 +19,7 @@ from wizard.model.imported.column_meanings import (
     ColumnCertainty,
     TableInterpretation,
 )
+from wizard.model.values.data_rates import MBPS_PER_UNIT, split_rate_unit
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
 
@@ -37,6 +38,10 @@ def find_column(headings: Sequence[str], answer: str) -> tuple[int, str] | None:
     for form, unit in heading_variants(answer):
         if form in normalised:
             return normalised.index(form), unit or split_unit(answer).unit
+    name, _, last_word = answer.rpartition(" ")
+    rate = split_rate_unit(last_word)
+    if rate.unit and normalise_heading(name) in filter(None, normalised):
+        return normalised.index(normalise_heading(name)), rate.unit
     split = (split_unit(heading) for heading in headings)
     wanted = normalise_heading(answer)
     return next(((column, unit) for column, (stem, unit) in enumerate(split) if stem and stem == wanted), None)
@@ -73,8 +78,8 @@ def apply_overrides(columns: ColumnDetection, overrides: Mapping[str, str]) -> N
         if match is None:
             continue
         column, unit = match
-        size_unit = unit if name in SIZE_FIELDS else ""
-        columns.assign(column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, size_unit)
+        fits_field = name == "network_mbps" if unit in MBPS_PER_UNIT else name in SIZE_FIELDS
+        columns.assign(column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, unit if fits_field else "")
 
 
 def sheet_answer(overrides: Mapping[str, str], sheet: str) -> str | None:

@@ -11,7 +11,12 @@ from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import CELL_KEYWORDS, normalise_all
 from wizard.importers.inventory.column_detection import other_name_columns
 from wizard.importers.inventory.descriptions import join_descriptions
-from wizard.importers.inventory.detected_columns import DISK_FIELDS, RECLAIMED_FIELDS
+from wizard.importers.inventory.detected_columns import (
+    DISK_FIELDS,
+    IOPS_PARTS,
+    RATE_FIELDS,
+    RECLAIMED_FIELDS,
+)
 from wizard.importers.inventory.guests import DISK_LABEL, MachineRow, MachineTable
 from wizard.importers.inventory.merging import ImportAudit, InventoryPart, join_first
 from wizard.importers.inventory.overrides import sheet_answer
@@ -111,7 +116,9 @@ def _merge_group(group: _Group, *, adds_disks: bool) -> None:
     for name in first.amounts:
         values = [value for machine in group if (value := machine.amounts.get(name)) is not None]
         is_total = name != "disk" and "disk" in first.amounts and len(set(values)) == 1
-        if values:
+        if values and adds_disks and name in IOPS_PARTS.values():
+            first.amounts[name] = sum(values)  # only their ratio counts, so both must be treated alike
+        elif values:
             first.amounts[name] = (
                 sum(values) if adds_disks and name in (*DISK_FIELDS, "iops") and not is_total else values[0]
             )
@@ -162,7 +169,9 @@ def compare_sheets(sheets: Sequence[MachineTable], overrides: Mapping[str, str],
 
 
 def _allocation(machine: MachineRow) -> list[tuple[str, object]]:
-    return sorted((name, amount) for name, amount in machine.amounts.items() if name not in ("iops", *RECLAIMED_FIELDS))
+    return sorted(
+        (name, amount) for name, amount in machine.amounts.items() if name not in (*RATE_FIELDS, *RECLAIMED_FIELDS)
+    )
 
 
 def compare_files(parts: Sequence[InventoryPart], overrides: Mapping[str, str]) -> list[InventoryPart]:

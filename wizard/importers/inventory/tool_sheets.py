@@ -35,7 +35,7 @@ from wizard.importers.inventory.host_lists import build_host, read_host_load
 from wizard.importers.inventory.hosts import ImportedHost
 from wizard.importers.inventory.merging import ImportAudit, join_first
 from wizard.importers.inventory.unread_columns import note_unread_columns, unread_number_columns
-from wizard.importers.inventory.utilisation import Measurement, note_iops_columns
+from wizard.importers.inventory.utilisation import Measurement, note_load_columns
 from wizard.model.imported.column_meanings import TableInterpretation
 from wizard.model.values.text import Text
 
@@ -107,7 +107,7 @@ def read_vm_details(columns: ColumnDetection, measurement: Measurement, audit: I
     assign_by_heading(columns, {name: GUEST_HEADINGS[name] for name in RECLAIMED_FIELDS})
     assign_units(columns)
     rows = list(with_checkpoints(parse_rows(columns, size_parsers(columns), measurement, audit)))
-    note_iops_columns(columns, measurement, audit)
+    note_load_columns(columns, measurement, audit)
     note_unread_columns(columns, audit, unread_number_columns(columns))
     return MachineTable(columns, rows)
 

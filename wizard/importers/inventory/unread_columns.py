@@ -185,6 +185,8 @@ def _is_unrelated(columns: ColumnDetection, column: int) -> bool:
     words = heading_words(heading)
     if not heading or words & HEADING_KEYWORDS["unrelated"]:
         return True
+    if columns.has_rate_heading(column) or columns.rate_unit(column) is not None:
+        return True
     return not columns.has_size_unit(column) and normalise_heading(heading) in IGNORED_HEADINGS
 
 

@@ -4,23 +4,27 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import islice
 from typing import Final, NamedTuple
 
 from wizard.importers.columns.byte_sizes import is_unknown
 from wizard.importers.columns.cells import map_distinct, normalise_heading
-from wizard.importers.columns.numbers import detect_decimal_mark
+from wizard.importers.columns.numbers import Number, detect_decimal_mark, parse_cell_number
 from wizard.importers.files.tables import Cell, RawTable
-from wizard.importers.inventory.detected_columns import ColumnDetection
-from wizard.importers.inventory.load_columns import column_statistic
+from wizard.importers.inventory.detected_columns import IOPS_FIELDS, IOPS_PARTS, ColumnDetection
+from wizard.importers.inventory.load_columns import column_statistic, iops_part_columns
 from wizard.importers.inventory.merging import ImportAudit, InventoryPart, join_first
+from wizard.importers.inventory.traffic_columns import lacks_rate_unit
+from wizard.model.imported.measured import round_up_hundredths
+from wizard.model.inputs.workload import MAX_NETWORK_MBPS
 from wizard.model.parts.servers import Statistic
-from wizard.model.values.numerals import parse_quantities
+from wizard.model.values.data_rates import MBPS_PER_UNIT, split_rate_unit
+from wizard.model.values.numerals import parse_numbers, parse_quantities
 from wizard.model.values.text import Text
 
-MAX_IOPS: Final = 10_000_000
+_MAX_IOPS: Final = 10_000_000
 """The most that a project accepts for one VM."""
 _MAX_DAYS: Final = 10_000
 _MAX_PERCENT: Final = {"cpu_use": 200, "memory_use": 100}
@@ -127,18 +131,85 @@ def _are_shares(numbers: Mapping[Cell, Fraction]) -> bool:
     return is_small and any(number.denominator > 1 for number in numbers.values())
 
 
-def read_iops(columns: ColumnDetection, audit: ImportAudit) -> list[int | None]:
-    """Return the sum of each row's IOPS columns, rounded up."""
-    parts = []
-    for column in columns.columns_for("iops"):
-        cells = columns.column_cells(column)
-        distinct = dict.fromkeys(cells)
-        mark, _ = detect_decimal_mark([cell.strip() for cell in distinct if isinstance(cell, str)])
-        valid = {cell: iops for cell in distinct if (iops := _parse_iops(cell, mark)) is not None}
-        _note_invalid_cells(columns, column, distinct.keys() - valid.keys(), audit)
-        if any(valid.values()):
-            parts.append(map(valid.get, cells))
-    return map_distinct(_sum_iops, list(zip(*parts, strict=True))) if parts else [None] * len(columns.table.rows)
+def read_rates(columns: ColumnDetection, audit: ImportAudit) -> dict[str, list[Number | None]]:
+    """Return each row's IOPS, reads, writes and traffic by field, as far as the table has them."""
+    iops = {column: _read_iops(columns, column, audit) for name in IOPS_FIELDS for column in columns.columns_for(name)}
+
+    def rows_of(group: Sequence[int]) -> list[tuple[float | None, ...]]:
+        return list(zip(*(iops[column] for column in group), strict=True))
+
+    rates: dict[str, list[Number | None]] = {}
+    if totals := columns.columns_for("iops"):
+        rates["iops"] = map_distinct(_sum_iops, rows_of(totals))
+    for direction, name in IOPS_PARTS.items():
+        if parts := iops_part_columns(columns, direction):
+            rates[name] = map_distinct(_sum_unrounded, rows_of(parts))
+    if traffic := [_read_traffic(columns, column, audit) for column in columns.columns_for("network_mbps")]:
+        rates["network_mbps"] = list(map(_busier_direction, zip(*traffic, strict=True)))
+    return rates
+
+
+def rates_of_guest(amounts: Mapping[str, Number | None]) -> dict[str, Number]:
+    """Return the IOPS, share of writes and traffic that a row's figures give, as fields of a guest."""
+    fields: dict[str, Number] = {}
+    if (iops := amounts.get("iops")) is not None:
+        fields["iops"] = min(iops, _MAX_IOPS)
+    reads = amounts.get("read_iops")
+    writes = amounts.get("write_iops")
+    if iops and reads is not None and writes is not None and reads + writes:
+        fields["write_percent"] = round(100 * writes / (reads + writes))
+    if (mbps := amounts.get("network_mbps")) is not None:
+        fields["network_mbps"] = round_up_hundredths(Fraction(mbps))
+    return fields
+
+
+def _read_traffic(columns: ColumnDetection, column: int, audit: ImportAudit) -> list[Fraction | None]:
+    """Return a column in Mbit/s. The unit in a cell wins over that of the column."""
+    cells = columns.column_cells(column)
+    rates = {cell: split_rate_unit(str(cell)) for cell in dict.fromkeys(cells)}
+    mark, _ = detect_decimal_mark([rate.rest.strip() for cell, rate in rates.items() if isinstance(cell, str)])
+    valid: dict[Cell, Fraction] = {}
+    without_unit = set()
+    for cell, rate in rates.items():
+        number = parse_cell_number(rate.rest if isinstance(cell, str) else cell, mark)
+        if number is None or number < 0:
+            continue
+        unit = rate.unit or columns.assignments[column].unit
+        if number and not unit:
+            without_unit.add(cell)
+            continue
+        mbps = number * MBPS_PER_UNIT[unit or "Mbit/s"]
+        if mbps <= MAX_NETWORK_MBPS:
+            valid[cell] = mbps
+    if without_unit:
+        text = Text("“{heading}”: traffic without a clear unit is left out", heading=columns.heading(column))
+        audit.add("warning", columns.table.name, text)
+    _note_invalid_cells(columns, column, rates.keys() - valid.keys() - without_unit, audit)
+    _note_ambiguous_rate(columns, column, valid, audit)
+    return list(map(valid.get, cells))
+
+
+def _note_ambiguous_rate(
+    columns: ColumnDetection, column: int, rates: Mapping[Cell, Fraction], audit: ImportAudit
+) -> None:
+    """Warn if no cell tells whether “1.250” has decimals, which are as likely as thousands in a measurement."""
+    marked = [cell for cell in rates if isinstance(cell, str) and ("." in cell or "," in cell)]
+    if marked and all(len(parse_numbers(split_rate_unit(cell).rest)) > 1 for cell in marked):
+        text = Text("“{heading}”: {cell} counts as {mbps:number} Mbit/s", cell=marked[0], mbps=rates[marked[0]])
+        audit.add("warning", columns.table.name, text.filled(heading=columns.heading(column)))
+
+
+def _busier_direction(rates: Iterable[Fraction | None]) -> Fraction | None:
+    return max((rate for rate in rates if rate is not None), default=None)
+
+
+def _read_iops(columns: ColumnDetection, column: int, audit: ImportAudit) -> list[float | None]:
+    cells = columns.column_cells(column)
+    distinct = dict.fromkeys(cells)
+    mark, _ = detect_decimal_mark([cell.strip() for cell in distinct if isinstance(cell, str)])
+    valid = {cell: iops for cell in distinct if (iops := _parse_iops(cell, mark)) is not None}
+    _note_invalid_cells(columns, column, distinct.keys() - valid.keys(), audit)
+    return list(map(valid.get, cells)) if any(valid.values()) else [None] * len(cells)
 
 
 def _parse_iops(cell: Cell, decimal_mark: str) -> float | None:
@@ -149,11 +220,18 @@ def _parse_iops(cell: Cell, decimal_mark: str) -> float | None:
         if not values:
             return None
         cell = float(values[-1 if decimal_mark in cell else 0])
-    return cell if 0 <= cell <= MAX_IOPS else None
+    return cell if 0 <= cell <= _MAX_IOPS else None
 
 
 def _sum_iops(parts: tuple[float | None, ...]) -> int | None:
-    return None if parts.count(None) == len(parts) else min(math.ceil(math.fsum(filter(None, parts))), MAX_IOPS)
+    return None if parts.count(None) == len(parts) else min(math.ceil(math.fsum(filter(None, parts))), _MAX_IOPS)
+
+
+def _sum_unrounded(parts: tuple[float | None, ...]) -> Number | None:
+    if parts.count(None) == len(parts):
+        return None
+    total = math.fsum(filter(None, parts))
+    return int(total) if total.is_integer() else Fraction(total)
 
 
 def _note_invalid_cells(columns: ColumnDetection, column: int, unread: Collection[Cell], audit: ImportAudit) -> None:
@@ -163,8 +241,13 @@ def _note_invalid_cells(columns: ColumnDetection, column: int, unread: Collectio
         audit.add("warning", columns.table.name, text, (row for (row, _), cell in cells if cell in invalid))
 
 
-def note_iops_columns(columns: ColumnDetection, measurement: Measurement, audit: ImportAudit) -> None:
-    """Name the columns that the IOPS come from, and their statistic."""
+def note_load_columns(columns: ColumnDetection, measurement: Measurement, audit: ImportAudit) -> None:
+    """Name the columns that the IOPS and the traffic come from, and their statistic."""
+    traffic = [column for column in columns.columns_for("network_mbps") if not lacks_rate_unit(columns, column)]
+    if headings := [columns.heading(column) for column in traffic]:
+        statistic = column_statistic(columns, "network_mbps") or measurement.statistic
+        text = Text("traffic from “{headings}”, read as {statistic}", statistic=_STATISTIC_NAMES[statistic])
+        audit.add("info", columns.table.name, text.filled(headings=join_first(headings, 4)))
     if headings := [columns.heading(column) for column in columns.columns_for("iops")]:
         statistic = column_statistic(columns, "iops") or measurement.statistic
         text = Text("IOPS from “{headings}”, read as {statistic}", statistic=_STATISTIC_NAMES[statistic])

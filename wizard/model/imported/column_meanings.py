@@ -47,7 +47,9 @@ OPTION_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     **ROW_OPTION_FIELDS,
 }
 """Fields whose answer is one of these words: for rows with the same name, cells such as 100,700, and unwanted VMs."""
-MULTI_COLUMN_FIELDS: Final = frozenset({"disk", "used", "networks", "os", "iops", "description", IGNORED_COLUMN})
+MULTI_COLUMN_FIELDS: Final = frozenset(
+    {"disk", "used", "networks", "os", "iops", "network_mbps", "description", IGNORED_COLUMN}
+)
 """Fields that may span several columns of one table; a machine's disks are summed."""
 
 

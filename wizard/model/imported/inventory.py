@@ -70,6 +70,10 @@ class Guest(_FrozenModel):
     statistic: Statistic | None = None
     """What ``cpu_percent`` is."""
     iops: int | None = None
+    write_percent: int | None = None
+    """Share of ``iops`` that are writes."""
+    network_mbps: Exact | None = None
+    """Network traffic in the busier direction."""
     is_short_of_memory: bool = False
     """Whether the hypervisor balloons or swaps the guest's memory."""
     description: str = Field(default="", exclude=True, repr=False)

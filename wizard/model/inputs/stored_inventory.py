@@ -10,7 +10,7 @@ from typing import Annotated, Final, Literal, NamedTuple
 
 from pydantic import Field
 
-from wizard.model.inputs.workload import Count, GuestGroup, Measured, ObstacleKind
+from wizard.model.inputs.workload import Count, GuestGroup, Measured, NetworkMbps, ObstacleKind
 from wizard.model.parts.servers import Datastore, Server
 from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.text import Text, Translations
@@ -96,6 +96,12 @@ class SourceVm(_Located):
     """Whether the user has left this VM out."""
     iops: Count | None = None
     """Measured I/O operations per second."""
+    write_percent: Annotated[int, Field(ge=0, le=100)] | None = Field(
+        default=None, exclude_if=lambda share: share is None
+    )
+    """Measured share of ``iops`` that are writes, in percent."""
+    network_mbps: NetworkMbps | None = Field(default=None, exclude_if=lambda mbps: mbps is None)
+    """Measured network traffic in the busier direction, in Mbit/s."""
     looks_like: Literal["replica", "lone-replica", "appliance", "backup-server"] | None = None
     """What name and annotation suggest: a replica, one without its original, a platform appliance, a backup server."""
     likely_sql: Literal["standard", "enterprise", "unknown"] | None = None
@@ -246,7 +252,7 @@ class StoredInventory(InputModel):
     derived_used: Annotated[tuple[int, ...], Field(max_length=100_000)] = ()
     """The groups' values of ``disk_used`` as they were derived; any other is an edit."""
     derived_iops: Annotated[tuple[int, ...], Field(max_length=100_000)] = ()
-    """The same for their ``iops``."""
+    """Has no effect; files of earlier releases contain it."""
     vms: Annotated[tuple[SourceVm, ...], Field(max_length=1_000_000)] = ()
     """The VMs and containers. An import of more than 50,000 keeps only their groups."""
     hosts: Annotated[tuple[SourceHosts, ...], Field(max_length=10_000)] = ()

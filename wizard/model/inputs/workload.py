@@ -20,6 +20,8 @@ _LAST_YEAR = 2999
 
 Percent = Annotated[Exact, Field(ge=0, le=1000)]
 Count = Annotated[int, Field(ge=0, le=10_000_000)]
+MAX_NETWORK_MBPS = 1_000_000
+NetworkMbps = Annotated[Exact, Field(ge=0, le=MAX_NETWORK_MBPS)]
 
 
 class Measured(InputModel):
@@ -90,9 +92,7 @@ class GuestGroup(InputModel):
     """I/O operations per second per VM. Default: rule ``default.iops`` for VMs on flash."""
     write_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
     """Share of ``iops`` that are writes, in percent. Default: rule ``default.write_percent``."""
-    network_mbps: Annotated[Exact, Field(ge=0, le=1_000_000)] | None = Field(
-        default=None, exclude_if=lambda mbps: mbps is None
-    )
+    network_mbps: NetworkMbps | None = Field(default=None, exclude_if=lambda mbps: mbps is None)
     """Network traffic per VM in a busy hour, in Mbit/s, in the busier direction. If unset, none is assumed."""
     storage: Literal["flash", "disk"] | None = None
     """``flash``, or ``disk`` if hard disks are fast enough.

@@ -10,6 +10,8 @@ import re
 from collections.abc import Mapping
 from fractions import Fraction
 
+from wizard.model.values.data_rates import MBPS_PER_UNIT, split_rate_unit
+
 _MAX_LENGTH = 100
 _SPACES = "\t\u00a0\u2007\u2008\u2009\u200a\u202f"
 _ASCII_EQUIVALENTS = {
@@ -72,9 +74,8 @@ _MINUTE_FACTORS = (
     | _unit_spellings(60, "hours", "hour", "stunden", "stunde", "std.", "std", "h")
     | _unit_spellings(24 * 60, "days", "day", "tage", "tag", "d")
 )
-_MEGABIT_FACTORS = _unit_spellings(1, "mbit/s", "mbits", "mbit", "mbps") | _unit_spellings(
-    1000, "gbit/s", "gbits", "gbit", "gbps", "gbe"
-)
+_MEGABIT_FACTORS = _unit_spellings(1, "mbps") | _unit_spellings(1000, "gbps", "gbe")
+"""The spellings that ``split_rate_unit`` leaves open; in a field for bits, “MBPS” means bits."""
 _UNIT_SUFFIXES: Mapping[str, Mapping[str, Fraction]] = {
     "%": _unit_spellings(1, "%", "percent", "prozent"),
     "ms": _unit_spellings(1, "ms", "msec"),
@@ -97,6 +98,10 @@ def parse_quantities(text: str, unit: str) -> tuple[Fraction, ...]:
     >>> [str(number) for text in ("15 min", "2 Stunden", "15") for number in parse_quantities(text, "min")]
     ['15', '120', '15']
     """
+    if unit in MBPS_PER_UNIT:
+        rate = split_rate_unit(text)
+        if rate.unit:
+            return tuple(number * MBPS_PER_UNIT[rate.unit] / MBPS_PER_UNIT[unit] for number in parse_numbers(rate.rest))
     normalised = text.strip().casefold()
     for suffix, factor in _UNIT_SUFFIXES.get(unit, {}).items():
         if normalised.endswith(suffix) and (numbers := parse_numbers(normalised.removesuffix(suffix))):

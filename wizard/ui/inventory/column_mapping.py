@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QVBoxLayout, QWidget
 
 from wizard.flow.inventory.machine_lists import is_guessed_column
 from wizard.model.imported.column_meanings import ColumnMeaning, TableInterpretation
+from wizard.model.values.data_rates import COMMON_RATE_UNITS
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.text.i18n import localise, tr
@@ -47,6 +48,9 @@ _VM_FIELD_NAMES: Final = {
     "template": Text("Template"),
     "identity": Text("Identifier"),
     "iops": Text("IOPS"),
+    "read_iops": Text("Read IOPS"),
+    "write_iops": Text("Write IOPS"),
+    "network_mbps": Text("Traffic"),
     "sockets": Text("Sockets"),
     "cores_per_socket": Text("Cores per socket"),
     "cores_per_vcpu": Text("Cores per vCPU"),
@@ -76,7 +80,12 @@ _VM_FIELD_NAMES: Final = {
     "apart": Text("Anti-affinity"),
     "migratable": Text("Migratable"),
 }
-_FIELD_UNITS: Final = {"memory": ("GB", "MB"), "disk": ("GB", "TB", "MB"), "used": ("GB", "TB", "MB")}
+_FIELD_UNITS: Final = {
+    "memory": ("GB", "MB"),
+    "disk": ("GB", "TB", "MB"),
+    "used": ("GB", "TB", "MB"),
+    "network_mbps": COMMON_RATE_UNITS,
+}
 VM_MAPPABLE_FIELDS: Final = MappableFields(
     _VM_FIELD_NAMES,
     numeric=(
@@ -88,6 +97,9 @@ VM_MAPPABLE_FIELDS: Final = MappableFields(
         "sockets",
         "cores_per_socket",
         "iops",
+        "network_mbps",
+        "read_iops",
+        "write_iops",
         "provisioned",
         "cores_per_vcpu",
         "cores",
@@ -114,6 +126,7 @@ VM_MAPPABLE_FIELDS: Final = MappableFields(
         "cores_per_socket",
         "cores_per_vcpu",
         "iops",
+        "network_mbps",
         "cpu_use",
         "memory_use",
         "description",

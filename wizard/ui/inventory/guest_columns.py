@@ -76,6 +76,7 @@ def guest_columns() -> tuple[EditableColumn, ...]:
         EditableColumn("disk", Text("Disk / VM"), GUEST_SIZE_CODEC, 104, numeric=True, format_short=_format_short_size),
         EditableColumn("iops", Text("IOPS"), NumberCodec("IOPS", whole=True), 68, numeric=True),
         EditableColumn("write_percent", Text("Writes, %"), NumberCodec("%"), 100, numeric=True),
+        EditableColumn("network_mbps", Text("Traffic, Mbit/s"), NumberCodec("Mbit/s"), 152, numeric=True),
         EditableColumn("vcpus_per_core", Text("vCPU / core"), NumberCodec(), 92, numeric=True),
         EditableColumn("storage", Text("Storage"), TextCodec(), 100, options=_media_options),
         EditableColumn("protection", Text("Protection"), TextCodec(), 124, options=_protection_options),

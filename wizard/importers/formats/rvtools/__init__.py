@@ -51,9 +51,10 @@ from wizard.importers.inventory.utilisation import (
     SNAPSHOT,
     UNSPECIFIED,
     Measurement,
-    note_iops_columns,
-    read_iops,
+    note_load_columns,
+    rates_of_guest,
     read_percentages,
+    read_rates,
 )
 from wizard.model.imported.inventory import Guest, SourceFile
 from wizard.model.values.faults import FileFault
@@ -214,15 +215,15 @@ def _add_notes_and_loads(columns: ColumnDetection, records: list[VmRecord], audi
     """Complete the guests from the columns of vInfo that are read as in a plain list."""
     positions = {number: position for position, (number, _) in enumerate(columns.table.rows)}
     descriptions = read_descriptions(columns)
-    iops = read_iops(columns, audit)
+    rates = read_rates(columns, audit)
     cpu_percentages = read_percentages(replace(columns, has_fixed_layout=False), "cpu_use", audit)
     statistic = column_statistic(columns, "cpu_use")
     measurement = Measurement(statistic=statistic) if statistic else SNAPSHOT
-    note_iops_columns(columns, UNSPECIFIED, audit)
+    note_load_columns(columns, UNSPECIFIED, audit)
     for record in records:
         position = positions[record.row]
         record.description = descriptions[position]
-        record.iops = iops[position]
+        record.rates = rates_of_guest({name: values[position] for name, values in rates.items()})
         if cpu_percentages[position]:
             record.cpu_percent = cpu_percentages[position]
             record.measurement = measurement
@@ -348,7 +349,7 @@ def _utilisation_fields(record: VmRecord) -> dict[str, Any]:
     """Return the measurements of a guest, unless it is stopped."""
     if record.power in ("off", "suspended"):
         return {}
-    fields: dict[str, Any] = {"iops": record.iops, "is_short_of_memory": record.is_short_of_memory}
+    fields: dict[str, Any] = {**record.rates, "is_short_of_memory": record.is_short_of_memory}
     if record.cpu_percent is not None:
         fields["cpu_percent"] = record.cpu_percent
         fields["statistic"] = record.measurement.statistic

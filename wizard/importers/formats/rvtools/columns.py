@@ -18,6 +18,7 @@ from wizard.importers.inventory.disk_columns import assign_extra_disks, detect_d
 from wizard.importers.inventory.guests import location_name, short_host_name
 from wizard.importers.inventory.load_columns import assign_load_columns, parse_load_heading
 from wizard.importers.inventory.overrides import apply_overrides
+from wizard.importers.inventory.traffic_columns import assign_traffic_columns
 from wizard.model.imported.column_meanings import IGNORED_COLUMN, REASON_HEADING, ColumnCertainty, TableInterpretation
 from wizard.model.values.text import Text
 from wizard.model.values.units import MIB
@@ -44,7 +45,7 @@ _OWN_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "networks": NETWORK_FIELDS,
 }
 """The fields of ``VINFO`` by the field of a machine list."""
-_ADDED_LOADS: Final = ("iops", "cpu_use")
+_ADDED_LOADS: Final = ("iops", "network_mbps", "cpu_use")
 """Measurements that users add to vInfo."""
 _COMMON_HEADINGS: Final = {name: GUEST_HEADINGS[name] for name in _OWN_FIELDS if name in GUEST_HEADINGS}
 _ALL_COMMON_HEADINGS: Final = frozenset(heading for headings in _COMMON_HEADINGS.values() for heading in headings)
@@ -89,6 +90,7 @@ def detect_vinfo_columns(table: RawTable, overrides: Mapping[str, str], *, has_d
     apply_overrides(columns, {name: text for name, text in overrides.items() if name in mappable})
     _assign_rvtools_headings(columns, table)
     assign_load_columns(columns, _ADDED_LOADS)
+    assign_traffic_columns(columns)
     has_storage = has_disk_sheet or any(map(columns.columns_for, ("provisioned", "disk")))
     common_headings = {name: words for name, words in _COMMON_HEADINGS.items() if name != "disk" or not has_storage}
     assign_by_heading(columns, common_headings)

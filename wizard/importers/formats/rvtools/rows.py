@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from fractions import Fraction
 from functools import lru_cache, partial
 from typing import Any, Literal
@@ -116,7 +116,7 @@ class VmRecord:
     memory_used: int | None = None
     is_short_of_memory: bool = False
     measurement: Measurement = SNAPSHOT
-    iops: int | None = None
+    rates: dict[str, Number] = field(default_factory=dict)
     description: str = ""
 
 
