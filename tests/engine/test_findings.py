@@ -775,8 +775,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "These ports must be free in the existing network: *. That network is assumed to run at 1 Gbit/s. RJ45 ports "
-        "adapt to this speed; other types need a faster port or a matching transceiver there.",
+        "Your switches run at 1 Gbit/s. For these links to them, you provide faster ports or matching transceivers: *.",
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 1}}),
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 25}}),
     ),
@@ -813,16 +812,16 @@ FINDING_PAIRS = [
         ("hci-ceph-mesh", {}),
         ("single-zfs", NO_HA),
     ),
-    # --- traffic: 30 guests of 100 GiB on 3 nodes are 1000 GiB each; 80 % of 100 Gbit/s carry that in 1.8 min
+    # --- traffic: 30 guests of 100 GiB on 3 nodes are 1000 GiB each; 80 % of 25 Gbit/s carry that in 7.2 min
     (
         ADVICE,
-        "Evacuating a node by live migration takes at least 2 minutes at 100 Gbit/s.",
+        "Evacuating a node by live migration takes at least 8 minutes at 25 Gbit/s.",
         ("hci-ceph", {**with_node_count(3), **with_groups(group(count=30, memory="100 GiB"))}),
         ("single-zfs", NO_HA),
     ),
     (
         ADVICE,
-        "Evacuating a node by live migration takes at least 2 minutes at 100 Gbit/s. No node reserves capacity for "
+        "Evacuating a node by live migration takes at least 8 minutes at 25 Gbit/s. No node reserves capacity for "
         "another node’s VMs, so some may have to be stopped.",
         (
             "hci-ceph",
@@ -1141,6 +1140,13 @@ PART_CLASS_WARNINGS = [
     "This server model takes no more than the 192 GiB of memory that it is delivered with.",
 ]
 """Tested with their fixes in ``test_part_classes``."""
+PORT_FINDINGS = [
+    "VM network runs at 1 Gbit/s. The VMs’ traffic needs 1.2 Gbit/s per node.",
+    "Evacuating a node by live migration moves 180 GiB of memory.",
+    "With Ceph ports of 100 Gbit/s, a rebuild would take 55 min.",
+    "15 Gbit/s is required. A rebuild takes 4 h 11 min instead of the required 3 h.",
+]
+"""Tested in ``test_speed_reasons`` and ``test_upgrades``."""
 UNKNOWN_HARDWARE_TEXTS = [
     "The servers for the VMs are not specified.",
     "The drives are not specified, so the rebuild time is unknown.",
@@ -1178,7 +1184,7 @@ def test_every_finding_has_a_test_case():
     templates = uncovered_templates(templates, [sentence for *_, sentence in EDITED_CASES])
     templates = uncovered_templates(templates, [*UNKNOWN_HARDWARE_TEXTS, NO_ROOM_FOR_FREQUENT_BACKUPS])
     templates = uncovered_templates(templates, [sentence for sentence, *_ in SITE_FINDINGS])
-    templates = uncovered_templates(templates, [SLOW_MEMORY_WARNING, *PART_CLASS_WARNINGS])
+    templates = uncovered_templates(templates, [SLOW_MEMORY_WARNING, *PART_CLASS_WARNINGS, *PORT_FINDINGS])
     assert (
         uncovered_templates(
             templates,

@@ -31,6 +31,7 @@ def warnings(design):
         (221, {}, {}, 25, "Proxmox recommends 25 Gbit/s or more for Ceph."),
         (12, {}, {"preferences__standard": "economy"}, 10, "Proxmox recommends at least 10 Gbit/s for Ceph."),
         (51, {}, {"preferences__standard": "performance"}, 100, "NVMe drives reach their full speed only"),
+        (220, {}, {"existing__switch_gbps": 100}, 25, "Proxmox recommends 25"),
         (221, {}, {"existing__switch_gbps": 100}, 100, "Your switches support this speed."),
         (240, {"disk": "500 GB"}, {}, 25, "Proxmox recommends 25"),
         (240, {"disk": "501 GB"}, {}, 100, "With 109.36 TiB on flash"),
@@ -119,6 +120,7 @@ def test_unknown_ports_are_not_called_slow():
     assert all(network.gbps for network in design.networks)
     texts = [str(record.text) for record in (*design.findings, *design.deviations)]
     assert not [text for text in texts if "runs at" in text or " at 1 Gbit/s" in text or "of 1 Gbit/s" in text]
+    assert "Evacuating a node by live migration moves 180 GiB of memory." in texts
     assert design.known_gbps("production") is None
 
 

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 WORDINGS = {
+    "network.ceph_gbps_minimum/site-link-too-slow": 2,
     "cluster.room_routes": 2,  # with and without a witness
     "default.reserve_percent/shared-lvm": 2,  # for existing and for new storage
     "choice.parts_checked/rated-differently": 2,  # with and without promised figures

@@ -61,7 +61,7 @@ def test_a_san_that_holds_the_data_is_used(gib, is_tight):
     assert assessment.chosen.uses_owned_storage
     assert not assessment.chosen.deviations
     assert ("lvm.external.fill_limit/exceeded" in keys(assessment)) == is_tight
-    assert str(assessment.choice).startswith("New storage would not cost less, so we use your storage system.")
+    assert str(assessment.choice).startswith("The VMs use your storage system")
 
 
 @pytest.mark.parametrize(

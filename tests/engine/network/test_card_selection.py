@@ -86,7 +86,10 @@ def test_a_cable_fits_both_of_its_ports(designs, catalogue):
                     switch = catalogue.parts.get(end.device.rpartition("-")[0])
                     if isinstance(switch, Switch):
                         kinds = [port for ports in switch.ports for port in [ports] * ports.count]
-                        assert (kinds[end.port - 1].connector, kinds[end.port - 1].gbps) == (cable.connector, run.gbps)
+                        port = kinds[end.port - 1]
+                        is_slower_uplink = (run.network, port.connector, run.gbps) == ("uplink", "SFP28", 10)
+                        expected = ("SFP+", 10) if is_slower_uplink else (port.connector, port.gbps)
+                        assert (cable.connector, run.gbps) == expected
 
 
 def test_ports_of_a_node_are_on_its_cards(designs, catalogue):
@@ -183,10 +186,10 @@ def test_ports_faster_than_the_existing_network_are_a_prerequisite(catalogue, ru
     warning = next(
         finding
         for finding in assessment.judged(Topology.HCI_CEPH).design.findings
-        if "must be free" in str(finding.text)
+        if "transceivers" in str(finding.text)
     )
     assert warning.role == "prerequisite"
-    assert "network is assumed to run at 1 Gbit/s" in str(warning.text)
+    assert "Your switches run at 1 Gbit/s" in str(warning.text)
 
 
 def test_a_fleet_names_the_sites_of_its_findings(catalogue, rules):

@@ -24,7 +24,6 @@ def limits_of(project):
         ("standard", 20, "two_nodes", True, False),
         ("standard", 80, "max_mesh_nodes", 3, 0),
         ("standard", 80, "min_ceph_nodes", 0, 4),
-        ("standard", 220, "ceph_gbps", 25, 100),
         ("standard", 20, "data_centre_switches", False, True),
         ("standard", 15, "two_ceph_cards", False, True),
         ("standard", 80, "two_cards", False, True),

@@ -5,7 +5,7 @@ import pytest
 from tests.support import tutorial
 from tests.support.days import DAY
 from tests.support.deals import deal_of
-from tests.support.engine.equal_vms import plain_project, size, speeds, switch_pairs
+from tests.support.engine.equal_vms import plain_project, size, switch_pairs
 from tests.support.engine.projects import group, make_context
 from wizard.engine.requirements.design_standard import standard_limits
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, price_tick
@@ -43,12 +43,6 @@ def test_ceph_gets_switches_and_a_fourth_node_above_eighty_vms(count, topology, 
     design = design_for(count)
     assert (design.topology, design.node_count) == (topology, nodes)
     assert {model.grade for model in switch_pairs(design).values()} <= {"data-centre"}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("count", "gbps"), [(220, 25), (221, 100)])
-def test_ceph_gets_100_gbit_above_220_vms(count, gbps):
-    assert speeds(design_for(count))["ceph"] == gbps
 
 
 @pytest.mark.parametrize("count", [15, 45])

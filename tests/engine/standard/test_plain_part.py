@@ -82,7 +82,7 @@ def test_replication_is_recommended_up_to_fifty_vms_unless_it_is_chosen():
     lossy = {"availability__rpo_minutes": 15}
     assert deal_of(workload__groups=vms(18), **lossy).design.topology == "two-node-replicated"
     large = deal_of(workload__groups=vms(150), **lossy).design
-    assert str(large.explanation).startswith("Ceph is our standard at this size.")
+    assert str(large.explanation).startswith("With Ceph, a failed node loses no data")
     chosen = deal_of(workload__groups=vms(150), preferences__topology="cluster-replicated", **lossy).design
     assert (chosen.topology, chosen.deviations) == ("cluster-replicated", ())
 

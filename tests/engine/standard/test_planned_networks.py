@@ -54,7 +54,7 @@ def test_the_backup_servers_use_the_switches_that_are_sold(existing):
     assert len(ends) == 2 * design.backup.servers
     assert {end.device for end in ends} == {f"{switch.id}-1", f"{switch.id}-2"}
     assert len({run.end for run in design.cabling if run.end.port}) == sum(bool(run.end.port) for run in design.cabling)
-    assert design.backup.gbps == 100
+    assert design.backup.gbps == 25
     assert design.backup.restore_all_minutes <= 24 * 60
 
 

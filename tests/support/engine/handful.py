@@ -30,4 +30,6 @@ def minimal_catalogue(**overrides: tuple[str, ...]) -> Catalogue:
     kept["platforms"] = tuple(
         part.model_copy(update={"sata_ports": 0}) if part.id == "sp6-1u-10n" else part for part in kept["platforms"]
     )
+    # Without this cable, the 25 Gbit/s ports of the worked examples have only one speed.
+    kept.setdefault("cables", tuple(cable for cable in full.cables if cable.connector != "SFP+"))
     return full.replaced({**full.groups, **kept})
