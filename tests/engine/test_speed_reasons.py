@@ -142,6 +142,7 @@ def test_the_link_between_two_rooms_limits_their_rebuild():
     assert across(100).traffic.rebuild_minutes < across(10).traffic.rebuild_minutes
     limited = across(10, preferences__rebuild_hours=3)
     assert limited.traffic.site_gbps_needed == -(-crossing_bits / (170 * 60) // 0.67e9) == 15
+    assert str(limited.traffic.text).endswith("the inter-site link limits the speed.")
     assert not limited.blockers
     assert any("instead of the required 3 h" in text for text in warnings(limited))
 
