@@ -86,3 +86,8 @@ def test_a_stated_reason_is_true_of_the_design(seed):
     assert f"All {count} VMs fit on {design.node_count - 1} of" in nodes
     assert (design.node_count - 1) * design.nodes[0].guest_memory_bytes >= count * int(vm["memory"].split()[0]) * GIB
     assert ("rebuilds" in nodes) == (design.storage.is_ceph and design.traffic.rebuild_minutes is not None)
+
+
+def test_a_storage_system_is_not_explained_by_what_ceph_does_too():
+    _, text = reasons(sized(200, {"rpo_minutes": 0}, standard="economy"))["topology"]
+    assert text == "All nodes share one storage system, so a failed node loses no data."

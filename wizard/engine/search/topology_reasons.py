@@ -43,6 +43,8 @@ def _requirement_for(design: Design, answers: Answers, rules: Rulebook) -> tuple
         return "standard", _describe_benefit(design)
     if answers.rpo_minutes != 0 or design.topology in REPLICATED_TOPOLOGIES or answers.relaxed.allows_data_loss:
         return None
+    if design.topology in SHARED_FAMILY:
+        return None  # Ceph loses no data either, so that answer did not choose the storage system
     if answers.assumes_no_data_loss:
         return None  # only a further search shows whether the assumption decided
     return "requirement", Text("No data may be lost if a node fails, so we use {topology}.")
@@ -52,7 +54,7 @@ def with_assumption_named(design: Design) -> Design:
     """Return a design whose topology was chosen by price, with the assumption that ruled out a cheaper one."""
     text = Text("We assume that no data may be lost if a node fails, so we use {topology}.")
     assumed = DesignReason("topology", "assumption", text.filled(topology=_short_name(design)))
-    if design.uses_owned_storage or design.topology in REPLICATED_TOPOLOGIES:
+    if design.uses_owned_storage or not design.storage.is_ceph:
         return design
     reasons = (
         assumed if (reason.subject, reason.cause) == ("topology", "price") else reason for reason in design.reasons
