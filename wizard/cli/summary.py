@@ -16,6 +16,7 @@ from wizard.flow.offer.validity import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import (
+    describe_assumed_copy,
     describe_budget_effect,
     describe_misses,
     estimate_price,
@@ -145,6 +146,8 @@ def _summary_rows(
     yield from ((Text("Way out:"), way) for way in choices.ways_out)
     if effect := describe_budget_effect(assessment):
         yield Text("Budget:"), effect
+    if copy := describe_assumed_copy(assessment):
+        yield Text("Note:"), copy
     if decision := describe_chosen_servers(project, assessment):
         yield Text("Verdict:"), decision
     elif existing is not None:

@@ -434,7 +434,8 @@ def _backup_facts(source: DocumentSource) -> Iterable[Fact]:
         yield _field_fact(
             source, "backup.daily_change_percent", f"{formatter.number(backup.daily_change_percent)}\u00a0%"
         )
-    yield Fact(render(Text("Off-site copy")), formatter.label_for(OFFSITE_LABELS, backup.offsite))
+    if source.offer.design.backup_copy != "assumed":  # the assumptions name that copy
+        yield Fact(render(Text("Off-site copy")), formatter.label_for(OFFSITE_LABELS, backup.offsite or "none"))
     yield from _backup_copy_facts(backup, source)
 
 

@@ -94,7 +94,8 @@ def plan_backup(search_cache: SearchCache, min_restore_rate: int = 0) -> BackupP
     interval = planned_interval(context)
     stored_range, calculations = stored_backups(context, interval)
     hosted = cheapest_hosted_backup(stored_range.typical_bytes, context)
-    locations = 1 if context.answers.offsite == "none" or hosted is not None else 2
+    has_copy = context.answers.offsite != "none" or context.answers.plans_backup_copy
+    locations = 2 if has_copy and hosted is None else 1
     empty = BackupPlan(
         server=None,
         locations=locations,

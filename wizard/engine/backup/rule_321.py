@@ -171,8 +171,7 @@ def check_backup_room(configuration: Configuration, context: Context) -> Iterato
     backup = configuration.backup
     if backup is None or backup.locations > 1 or backup.hosted or context.answers.backup.s3:
         return
-    has_second_site = any(cluster.rooms > 1 or cluster.replication for cluster in configuration.clusters)
-    if has_second_site or context.answers.survive_site_loss:
+    if configuration.spans_sites or context.answers.survive_site_loss:
         text = Text("The only backup server stands in {room}. If that site is lost, so are all backups on it.")
         room = context.answers.headquarters.name
         yield context.finding(Level.WARNING, "backup.offsite_copies/one-room", text.filled(room=room))

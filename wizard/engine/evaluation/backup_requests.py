@@ -60,10 +60,9 @@ def unwanted_items(hardware: Configuration, answers: Answers) -> set[str]:
     if backup is None or backup.servers.owned:
         return set()
     unwanted = items_in(backup) - requested_items(answers)
-    is_synced = any(
-        cluster.replication and cluster.replication.method == "backup-sync" for cluster in hardware.clusters
-    )
-    if is_synced or has_mutual_standby(answers):
+    if answers.assumes_backup_copy:
+        unwanted -= {"offsite"}
+    if hardware.syncs_backups or has_mutual_standby(answers):
         unwanted -= {"backup", "offsite"}
     return {"backup"} if "backup" in unwanted else unwanted
 

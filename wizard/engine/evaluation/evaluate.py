@@ -8,6 +8,7 @@ from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.compute.guest_placement import GuestPlacements
 from wizard.engine.evaluation.design import build_backup_only_design, build_design
 from wizard.engine.evaluation.fleet_design import build_fleet_design
+from wizard.engine.requirements.backup_copy import with_assumed_copy
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.defaults import with_backup_wanted
 from wizard.model.parts.configuration import Configuration
@@ -32,6 +33,19 @@ def evaluate(configuration: Configuration, context: Context, placements: GuestPl
     """
     if configuration.backup is not None and not context.answers.backup_wanted:
         context = replace(context, answers=with_backup_wanted(context.answers, context.rules))
+    answers = context.answers
+    with_copy = with_assumed_copy(answers, configuration)
+    if with_copy is not answers:
+        design = _build(configuration, replace(context, answers=with_copy), placements)
+        return replace(design, backup_copy="assumed")
+    design = _build(configuration, context, placements)
+    has_one_location = configuration.backup is not None and configuration.backup.locations == 1
+    if has_one_location and answers.assumes_backup_copy and answers.relaxed.drops_backup_copy:
+        return replace(design, backup_copy="dropped")
+    return design
+
+
+def _build(configuration: Configuration, context: Context, placements: GuestPlacements | None) -> Design:
     backup = resolve_backup(configuration.backup, context)
     if configuration.topology is None:
         return build_backup_only_design(configuration, backup, context)

@@ -284,7 +284,8 @@ def _relax_rpo(baseline: Baseline) -> Iterator[Scenario]:
 
 
 def _relax_offsite_copy(baseline: Baseline) -> Iterator[Scenario]:
-    if baseline.answers.backup_wanted and baseline.answers.offsite != "none":
+    has_copy = baseline.answers.offsite != "none" or baseline.answers.plans_backup_copy
+    if baseline.answers.backup_wanted and has_copy:
         yield _set_answer("backup.offsite", "none", Text("no off-site backup copy"))
 
 

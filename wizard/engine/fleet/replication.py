@@ -22,7 +22,7 @@ from wizard.engine.availability.site_recovery import (
 from wizard.engine.backup.offsite import offsite_link_mbps
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.backup_copy import syncs_standby_only, with_one_way_copy
 from wizard.engine.requirements.cluster_requests import CLUSTER_TOPOLOGIES, groups_of_one_branch
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.grown_demand import Demand, project_demand
@@ -212,15 +212,10 @@ def link_violations(links: tuple[StandbyLink, ...], context: Context) -> Iterato
             yield context.reason("replication.link_share", text.filled(site=link.site, **values))
 
 
-def syncs_standby_only(answers: Answers) -> bool:
-    """Return whether a backup sync would serve only the standby, as the project asks for no second server."""
-    return answers.offsite not in ("one-way", "two-way")
-
-
 def with_backup_sync(context: Context) -> Context:
     """Return the context in which the backups are copied to a second server, even if the project asks for none."""
     answers = context.answers
-    if not syncs_standby_only(answers):
+    if answers.offsite in ("one-way", "two-way"):
         return context
-    backup = answers.backup.model_copy(update={"offsite": "one-way"})
-    return replace(context, answers=replace(answers, offsite="one-way", backup=backup, syncs_standby_only=True))
+    synced = replace(with_one_way_copy(answers), syncs_standby_only=syncs_standby_only(answers))
+    return replace(context, answers=synced)

@@ -41,7 +41,16 @@ def site_key(answers: Answers, plan: BackupPlan | None) -> Hashable:
     stated = answers.backup
     is_remote = plan is not None and (plan.remote or plan.is_on_other_switches)
     relevant = Backup(product=stated.product, qdevice=stated.qdevice, own_network=stated.own_network and not is_remote)
-    return replace(answers, backup=relevant, keep=Keep(), offsite="none"), _backup_key(plan)
+    for_cluster = replace(
+        answers,
+        backup=relevant,
+        keep=Keep(),
+        offsite="none",
+        assumes_backup_copy=False,
+        plans_backup_copy=False,
+        relaxed=answers.relaxed._replace(drops_backup_copy=False),
+    )
+    return for_cluster, _backup_key(plan)
 
 
 def _backup_key(plan: BackupPlan | None) -> Hashable:

@@ -34,6 +34,7 @@ def complete_assessment(
     assessment = _with_first_limits(assessment, context)
     assessment = _without_unused_subscription_level(assessment)
     assessment = _with_yielded_rpo(assessment, context.rules)
+    assessment = _with_assumed_backup_copy(assessment)
     return replace(assessment, rule_sources=_collect_rule_sources(assessment, context.rules))
 
 
@@ -79,6 +80,13 @@ def _with_yielded_rpo(assessment: Assessment, rules: Rulebook) -> Assessment:
     yielded = Assumption("availability.rpo_minutes", str(minutes), text)
     assumptions = (yielded if assumption.key == yielded.key else assumption for assumption in assessment.assumptions)
     return replace(assessment, assumptions=tuple(assumptions))
+
+
+def _with_assumed_backup_copy(assessment: Assessment) -> Assessment:
+    if assessment.chosen is None or assessment.chosen.backup_copy != "assumed":
+        return assessment
+    text = Text("No off-site copy specified: a backup server at the second site keeps one.")
+    return replace(assessment, assumptions=(*assessment.assumptions, Assumption("backup.offsite", "one-way", text)))
 
 
 def _has_assumed_data_loss(design: Design) -> bool:

@@ -20,6 +20,7 @@ from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.pipeline.existing_servers import chosen_extension, existing_inputs, has_existing_nodes
 from wizard.engine.pipeline.new_hardware import NewHardware, propose_new_hardware, searched_parts
 from wizard.engine.pipeline.validation import with_possible_pins
+from wizard.engine.requirements.backup_copy import can_drop_copy
 from wizard.engine.requirements.context import Context, build_context
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.search.layout import Layout
@@ -116,7 +117,7 @@ class PartsDesigner:
             if not parts:
                 # With no part left, the design is the proposal. None tells the caller to offer that.
                 return None if _has_fewer_blockers(self._proposed(), best) else best
-            result = self._design_with(parts, self._relaxed_rules(parts))
+            result = self._design_within_budget(parts)
             if result is not None and (best is None or _has_fewer_blockers(result.design, best)):
                 best = result
             if best is not None and not best.design.blockers:
@@ -126,6 +127,23 @@ class PartsDesigner:
         if best is None and stored is not None and self.project.has_fixed_servers:
             return self._entirely_fixed(stored, given)
         return best
+
+    def _design_within_budget(self, given: GivenParts) -> PartlyGiven | None:
+        """Return the design with these parts. An automatic backup drops the assumed copy if that meets the budget."""
+        relaxed = self._relaxed_rules(given)
+        result = self._design_with(given, relaxed)
+        if result is None or given.state(BACKUP_PART) != "automatic":
+            return result
+        if not can_drop_copy(result.design, result.context.answers) or self._is_within_budget(result.design):
+            return result
+        cheaper = self._design_with(given, relaxed._replace(drops_backup_copy=True))
+        if cheaper is None or cheaper.design.blockers or not self._is_within_budget(cheaper.design):
+            return result
+        return cheaper
+
+    def _is_within_budget(self, design: Design) -> bool:
+        budget = self.proposer.prices.budget_net(self.project.budget)
+        return budget is None or self.proposer.unedited_price(design) <= budget
 
     def _design_with(self, given: GivenParts, relaxed: LoweredRules) -> PartlyGiven | None:
         """Return the design with exactly these parts, and with these rules lowered for the others."""

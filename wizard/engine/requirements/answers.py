@@ -150,6 +150,10 @@ class Answers:
 
     Proxmox's terms require one level within a cluster, but not across clusters and backup servers.
     """
+    assumes_backup_copy: bool = False
+    """Whether a backup server at the second site holds a copy, although ``offsite`` asks for none."""
+    plans_backup_copy: bool = False
+    """Whether new backup servers include that one: neither the budget nor earlier hardware rules it out."""
 
     @property
     def needs_further_clusters(self) -> bool:

@@ -7,6 +7,7 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.requirements.answers import Answers, max_nodes_per_site
+from wizard.engine.requirements.backup_copy import assumes_backup_copy, stays_without_copy
 from wizard.engine.requirements.cpu_load import groups_with_host_load
 from wizard.engine.requirements.design_standard import assumed_subscription
 from wizard.engine.requirements.existing_availability import availability_from_existing
@@ -79,6 +80,7 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
     project = with_site_settings_in_groups(project)
     availability = _resolve_availability(project, defaults)
     backup = _resolve_backup(project, defaults)
+    assumes_copy = assumes_backup_copy(project)
     workload = project.workload
     if not project.sites:
         defaults.record("sites", 1, Text("No site specified: everything is planned at a single site."))
@@ -120,7 +122,9 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         backup_wanted=bool(backup.wanted) and backup.target == "server",
         keep=backup.keep or Keep(),
         daily_change=percent_to_share(Fraction(backup.daily_change_percent or 0)),
-        offsite=backup.offsite,
+        offsite=backup.offsite or "none",
+        assumes_backup_copy=assumes_copy,
+        plans_backup_copy=assumes_copy and not relaxed.drops_backup_copy and not stays_without_copy(project),
         backup=backup,
         air_gapped=project.air_gapped,
         own_mirror_host=project.own_mirror_host,
@@ -339,7 +343,7 @@ def _resolve_backup(project: Project, defaults: _DefaultTracker) -> Backup:
     if backup.wanted is None:
         is_extension = project.existing.keep_nodes and project.existing.servers
         text = Text("Backup not specified: a backup server is included.")
-        if backup != Backup():
+        if backup.has_details:
             text = Text("Backup details were given, but not whether backup is required: it is included.")
         elif is_extension and not project.asks_for_backup:
             text = Text("No backup server requested: a new design includes one, an extension does not.")
@@ -379,7 +383,8 @@ def _resolve_backup_details(backup: Backup, defaults: _DefaultTracker) -> Backup
 
 def _resolve_backup_copies(backup: Backup, defaults: _DefaultTracker) -> Backup:
     """Apply the defaults for backup copies, recording assumptions only for requested features."""
-    updates: dict[str, Any] = {}
+    offsite = backup.offsite or "none"
+    updates: dict[str, Any] = {"offsite": offsite}
     if backup.wanted:
         updates["streams"] = defaults.int_or_rule(
             "backup.streams",
@@ -387,7 +392,7 @@ def _resolve_backup_copies(backup: Backup, defaults: _DefaultTracker) -> Backup:
             "default.backup_streams",
             Text("Number of concurrent backups not specified: {value} is assumed."),
         )
-    if backup.wanted and (backup.offsite != "none" or backup.s3 or backup.target == "hosted"):
+    if backup.wanted and (offsite != "none" or backup.s3 or backup.target == "hosted"):
         updates["offsite_window_hours"] = defaults.value_or_rule(
             "backup.offsite_window_hours",
             backup.offsite_window_hours,

@@ -9,6 +9,7 @@ from fractions import Fraction
 from functools import cached_property
 from typing import NamedTuple
 
+from wizard.engine.requirements.backup_copy import can_drop_copy
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.engine.requirements.design_standard import relaxable_rules
 from wizard.engine.search.ranked_proposal import Proposal, Proposer
@@ -21,6 +22,7 @@ from wizard.model.results.assessment import BudgetRelaxation
 from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design import Design
 
+_WITHOUT_COPY = LoweredRules(drops_backup_copy=True)
 ExtensionFunction = Callable[[Proposal], Design | None]
 """Returns the extension that is offered instead of a proposal's new hardware, if there is one."""
 
@@ -39,6 +41,7 @@ def propose_within_budget(
 ) -> BudgetedProposal:
     """Return the proposal within the standard or, if its price exceeds the budget, within the next one that fits.
 
+    An assumed copy of the backups is dropped before any rule is lowered.
     The rules of the standard above that one are then restored where the budget allows. An assumed RPO yields before
     the headroom does: full nodes are worse than a little data loss that nobody has ruled out. The price is that before
     discounts, typed prices and other items, so that none of these changes the hardware. With ``fits_total``, it is the
@@ -125,7 +128,15 @@ class _BudgetSearch:
         answers = self.propose(NOTHING_LOWERED).answers
         rules = self._proposer.rules
         to_standard = relaxable_rules(answers, rules, "standard") if answers.standard == "performance" else ()
-        return LoweredRules(relaxable_rules(answers, rules), to_standard)
+        return LoweredRules(relaxable_rules(answers, rules), to_standard, drops_backup_copy=answers.plans_backup_copy)
+
+    def _may_fit_without_copy(self) -> bool:
+        """Return whether a search without the assumed copy is worth its time. It saves less than the whole backup."""
+        design = self.offered(NOTHING_LOWERED)
+        if design is None or self.budget is None or not can_drop_copy(design, self.propose(NOTHING_LOWERED).answers):
+            return False
+        backup_net = sum(line.net for line in design.bill if line.group == "backup")
+        return self._price_of(design) - backup_net <= self.budget
 
     @cached_property
     def lowest(self) -> LoweredRules:
@@ -139,6 +150,8 @@ class _BudgetSearch:
 
     def least_lowered(self) -> LoweredRules | None:
         """Return the least that must yield for a design to fit the budget; None if none fits."""
+        if self._may_fit_without_copy() and self.fitting(_WITHOUT_COPY):
+            return _WITHOUT_COPY
         without_loss = self._restored(allows_data_loss=False)
         if without_loss is not None and not self._gives_up_headroom(without_loss):
             return without_loss
@@ -155,6 +168,8 @@ class _BudgetSearch:
         """Lower all rules, to standard first and then to economy, and raise those again that the budget allows."""
         economy = self._economy._replace(allows_data_loss=allows_data_loss)
         for step in (economy._replace(to_economy=()), economy):
+            if step == _WITHOUT_COPY:  # it was tried first
+                continue
             if (found := self.fitting(step)) is not None:
                 return _restore_rules(step, found, self.fitting)
         return None
@@ -204,7 +219,13 @@ def _relaxation_of(offered: Design, lowered: LoweredRules, standard_design: Desi
     if lowered.to_economy:
         to_standard = tuple(rule for rule in to_standard if rule in missed)
     rules = tuple(rule for rule in STANDARD_RULES if rule in (*lowered.to_economy, *to_standard))
-    return BudgetRelaxation(rules, standard_design, to_standard=to_standard, allows_data_loss=lowered.allows_data_loss)
+    return BudgetRelaxation(
+        rules,
+        standard_design,
+        to_standard=to_standard,
+        allows_data_loss=lowered.allows_data_loss,
+        drops_backup_copy=offered.backup_copy == "dropped",
+    )
 
 
 def _affordable_guests(economy: Proposal, proposer: Proposer) -> int:

@@ -9,8 +9,8 @@ from typing import Final
 
 from wizard.engine.drill.cluster_model import ClusterModel
 from wizard.engine.drill.simulation import build_cluster_models
-from wizard.engine.fleet.replication import syncs_standby_only
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.backup_copy import syncs_standby_only
 from wizard.engine.requirements.cluster_requests import answers_for
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.installation.addresses import GENERAL_GROUP, AddressAllocator, validate_entry

@@ -45,7 +45,7 @@ def relaxed_rules(design: Design) -> LoweredRules:
     lowered = [missed for missed in design.deviations if missed.cause == "budget"]
     to_economy = dict.fromkeys(missed.rule for missed in lowered if missed.lowered_to == "economy")
     to_standard = dict.fromkeys(missed.rule for missed in lowered if missed.lowered_to == "standard")
-    return LoweredRules(tuple(to_economy), tuple(to_standard))
+    return LoweredRules(tuple(to_economy), tuple(to_standard), drops_backup_copy=design.backup_copy == "dropped")
 
 
 def offered_hardware(design: Design) -> Configuration:
@@ -71,6 +71,7 @@ def with_kept_hardware(
         requirements={part.name: digests[part.at(main)] for part in automatic if part.at(main) in digests},
         waived=relaxed.to_economy,
         reduced=relaxed.to_standard,
+        drops_backup_copy=relaxed.drops_backup_copy,
     )
     names = tuple(part.name for part in automatic)
     return validated_copy(project, configuration=hardware, automatic=names, kept_for=kept_for)

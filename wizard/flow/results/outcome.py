@@ -7,6 +7,7 @@ from decimal import Decimal
 from math import ceil
 from typing import TYPE_CHECKING
 
+from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.labels.names import describe_budget_excess, join_texts
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.concessions import describe_concessions
@@ -74,6 +75,16 @@ def describe_budget_effect(assessment: Assessment) -> Text | None:
     concessions = describe_concessions(assessment.chosen, relaxation)
     sentences = list(filter(None, (concessions, _describe_price_without_budget(assessment))))
     return join_texts(sentences, " ") if sentences else None
+
+
+def describe_assumed_copy(assessment: Assessment) -> Text | None:
+    """Tell the seller of a second backup server that neither an answer nor the failover asks for."""
+    design = assessment.chosen
+    if design is None or design.backup_copy != "assumed" or design.configuration.syncs_backups:
+        return None
+    if assessment.part_states.get(BACKUP_PART.name) in ("fixed", "sent"):
+        return None
+    return Text("The price includes a copy of the backups at the second site, unless you decline the off-site copy.")
 
 
 def budget_shortfall(assessment: Assessment) -> Decimal | None:

@@ -60,7 +60,7 @@ def _target_answers(target: str, project: Project, _design: Design) -> AnswerCha
         return {**_OWN_BACKUP, "backup.target": None}
     answers: dict[str, object] = {**_OWN_BACKUP, "backup.target": target, **_without_backup_server()}
     if target == "existing":
-        offsite = "hosted" if backup.offsite == "hosted" else None
+        offsite = backup.offsite if backup.offsite in ("hosted", "none") else None
         return {**answers, "backup.offsite": offsite, "backup.s3": None}
     return None if project.air_gapped else {**answers, **_NO_OFFSITE_COPY, **_NO_OFFLINE_COPY}
 
@@ -127,7 +127,7 @@ OFFSITE_ROW: Final = BackupRow(
         _copy("offsite-hosted", Text("Off-site copy at a provider"), _SURVIVES_FIRE, _provider_copy_answers),
         _copy("offsite-server", Text("Off-site copy on a second server"), _SURVIVES_FIRE, _second_server_answers),
     ),
-    _removal("offsite", Text("No off-site copy"), _NO_OFFSITE_COPY),
+    _removal("offsite", Text("No off-site copy"), {**_NO_OFFSITE_COPY, "backup.offsite": "none"}),
 )
 OFFLINE_ROW: Final = BackupRow(
     "offline",
@@ -160,7 +160,8 @@ def chosen_kind(row: BackupRow, project: Project, design: Design | None) -> str 
         if backup.tape or backup.removable:
             return "offline-tape" if backup.tape else "offline-removable"
         return None
-    if backup.offsite in ("one-way", "two-way"):
+    is_assumed = backup.offsite is None and design is not None and design.backup_copy == "assumed"
+    if is_assumed or backup.offsite in ("one-way", "two-way"):
         return "offsite-server"
     return "offsite-hosted" if backup.offsite == "hosted" or backup.s3 else None
 

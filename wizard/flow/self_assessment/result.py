@@ -23,6 +23,7 @@ from wizard.flow.self_assessment.alternatives import (
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, PricedChange, SizeFunction
+from wizard.model.results.concessions import describe_concessions
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.self_assessment import Concession, DesignChoice, PriceEstimate, SelfAssessment
 from wizard.model.values.text import Text
@@ -126,6 +127,8 @@ def _describe_budget_effect(assessment: Assessment) -> Text | None:
         return None
     if relaxation.allows_data_loss:
         return Text("You did not say how much work may be lost, so this choice is the one within your budget.")
+    if relaxation.drops_backup_copy and assessment.chosen is not None:
+        return describe_concessions(assessment.chosen, relaxation)
     if not relaxation.rules:
         return None
     reveals_cost = any(line.at_cost for line in relaxation.standard_design.bill)

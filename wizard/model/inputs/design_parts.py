@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import not_
 from typing import Annotated, Final, Literal, NamedTuple, cast
 
 from pydantic import Field
@@ -72,11 +73,13 @@ class KeptFor(InputModel):
     """The rules that the budget had lowered to ``economy``."""
     reduced: Annotated[tuple[StandardRule, ...], Field(max_length=20)] = ()
     """The rules that the budget had lowered to ``standard``."""
+    drops_backup_copy: bool = Field(default=False, exclude_if=not_)
+    """Whether the budget had dropped the assumed copy of the backups."""
 
     @property
     def relaxed(self) -> LoweredRules:
         """The rules that the budget had lowered."""
-        return LoweredRules(self.waived, self.reduced)
+        return LoweredRules(self.waived, self.reduced, drops_backup_copy=self.drops_backup_copy)
 
 
 def part_of_pin(pin: str, cluster: str | None) -> DesignPart:

@@ -196,10 +196,13 @@ def _switch_requirements(project: Project, site: Site, *, is_main: bool) -> obje
 
 def _backup_requirements(project: Project, vms: Mapping[str, _SiteVms]) -> object:
     counts = {site.name: site.count for site in project.sites}
+    backup = _stated(project.backup)
+    if backup.get("offsite") == "none" and not project.has_recovery_site:
+        del backup["offsite"]  # the default of such a project
     return {
         "data": sorted([counts.get(site, 1), digests.backed_up] for site, digests in vms.items()),
         "locations": sorted(site.role for site in project.sites if site.role in ("data", "standby"))[1:],
-        "backup": _stated(project.backup),
+        "backup": backup,
         "targets": _stated(project.availability, include=_SITE_TARGETS),
         "preferences": _stated(project.preferences, include=_BACKUP_PREFERENCES),
         "existing": [project.existing.keep_nodes, project.existing.configuration is not None],

@@ -300,11 +300,12 @@ class Backup(InputModel):
     """Retention. Default: rules ``default.keep_daily`` and ``default.keep_weekly``."""
     daily_change_percent: Annotated[Exact, Field(ge=0, le=100)] | None = None
     """Share of VM data that changes per day, in percent. Default: rule ``default.change_percent``."""
-    offsite: Literal["none", "one-way", "two-way", "many-to-one", "hosted"] = "none"
+    offsite: Literal["none", "one-way", "two-way", "many-to-one", "hosted"] | None = None
     """Destination of the off-site copy.
 
     A second backup server (``one-way``), each of two sites to the other (``two-way``), branches to headquarters
     (``many-to-one``), or a provider's backup server (``hosted``). For a fleet, ``none`` means ``many-to-one``.
+    Default: ``one-way`` if a second site stands in for a lost one and the budget allows it, else ``none``.
     """
     offsite_mbps: Annotated[Exact, Field(gt=0, le=10_000_000)] | None = None
     """Bandwidth for the off-site copy in Mbit/s. Default: the slowest applicable entry in ``site_links``, if any."""
@@ -332,6 +333,11 @@ class Backup(InputModel):
     """Whether the backup server hosts the QDevice, if one is needed."""
     own_network: bool = False
     """Whether backups and restores use dedicated ports in each node, with sufficiently fast switches."""
+
+    @property
+    def has_details(self) -> bool:
+        """Whether anything is answered, other than that there is no off-site copy."""
+        return self not in (Backup(), Backup(offsite="none"))
 
 
 class Budget(InputModel):
@@ -642,7 +648,19 @@ class Project(InputModel):
         if backup.wanted is not None:
             return backup.wanted
         is_pinned = bool(self.preferences.pinned(BACKUP_PINS))
-        return backup != Backup() or is_pinned or self.existing.needs_reinstallation
+        return backup.has_details or is_pinned or self.existing.needs_reinstallation
+
+    @property
+    def has_recovery_site(self) -> bool:
+        """Whether a second site is meant to run the VMs of a lost one."""
+        roles = [site.role for site in self.sites]
+        if "standby" in roles:
+            return True
+        availability = self.availability
+        if availability is None or roles.count("data") <= 1:
+            return False
+        has_targets = availability.site_rpo_minutes is not None or availability.site_rto_minutes is not None
+        return availability.survive_site_loss or has_targets
 
     @property
     def allows_backup_server(self) -> bool:

@@ -81,6 +81,8 @@ class LoweredRules(NamedTuple):
     to_standard: tuple[StandardRule, ...] = ()
     allows_data_loss: bool = False
     """Whether the assumed RPO of 0 yields too, so that replication is proposed."""
+    drops_backup_copy: bool = False
+    """Whether the second site goes without the assumed copy of the backups."""
 
     def level_of(self, rule: StandardRule) -> DesignStandard | None:
         """Return the standard to which a rule is lowered, if it is."""

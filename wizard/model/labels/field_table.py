@@ -299,7 +299,7 @@ _BACKUP: Final = (
     FieldSpec("backup.keep.weekly", Text("Weekly"), has_default=True),
     FieldSpec("backup.keep.monthly", Text("Monthly"), has_default=True),
     FieldSpec("backup.keep.yearly", Text("Yearly"), has_default=True),
-    FieldSpec("backup.offsite", Text("Off-site copy"), choices=OFFSITE_LABELS, assumed="none"),
+    FieldSpec("backup.offsite", Text("Off-site copy"), choices=OFFSITE_LABELS, empty=Text("automatic")),
     FieldSpec("backup.offsite_mbps", Text("Off-site link"), unit=_MBPS, empty=_UNKNOWN),
     FieldSpec(
         "backup.offsite_window_hours",

@@ -393,6 +393,16 @@ class Configuration(_Changeable):
         return self.clusters[0].topology if self.clusters[0].site is None else Topology.FLEET
 
     @property
+    def spans_sites(self) -> bool:
+        """Whether a cluster stands in several rooms, or is the standby of another."""
+        return any(cluster.rooms > 1 or cluster.replication for cluster in self.clusters)
+
+    @property
+    def syncs_backups(self) -> bool:
+        """Whether the standby site restores the VMs from its copy of the backups."""
+        return any(cluster.replication and cluster.replication.method == "backup-sync" for cluster in self.clusters)
+
+    @property
     def has_owned_nodes(self) -> bool:
         """Whether the customer already has some of the nodes."""
         return any(group.owned for cluster in self.clusters for group in cluster.groups)

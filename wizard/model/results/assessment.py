@@ -106,16 +106,18 @@ class BudgetRelaxation:
     """The total of the offer with ``standard_design``."""
     lowest_total_net: Annotated[Money | None, Field(exclude=True)] = None
     """If nothing fits the budget: the total with every rule relaxed."""
+    drops_backup_copy: bool = False
+    """Whether the second site goes without the assumed copy of the backups."""
 
     @property
     def lowered(self) -> LoweredRules:
         to_economy = tuple(rule for rule in self.rules if rule not in self.to_standard)
-        return LoweredRules(to_economy, self.to_standard, self.allows_data_loss)
+        return LoweredRules(to_economy, self.to_standard, self.allows_data_loss, self.drops_backup_copy)
 
     @property
     def changes_design(self) -> bool:
-        """Whether a rule or the assumed RPO yielded."""
-        return bool(self.rules) or self.allows_data_loss
+        """Whether a rule or an assumption yielded."""
+        return bool(self.rules) or self.allows_data_loss or self.drops_backup_copy
 
 
 @dataclass(frozen=True, slots=True)

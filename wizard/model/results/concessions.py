@@ -32,6 +32,8 @@ def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) ->
     rules = {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
     given_up = {rule: text for rule, text in _CONCESSIONS.items() if rule in rules}
     losses = []
+    if design.backup_copy == "dropped":
+        losses.append(Text("no copy of the backups at the second site"))
     if relaxation is not None:
         full = relaxation.standard_design
         if "drives" in rules and _flash_kinds(full) == {"nvme"} and _flash_kinds(design) == {"sata-ssd"}:

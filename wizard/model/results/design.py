@@ -275,6 +275,8 @@ class Design:
     """The estimated yearly cost of a new storage system's support that the ranking counts, as a share of its price."""
     reasons: tuple[DesignReason, ...] = ()
     """What decided the topology and the node count. The clusters of a fleet have their own."""
+    backup_copy: Annotated[Literal["assumed", "dropped"] | None, Field(exclude=True)] = None
+    """Whether the second site has a copy of the backups that no answer asks for, or the budget has dropped it."""
 
     @field_serializer("compute", "storage", "power", mode="wrap")
     def _with_unknown_as_null(self, record: object, serialise: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]

@@ -104,6 +104,8 @@ def without_budget_relaxation(project: Project, baseline: Design | None) -> Proj
     for name, level in (("waived", "economy"), ("reduced", "standard")):
         relaxed = (missed.rule for missed in deviations if missed.lowered_to == level)
         changes[f"preferences.{name}"] = tuple(dict.fromkeys((*getattr(project.preferences, name), *relaxed)))
+    if baseline is not None and baseline.backup_copy == "dropped" and get_answer(project, "backup.offsite") is None:
+        changes["backup.offsite"] = "none"
     clusters = baseline.clusters if baseline else ()
     replicated = (cluster.design for cluster in clusters if cluster.topology in REPLICATED_TOPOLOGIES)
     loss = max((design.recovery.rpo_minutes or 0 for design in replicated), default=0)
