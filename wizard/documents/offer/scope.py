@@ -146,19 +146,6 @@ def _needs_migration(source: DocumentSource) -> bool:
     return has_new_site or not design.keeps_servers or existing_as_sized(source.offer.project).needs_reinstallation
 
 
-def _lacks_array_support(source: DocumentSource) -> bool:
-    """Return whether a storage system is sold, but no support with it or as an item."""
-    design = source.offer.design
-    if design.is_rebuilt:
-        return False
-    lines = [line for line in source.offer.lines if line.counted]
-    chassis = (cluster.array.chassis for cluster in design.configuration.clusters if cluster.array)
-    sold_arrays = {array.part.id for array in chassis if not array.owned}
-    if not sold_arrays or any(line.group == "support" for line in lines):
-        return False
-    return not any(line.support or line.article.promise for line in lines if line.part in sold_arrays)
-
-
 def printed_exclusions(source: DocumentSource) -> Iterable[Text]:
     """Return the exclusions for the customer. In a bid they could contradict the answers, so its checklist has them."""
     return () if source.is_bid else excluded_items(source)
@@ -174,7 +161,7 @@ def excluded_items(source: DocumentSource) -> Iterator[Text]:
     else:
         yield Text("Changes to your network")
     yield from _excluded_services(source, lines)
-    if _lacks_array_support(source):
+    if source.offer.arrays_without_support:
         yield Text("Support contract for the storage system")
     yield from source.offer.exclusions
     if _has_forum_support_only(source):

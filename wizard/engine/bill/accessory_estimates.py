@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from typing import Literal
 
 from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
@@ -86,7 +87,7 @@ def _line_for_unstated(
     unstated = [estimate for estimate in server.estimates if estimate.subject not in stated]
     if not unstated:
         return None
-    line = _estimate_line(key, server, unstated)
+    line = _accessories_line(key, server, unstated)
     subjects = [estimate.subject for estimate in unstated]
     if any(edits.get(name, NO_EDIT).has_price for name in covering_keys(line.key)):
         lacks = tuple(name for name in server.article.lacks if name not in stated)
@@ -118,15 +119,24 @@ def lacks_warranty(server: BillLine, terms: OfferTerms, edit: SizedEdit) -> bool
     return any(estimate.subject == "warranty" for estimate in server.estimates)
 
 
-def _estimate_line(key: str, server: BillLine, estimates: Sequence[ServerEstimate]) -> BillLine:
+def _accessories_line(key: str, server: BillLine, estimates: Sequence[ServerEstimate]) -> BillLine:
     unit_net = sum((estimate.net for estimate in estimates), ZERO)
     things = join_texts(ACCESSORY_LABELS[estimate.subject] for estimate in estimates)
+    return replace(
+        estimate_line(key, server, Text("{things:title} (estimate)", things=things), unit_net),
+        because=Text("The binding offer specifies these and replaces the estimate"),
+        converted_from=max(estimate.converted_from for estimate in estimates),
+        lacks_rate=any(estimate.lacks_rate for estimate in estimates),
+    )
+
+
+def estimate_line(key: str, server: BillLine, text: Text, unit_net: Decimal) -> BillLine:
+    """Return a line with an estimated amount for each machine of another line, which has this key."""
     return replace(
         server,
         key=key.replace("/", f"/{ESTIMATE_PREFIX}", 1),
         part=ESTIMATE_PREFIX + server.part,
-        text=Text("{things:title} (estimate)", things=things),
-        because=Text("The binding offer specifies these and replaces the estimate"),
+        text=text,
         unit_net=unit_net,
         net=to_cents(server.quantity * unit_net),
         price_valid_until=date.max,
@@ -144,6 +154,4 @@ def _estimate_line(key: str, server: BillLine, estimates: Sequence[ServerEstimat
         article=NO_ARTICLE,
         sources=(),
         estimates=(),
-        converted_from=max(estimate.converted_from for estimate in estimates),
-        lacks_rate=any(estimate.lacks_rate for estimate in estimates),
     )

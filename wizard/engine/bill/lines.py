@@ -11,6 +11,7 @@ from typing import NamedTuple
 from wizard.engine.bill.accessory_estimates import server_estimates
 from wizard.engine.bill_item import BillItem
 from wizard.engine.requirements.context import Context
+from wizard.engine.storage.support_share import billed_support_share, has_example_price
 from wizard.engine.topologies.site_pairs import witness_location
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING
 from wizard.model.parts.article import Article
@@ -184,6 +185,8 @@ def _build_line(position: str, key: str, item: BillItem, location: str | None, c
         estimates=server_estimates(part, context.rules, context.catalogue) if item.server else (),
         converted_from=price.converted_from,
         lacks_rate=price.currency is not None,
+        is_example=has_example_price(part, context.catalogue),
+        support_share=billed_support_share(part, context),
     )
 
 

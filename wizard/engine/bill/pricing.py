@@ -12,6 +12,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from wizard.engine.bill.accessory_estimates import with_estimate_lines
+from wizard.engine.bill.array_support import support_lines
 from wizard.engine.bill.lines import renumber_lines
 from wizard.engine.calculation.ledger import Ledger, build_calculation
 from wizard.engine.part_search.catalogue_cache import CatalogueCache
@@ -240,24 +241,37 @@ class OfferPrices:
         """Return a design at these prices, with updated totals and calculations."""
         bill = self._with_estimates(design.bill, self._edits_of(design.bill))
         stored = self._edits_of(bill)
-        design = self._reprice(design, bill, [stored.get(key, NO_EDIT) for key in line_keys(bill)])
-        if not self.apply_edits or any(line.as_sent for line in bill):
-            return design
-        return self._with_server_prices(design, stored)
+        edits = [stored.get(key, NO_EDIT) for key in line_keys(bill)]
+        priced = self._reprice(design, bill, edits)
+        if any(line.as_sent for line in bill):
+            return priced
+        if self.apply_edits:
+            priced, edits = self._with_server_prices(priced, edits)
+        return self._with_array_support(priced, edits)
 
-    def _with_server_prices(self, design: Design, edits: Mapping[str, SizedEdit]) -> Design:
-        """Return a repriced design in which a server with one price has only that: no estimate adds to it."""
+    def _with_array_support(self, design: Design, edits: Sequence[SizedEdit]) -> Design:
+        """Return a repriced design with the support of its storage systems, which follows from their prices."""
+        if not any(line.support_share for line in design.bill):
+            return design
+        added = list(support_lines(design.bill, self.terms if self.apply_edits else _NO_TERMS, edits))
+        if not added:
+            return design
+        bill = renumber_lines([*design.bill, *added])
+        stored = self._edits_of(bill)
+        return self._reprice(design, bill, [*edits, *(stored.get(line.key, NO_EDIT) for line in added)])
+
+    def _with_server_prices(self, design: Design, edits: list[SizedEdit]) -> tuple[Design, list[SizedEdit]]:
+        """Return a repriced design and its lines' edits. A server with one price has only that, and no estimate."""
         bill = self._with_kept_server_prices(design.bill)
         if not may_have_server_prices(bill, self.terms):
-            return design
+            return design, edits
         servers = price_servers(find_builds(bill, self.terms), self.terms)
         server_by_key = {}
         for priced in servers:
             server_by_key.update(dict.fromkeys(priced.build.lines, priced))
         lines = []
         line_terms = []
-        for key, line in zip(line_keys(bill), bill, strict=True):
-            edit = edits.get(key, NO_EDIT)
+        for key, line, edit in zip(line_keys(bill), bill, edits, strict=True):
             server = server_by_key.get(key)
             if server is not None:
                 if line.is_estimate and not edit.has_price and server.origin != "shares":
@@ -265,7 +279,7 @@ class OfferPrices:
                 edit = with_server_price(key, edit, server)
             lines.append(line)
             line_terms.append(edit)
-        return self._reprice(design, renumber_lines(lines), line_terms)
+        return self._reprice(design, renumber_lines(lines), line_terms), line_terms
 
     def _with_kept_server_prices(self, bill: tuple[BillLine, ...]) -> tuple[BillLine, ...]:
         if self.catalogue is None or not self.catalogue.server_prices:
@@ -403,7 +417,9 @@ def _estimates_by_source(fleet_lines: Sequence[_EditedLine]) -> dict[_PartAtPath
     """Return the estimate line of each server that has one, by the server's part and path."""
     by_place = {(line.part, line.location, line.server): (line, edit) for line, edit in fleet_lines if line.is_estimate}
     estimates = {}
-    for line, _ in fleet_lines:
+    for line, edit in fleet_lines:
+        if line.supported_array:
+            estimates[line.part.removeprefix(ESTIMATE_PREFIX), line.supported_array] = (line, edit)
         if not line.estimates:
             continue
         place = (ESTIMATE_PREFIX + line.part, line.location, line.server)
@@ -430,7 +446,7 @@ def _site_estimate(fleet_estimate: BillLine, server: BillLine) -> BillLine:
         net=to_cents(server.quantity * fleet_estimate.unit_net),
         location=server.location,
         location_count=1,
-        server=server.server,
+        server=fleet_estimate.server and server.server,
     )
 
 

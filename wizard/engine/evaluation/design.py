@@ -15,7 +15,6 @@ from wizard.engine.backup.planning import restore_source
 from wizard.engine.backup.rule_321 import check_backup_room
 from wizard.engine.backup.without_server import OutsideBackupPlan, plan_outside_backup
 from wizard.engine.bill.companion_products import check_companion_products, companion_items
-from wizard.engine.bill.costs_beside_bill import assumed_support_share
 from wizard.engine.bill.items import auxiliary_items, cluster_items
 from wizard.engine.bill.lines import build_bill, renumber_lines, retained_server_lines
 from wizard.engine.bill.power import estimate_power
@@ -60,6 +59,7 @@ from wizard.engine.requirements.usage_sizing import used_disk_bytes, used_memory
 from wizard.engine.storage.figures import build_storage_figures, build_storage_system, drive_groups
 from wizard.engine.storage.findings import check_backup_trays
 from wizard.engine.storage.performance import restore_write_rate
+from wizard.engine.storage.support_share import ranked_support_share
 from wizard.engine.topologies.networks import REDUNDANCY_TEXTS
 from wizard.engine.topologies.preconditions import collect_reasons
 from wizard.engine.topologies.quorum import calculate_quorum
@@ -154,7 +154,7 @@ def build_design(
         drive_groups=tuple(drive_groups(pool.first) for pool in cluster.pools),
         contention=contention,
         gpu=gpu,
-        array_support_share=assumed_support_share(cluster, context),
+        array_support_share=ranked_support_share(hardware.array, context),
     )
 
 

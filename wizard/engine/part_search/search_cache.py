@@ -19,9 +19,10 @@ from wizard.engine.part_search.catalogue_cache import catalogue_cache_for
 from wizard.engine.part_search.gpu_variants import variants_with_gpus
 from wizard.engine.part_search.platforms import LicenceCost, PlatformFilter, PlatformVariant
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.design_standard import NO_LIMITS, Limits, array_support_share
+from wizard.engine.requirements.design_standard import NO_LIMITS, Limits
 from wizard.engine.storage.arrays import PopulatedArray, cheapest_arrays, sufficient_arrays
 from wizard.engine.storage.node_pools import pinned_drive_kind
+from wizard.engine.storage.support_share import ranked_support_share
 from wizard.model.parts.catalogue import Catalogue, Drive, Platform
 from wizard.model.parts.server_options import options_for, restrictions_met
 from wizard.model.values.units import floor_exact
@@ -153,9 +154,11 @@ class SearchCache:
 
     @cached_property
     def _array_cents(self) -> dict[str, int]:
-        answers = self.context.answers
-        factor = 1 + array_support_share(answers, self.context.rules) * answers.subscription_years
-        return {array.part.id: floor_exact(array.cents * factor) for array in self.arrays}
+        cents = {}
+        for array in self.arrays:
+            share = ranked_support_share(array.as_configuration(), self.context)
+            cents[array.part.id] = floor_exact(array.cents * (1 + share * self.context.answers.subscription_years))
+        return cents
 
     @cached_property
     def backup_variants(self) -> tuple[PlatformVariant, ...]:

@@ -154,6 +154,8 @@ class Answers:
     """Whether a backup server at the second site holds a copy, although ``offsite`` asks for none."""
     plans_backup_copy: bool = False
     """Whether new backup servers include that one: neither the budget nor earlier hardware rules it out."""
+    sent_without_support: frozenset[str] = frozenset()
+    """The models of storage systems that were sent without an estimate for their support, and so gain none."""
 
     @property
     def needs_further_clusters(self) -> bool:

@@ -20,7 +20,7 @@ from wizard.model.inputs.licence_moves import licensed_today
 from wizard.model.inputs.mail_gateways import mail_gateway_groups
 from wizard.model.inputs.pins import BACKUP_PINS, CLUSTER_PINS
 from wizard.model.inputs.project import Availability, Backup, Existing, Keep, Project, Site
-from wizard.model.inputs.revisions import existing_as_sized, keeps_hardware_without_standard
+from wizard.model.inputs.revisions import existing_as_sized, keeps_hardware_without_standard, revision_to_start_from
 from wizard.model.inputs.site_settings import default_site_name, further_clusters, with_site_settings_in_groups
 from wizard.model.inputs.standard import (
     DEFAULT_STANDARD,
@@ -32,6 +32,8 @@ from wizard.model.inputs.workload import GuestGroup, Workload
 from wizard.model.labels.names import abbreviate_vm_groups, join_texts
 from wizard.model.parts.warranty import parse_warranty
 from wizard.model.results.assessment import Assumption
+from wizard.model.results.bill import ESTIMATE_PREFIX
+from wizard.model.results.line_keys import split_key
 from wizard.model.sales.survey_answers import has_own_ups
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
@@ -126,6 +128,7 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         assumes_backup_copy=assumes_copy,
         plans_backup_copy=assumes_copy and not relaxed.drops_backup_copy and not stays_without_copy(project),
         backup=backup,
+        sent_without_support=_sent_without_support(project),
         air_gapped=project.air_gapped,
         own_mirror_host=project.own_mirror_host,
         management_network=project.preferences.management_network,
@@ -142,6 +145,18 @@ def resolve_answers(project: Project, rules: Rulebook, relaxed: LoweredRules = N
         answers = _with_default_subscription(answers, rules)
     answers = answers.without_unused_ha() if workload.groups else _without_workload_assumptions(answers)
     return _with_manual_restart(answers, project, rules)
+
+
+def _sent_without_support(project: Project) -> frozenset[str]:
+    sent = revision_to_start_from(project)
+    if sent is None:
+        return frozenset()
+    keys = [position.key for position in sent.positions] + [edit.key for edit in sent.asked.offer.edits]
+    sold = {split_key(key)[1] for key in keys}
+    models = sold  # the first releases stored no hardware
+    if sent.configuration is not None:
+        models = {cluster.array.chassis.part.id for cluster in sent.configuration.clusters if cluster.array}
+    return frozenset(model for model in models if ESTIMATE_PREFIX + model not in sold)
 
 
 def _resolve_growth(workload: Workload, defaults: _DefaultTracker) -> Fraction:

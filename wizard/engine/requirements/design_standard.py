@@ -250,11 +250,6 @@ def ranks_by_price_alone(answers: Answers, rules: Rulebook) -> bool:
     return limits == economy and economy != NO_LIMITS
 
 
-def array_support_share(answers: Answers, rules: Rulebook) -> Fraction:
-    """Return the yearly cost of a new storage system's support that the ranking counts, as a share of its price."""
-    return Fraction(0) if ranks_by_price_alone(answers, rules) else rules("array.support_share")
-
-
 def reserve_on_disks(answers: Answers) -> Fraction:
     """Return the share by which the planned disk space exceeds its measured use. That is headroom already."""
     if answers.reserve_percent is None:

@@ -54,7 +54,7 @@ from wizard.model.parts.configuration import BackupConfiguration, ClusterConfigu
 from wizard.model.parts.node_group import Cables, Connection, Drives, NodeGroup, PoolLayout, StorageMedium, total_count
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import ESTIMATE_PREFIX
-from wizard.model.results.line_keys import SPARES_SUFFIX, base_key
+from wizard.model.results.line_keys import SPARES_SUFFIX, split_key
 from wizard.model.sales.selling_price import NO_EDIT
 from wizard.model.values.units import MONTHS_PER_YEAR
 
@@ -70,12 +70,6 @@ def sized_positions(revision: Revision) -> Iterator[SentPosition]:
     return (
         position for position in revision.positions if "/" in position.key and not position.key.endswith(SPARES_SUFFIX)
     )
-
-
-def split_key(key: str) -> tuple[str, str]:
-    """Return the heading and the part id in a position's key."""
-    heading, _, part = base_key(key).partition("/")
-    return heading, part.partition("#")[0]
 
 
 def sold_parts(revision: Revision) -> list[tuple[str, str, int]]:

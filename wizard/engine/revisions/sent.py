@@ -30,7 +30,6 @@ from wizard.engine.revisions.positions import (
     configuration_from_positions,
     sized_positions,
     sold_parts,
-    split_key,
     with_backup_from_positions,
 )
 from wizard.engine.revisions.sent_licences import with_count_warning, with_sent_licensing
@@ -51,6 +50,7 @@ from wizard.model.results.line_keys import (
     line_keys,
     merge_shares,
     shares_by_base,
+    split_key,
 )
 from wizard.model.results.location import at_locations
 from wizard.model.results.promised_figures import LICENCE_COST_PATH, differing_figures, with_promised_figures

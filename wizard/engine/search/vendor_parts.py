@@ -11,7 +11,6 @@ from wizard.engine.evaluation.omissions import has_omissions
 from wizard.engine.part_search.catalogue_cache import WIRING_LISTS
 from wizard.engine.part_search.pin_validation import PART_PINS
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.revisions.positions import split_key
 from wizard.engine.search.missing_parts import MissingParts
 from wizard.engine.search.ranked_proposal import Proposal, Proposer
 from wizard.engine.search.ranking import unexplained_deviations
@@ -21,6 +20,7 @@ from wizard.model.parts.catalogue import Catalogue, Part
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.design import Design
+from wizard.model.results.line_keys import split_key
 
 _SERVER_LISTS: Final = ("platforms", "cpus", "memory", "drives")
 """A vendor with own parts in each of these lists has a range from which whole servers are built."""

@@ -66,6 +66,8 @@ def part_subtotals(design: Design) -> dict[DesignPart, Decimal]:
 def _part_without_source(line: BillLine, design: Design) -> DesignPart:
     """Return the part that an estimate, a licence or a UPS counts with."""
     clusters = design.configuration.clusters
+    if line.supported_array:
+        return DesignPart("servers", clusters[int(line.supported_array[1])].key)
     is_on_backup_server = line.server is not None and line.server.role == "backup"
     if not clusters or line.group == "backup" or is_on_backup_server or line.part.startswith("pbs-"):
         return BACKUP_PART

@@ -9,14 +9,13 @@ from decimal import Decimal
 from typing import Final, NamedTuple
 
 from wizard.documents.package_price import PACKAGE_TITLE
-from wizard.engine.revisions.positions import split_key
 from wizard.flow.export.answer_changes import describe_customer_changes
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import without_revisions
 from wizard.model.labels.names import BILL_GROUP_LABELS, POSITION_KIND_LABELS, SOLUTION_LABELS, join_texts
 from wizard.model.results.bill import ESTIMATE_PREFIX
-from wizard.model.results.line_keys import SPARES_SUFFIX
+from wizard.model.results.line_keys import SPARES_SUFFIX, split_key
 from wizard.model.sales.offer import Offer, OfferChange, OfferLine
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text

@@ -38,7 +38,8 @@ def is_at_list_price(line: OfferLine, offer: Offer) -> bool:
 
 def needs_confirmation(line: OfferLine, offer: Offer) -> bool:
     """Return whether the vendor has yet to say what a position's price includes, or that its list price applies."""
-    if not line.priced or not line.quantity:
+    # The estimate for a storage system's support goes with its example prices, which hold up the offer themselves.
+    if not line.priced or not line.quantity or line.is_array_support:
         return False
     is_estimate = line.is_estimate and not line.in_server_price
     return bool(line.article.lacks) or line.needs_warranty or is_estimate or is_at_list_price(line, offer)
@@ -111,6 +112,13 @@ def check_warranties(offer: Offer) -> Iterator[Remark]:
                 level = "blocker"
         text = text.filled(stated=line.article.warranty, promised=offer.particulars.warranty)
         yield item_remark(level, text, line)
+
+
+def check_array_support(offer: Offer) -> Iterator[Remark]:
+    """Yield a note for each storage system whose support the offer lists as not included."""
+    text = Text("{item}: its support contract is not included. If your price covers it, fill in the item’s “Support”.")
+    for line in offer.arrays_without_support:
+        yield item_remark("note", text, line)
 
 
 def check_configured_servers(offer: Offer) -> Iterator[Remark]:

@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from wizard.engine.revisions.positions import split_key
 from wizard.model.inputs.offer_terms import SentPosition
 from wizard.model.inputs.project import Revision
-from wizard.model.results.line_keys import base_key
+from wizard.model.results.line_keys import base_key, split_key
 from wizard.model.sales.offer import OfferLine
 
 POSITION_NUMBER_STEP = 10

@@ -9,6 +9,7 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.flow.offer.lines import PricedLine
 from wizard.flow.offer.order_checks import (
     UNCONFIRMED_SCOPE,
+    check_array_support,
     check_configured_servers,
     check_orderability,
     check_repeated_accessories,
@@ -127,6 +128,7 @@ def check_customer_prices(offer: Offer, lines: Sequence[PricedLine], validity: O
         yield Remark("note", expired)
     yield from check_orderability(offer)
     yield from check_warranties(offer)
+    yield from check_array_support(offer)
     yield from check_configured_servers(offer)
     yield from check_repeated_accessories(terms, [priced.line for priced in lines])
     if terms.mode == "tender":

@@ -59,6 +59,7 @@ LICENCE_HEADING = "licences"
 """Heading for Windows Server and SQL Server. It is last because sent offers fix the numbers of the others."""
 OFFER_HEADINGS: tuple[str, ...] = (*OFFER_GROUPS, KEPT_HEADING, LICENCE_HEADING)
 """Headings of an offer in order."""
+SUPPORT_HEADING = "support"
 KEPT_EDITABLE_FIELDS = frozenset(("text", "note", "support", "support_years", "removed"))
 """The fields that can be edited on a position for retained equipment."""
 ROUNDING_ID = "rounding"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
+from fractions import Fraction
 from typing import Annotated, Literal
 
 from pydantic import Field, computed_field
@@ -13,7 +14,7 @@ from wizard.model.parts.catalogue import Confidence, KeptServerPrice
 from wizard.model.results.failures import DriveGroups
 from wizard.model.values.money import Money
 from wizard.model.values.text import Text
-from wizard.model.values.units import IntOrUnknown
+from wizard.model.values.units import Exact, IntOrUnknown
 
 
 @dataclass(frozen=True, slots=True)
@@ -254,6 +255,12 @@ class BillLine:
     """Whether nobody stated ``price_valid_until``."""
     kept_server_price: Annotated[KeptServerPrice | None, Field(exclude=True)] = None
     """For a chassis, the catalogue's price of the whole server, in the currency of the bill. Not for the customer."""
+    is_example: Annotated[bool, Field(exclude=True)] = False
+    """Whether the catalogue's price is an example."""
+    support_share: Annotated[Exact, Field(exclude=True)] = Fraction(0)
+    """For a new storage system, the yearly estimate for its support as a share of its price with drives."""
+    supported_array: Annotated[ConfigurationPath, Field(exclude=True)] = ()
+    """For the line of that support, where the storage system is in the configuration."""
 
     @computed_field  # type: ignore[prop-decorator]
     @property
@@ -263,7 +270,7 @@ class BillLine:
 
     @property
     def is_estimate(self) -> bool:
-        """Whether the line stands in for a server's accessories and warranty until a binding offer states them."""
+        """Whether the line stands in for a server's accessories and warranty, or for a storage system's support."""
         return self.part.startswith(ESTIMATE_PREFIX)
 
     @property

@@ -17,7 +17,7 @@ _CONCESSIONS: dict[StandardRule, Text] = {
     "switches": Text("simpler switches"),
     "servers": Text("simpler servers"),
     "zfs": Text("hardware RAID instead of ZFS"),
-    "array": Text("a simpler storage system"),
+    "array": Text("a single storage system with little reserve"),
     "capacity": Text("less spare storage"),
     "headroom": Text("less headroom in the servers"),
     "cards": Text("no second network card"),
@@ -31,6 +31,8 @@ def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) ->
     """Return what the budget takes from a design. Kept hardware has no ``relaxation`` to compare with."""
     rules = {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
     given_up = {rule: text for rule, text in _CONCESSIONS.items() if rule in rules}
+    if "array" in rules:
+        given_up["array"] = _describe_array(design, relaxation)
     losses = []
     if design.backup_copy == "dropped":
         losses.append(Text("no copy of the backups at the second site"))
@@ -45,6 +47,19 @@ def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) ->
     if not given_up and not losses:
         return None
     return Text("To meet the budget: {what}.", what=join_with_and([*given_up.values(), *losses]))
+
+
+def _describe_array(design: Design, relaxation: BudgetRelaxation | None) -> Text:
+    """Name the storage system that the budget leads to. Leaving Ceph is more than a simpler model."""
+    clusters = [cluster for cluster in design.configuration.clusters if cluster.array is not None]
+    text = _CONCESSIONS["array"]
+    if any(cluster.array and cluster.array.chassis.part.grade != "data-centre" for cluster in clusters):
+        text = Text("a single entry-level storage system")
+    full = () if relaxation is None else relaxation.standard_design.clusters
+    with_ceph = {cluster.key for cluster in full if cluster.design.storage.is_ceph}
+    if any(cluster.key in with_ceph for cluster in clusters):
+        return Text("{storage} instead of Ceph", storage=text)
+    return text
 
 
 def _flash_kinds(design: Design) -> set[str]:

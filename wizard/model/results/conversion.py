@@ -99,6 +99,8 @@ def missing_rates(lines: Iterable[BillLine], currency: str) -> Iterator[MissingR
 
 
 def _describe_cause(line: BillLine) -> Text:
+    if line.supported_array:
+        return Text("the parts with example prices")
     if line.is_estimate:
         return Text("the estimates for server accessories and warranty")
     if line.group == LICENCE_HEADING:

@@ -455,9 +455,9 @@ class Design:
 
     @property
     def unbilled_net(self) -> Decimal:
-        """The estimated cost of the support contract for one cluster's new storage system over the offer's years."""
+        """The estimated cost of the support contract for one cluster's new storage system, unless the bill has it."""
         share = self.array_support_share * self.price.years
-        if not share:
+        if not share or any(line.supported_array for line in self.bill):
             return ZERO
         array = sum(line.net for line in self.bill if line.sources and "array" in line.sources[0].path)
         return to_cents(array * share.numerator / Decimal(share.denominator))
@@ -465,7 +465,7 @@ class Design:
     @property
     def unbilled_needs(self) -> list[Text]:
         """What the design needs beside its bill, and other topologies do without."""
-        if any(cluster.design.array_support_share for cluster in self.clusters):
+        if any(cluster.design.unbilled_net for cluster in self.clusters):
             return [Text("a support contract for the storage system")]
         return []
 

@@ -118,6 +118,12 @@ def base_key(key: str) -> str:
     return base + SPARES_SUFFIX * rest.endswith(SPARES_SUFFIX) if at else key
 
 
+def split_key(key: str) -> tuple[str, str]:
+    """Return the heading and the part id in a position's key."""
+    heading, _, part = base_key(key).partition("/")
+    return heading, part.partition("#")[0]
+
+
 def shares_by_base(bill: Sequence[BillLine]) -> dict[str, dict[str, BillLine]]:
     """Return the lines of a bill by their base key and their own."""
     shares: dict[str, dict[str, BillLine]] = {}

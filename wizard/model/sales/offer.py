@@ -17,6 +17,7 @@ from wizard.model.inputs.offer_terms import (
     COUNTED_KINDS,
     EMPTY_PARTICULARS,
     KEPT_HEADING,
+    SUPPORT_HEADING,
     OfferCurrency,
     OfferMode,
     Particulars,
@@ -191,12 +192,17 @@ class OfferLine:
 
     @property
     def completes_server(self) -> bool:
-        """Whether the position is one amount for a server's accessories and warranty, and no part of a catalogue."""
+        """Whether the position is one amount for a machine's accessories, warranty or support, and in no catalogue."""
         return self.part.startswith(ESTIMATE_PREFIX)
 
     @property
+    def is_array_support(self) -> bool:
+        """Whether the position is the support contract that the sizing adds to a storage system."""
+        return self.completes_server and self.group == SUPPORT_HEADING
+
+    @property
     def is_estimate(self) -> bool:
-        """Whether the position stands in for a server's accessories and warranty, and has no price of the vendor's."""
+        """Whether the position completes a machine, and has no price of the vendor's."""
         return self.completes_server and not self.price_entered
 
     @property
@@ -575,6 +581,22 @@ class Offer:
     def indicative(self) -> bool:
         """Whether any price is only indicative."""
         return any(self.has_example_price(line) for line in self.lines if line.quoted)
+
+    @property
+    def arrays_without_support(self) -> list[OfferLine]:
+        """The positions of the storage systems that are sold with neither a stated support nor an item for it."""
+        chassis = (cluster.array.chassis for cluster in self.design.configuration.clusters if cluster.array)
+        models = {array.part.id for array in chassis if not array.owned}
+        if not models or self.design.is_rebuilt:
+            return []
+        lines = [line for line in self.lines if line.counted]
+        if any(line.own and line.group == SUPPORT_HEADING for line in lines):
+            return []
+        supported = {
+            (line.part.removeprefix(ESTIMATE_PREFIX), line.location) for line in lines if line.is_array_support
+        }
+        arrays = [line for line in lines if line.part in models and (line.part, line.location) not in supported]
+        return [line for line in arrays if not (line.support or line.article.promise)]
 
     def has_example_price(self, line: OfferLine) -> bool:
         """Return whether a position's price date is that of an example catalogue, and so promises nothing."""
