@@ -18,6 +18,7 @@ from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.supplier_quote import propose_roles, with_quote
 from wizard.flow.project.answers import with_hardware_at_named_site
+from wizard.flow.project.branch_standby import with_branch_defaults
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.stored_hardware import release_parts, with_kept_hardware
 from wizard.flow.scenarios.design_prices import further_prices
@@ -94,6 +95,7 @@ class Deal:
     def apply(self, project):
         if project.sites and not self.project.sites:
             project = with_hardware_at_named_site(project)
+        project = with_branch_defaults(self.project, project)
         self.history.record_change(after_commercial_edit(project, self.project, self.assessment), Text("Step"))
         self.size()
         return self

@@ -8,6 +8,7 @@ from itertools import combinations, count
 from typing import Final, Literal
 
 from wizard.flow.project.answers import remove_sites, rename_site, with_hardware_at_named_site
+from wizard.flow.project.branch_standby import with_branch_defaults
 from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
 from wizard.model.inputs.pins import NO_PINS
 from wizard.model.inputs.project import Project, Site, SiteLink
@@ -81,7 +82,7 @@ def with_site_layout(
     roles = _plan_roles(project, layout, language, rooms, wanted=wanted)
     result = remove_sites(project, {row for row, site in enumerate(project.sites) if site.name not in roles})
     result = validated_copy(result, sites=tuple(_site_with_role(project, name, role) for name, role in roles.items()))
-    result = with_hardware_at_named_site(result)
+    result = with_branch_defaults(project, with_hardware_at_named_site(result))
     if layout == "single" or (layout == "standby" and not wanted):
         result = with_answers(result, dict.fromkeys(SITE_TARGET_PATHS))
     if result.sites in ((Site(name=unused_site_name((), language)),), (Site(name=_HEAD_OFFICE.render(language)),)):

@@ -38,6 +38,10 @@ def _unnamed(group: GuestGroup, site: str | None) -> GuestGroup:
     return group.model_copy(update={"name": "", "members": (), "site": site})
 
 
+def _has_same_vms(group: GuestGroup, stored: GuestGroup) -> bool:
+    return _unnamed(group, stored.site).model_copy(update={"standby": stored.standby}) == stored
+
+
 def has_other_sites(project: Project, design: StoredDesign) -> bool:
     """Return whether selecting a design changes the project's sites."""
     if design.answers is None:
@@ -89,15 +93,17 @@ def _with_sites(project: Project, stored: DesignAnswers) -> Project:
     groups = list(project.workload.groups)
     for returning in (group for group in stored.site_groups if group.site not in today):
         # The VMs of a removed site have moved to the main site, unless the user deleted them.
-        rows = (
-            row
-            for row, group in enumerate(groups)
-            if group.site is None and _unnamed(group, returning.site) == returning
-        )
+        rows = (row for row, group in enumerate(groups) if group.site is None and _has_same_vms(group, returning))
         if (row := max(rows, default=None)) is None:
             groups.append(returning.model_copy(update={"name": returning.site}))
         else:
             groups[row] = groups[row].model_copy(update={"site": returning.site})
+    # The design's standby site was sized for the VMs that it covered then.
+    for row, group in enumerate(groups):
+        alike = (other for other in stored.site_groups if other.site == group.site and _has_same_vms(group, other))
+        ticks = {other.standby for other in alike}
+        if ticks and group.standby not in ticks:
+            groups[row] = group.model_copy(update={"standby": not group.standby})
     workload = project.workload.model_copy(update={"groups": tuple(groups)})
     return validated_copy(project, sites=sites, site_links=links, workload=workload)
 

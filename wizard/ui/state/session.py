@@ -22,6 +22,7 @@ from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.offer.currency import describe_conversion, entered_currency, with_entered_currency
 from wizard.flow.project.answers import with_hardware_at_named_site
+from wizard.flow.project.branch_standby import with_branch_defaults
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.flow.results.outcome import offered_solution
@@ -179,6 +180,7 @@ class Session(Undoable[Project, str], QObject):
         self.conversion_note = None
         if project.sites and not before.sites:
             project = with_hardware_at_named_site(project)
+        project = with_branch_defaults(before, project)
         if project.offer != before.offer or project.rules != before.rules:
             project = with_entered_currency(project, entered_currency(before) or self.services.currency())
         is_commercial = project.offer != before.offer or has_shares(project)

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from itertools import accumulate
+from itertools import accumulate, chain
 from operator import or_
 from typing import Any, Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.drawings.site_layouts import site_layout_scene
 from wizard.flow.project.answers import remove_sites, rename_site, with_answer
+from wizard.flow.project.branch_standby import branch_rows, covers_branches, with_branches_covered
 from wizard.flow.project.site_layout import (
     MainLayout,
     SiteLayout,
@@ -28,7 +29,13 @@ from wizard.flow.project.site_layout import (
     with_site_layout,
     with_site_role,
 )
-from wizard.flow.scenarios.site_choices import LAYOUT_TITLES, price_layouts
+from wizard.flow.scenarios.site_choices import (
+    BRANCH_COVER_KEY,
+    BRANCH_COVER_TITLE,
+    LAYOUT_TITLES,
+    price_branch_cover,
+    price_layouts,
+)
 from wizard.model.inputs.project import Project, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.field_table import FIELDS
@@ -90,8 +97,41 @@ class SiteLayoutCard(Card):
         self.branches.setAccessibleName(self.branches.text())
         self.branches.toggled.connect(self._on_branches_toggled)
         self.body.addWidget(self.branches, 0, Qt.AlignmentFlag.AlignLeft)
+        self._add_branch_cover()
         self.removed_note = create_label("", "caption", wrap=True)
         self.add(self.removed_note)
+
+    def _add_branch_cover(self) -> None:
+        self.cover = QCheckBox(localise(BRANCH_COVER_TITLE))
+        self.cover.setObjectName(BRANCH_COVER_KEY)
+        self.cover.setAccessibleName(self.cover.text())
+        self.cover.toggled.connect(self._on_cover_toggled)
+        self.cover_price = create_label("", "amount")
+        self._cover_row = QWidget()
+        row = QHBoxLayout(self._cover_row)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addWidget(self.cover)
+        row.addWidget(self.cover_price)
+        row.addStretch(1)
+        self.add(self._cover_row)
+
+    def _show_branch_cover(self) -> None:
+        project = self._session.project
+        self._cover_row.setVisible(bool(branch_rows(project)))
+        set_checked_silently(self.cover, covers_branches(project))
+        change = self.pricer.prices.get(BRANCH_COVER_KEY)
+        price = ""
+        if change is not None and not self.cover.isChecked():
+            price = format_difference(change)
+        elif change is not None and change.difference_net is not None and change.difference_net < 0:
+            price = tr("included ({n:number})", n=round(-change.difference_net))
+        self.cover_price.setText(price)
+        self.cover.setAccessibleDescription(price)
+
+    def _on_cover_toggled(self, is_checked: bool) -> None:
+        project = with_branches_covered(self._session.project, is_covered=is_checked)
+        self._session.apply_change(project, BRANCH_COVER_TITLE)
+        self.refresh()
 
     def refresh(self) -> None:
         """Check the project's layouts, and say what the last choice removed until the project changes again."""
@@ -101,13 +141,14 @@ class SiteLayoutCard(Card):
             set_checked_silently(tile, layout == main_layout(project))
             change = self.pricer.prices.get(layout)
             tile.show_price("" if change is None else format_difference(change))
+        self._show_branch_cover()
         note = self._removed[1] if self._removed is not None and self._removed[0] is project else None
         self.removed_note.setText(localise(note))
         self.removed_note.setVisible(note is not None)
 
     def _price_layouts(self, pricer: ChangePricer) -> Iterator[Mapping[str, PricedChange]]:
         is_priced = pricer.assessment.chosen is not None and not self._session.plain
-        changes = price_layouts(pricer, i18n.current_language()) if is_priced else ()
+        changes = chain(price_branch_cover(pricer), price_layouts(pricer, i18n.current_language())) if is_priced else ()
         return accumulate(({change.key: change} for change in changes), or_)
 
     def with_layout(self, layout: SiteLayout, rooms: int = 2, *, wanted: bool = True) -> Project:
