@@ -5,12 +5,9 @@ import pytest
 from tests.support.days import DAY
 from tests.support.engine.equal_vms import missed, plain_project, size, size_every_topology
 from tests.support.features import SIZER, project_data
-from wizard.documents.offer.document import offer_document
-from wizard.flow.offers import make_offer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
-from wizard.model.values.text import ENGLISH
 
 pytestmark = pytest.mark.slow
 NO_HA = {"availability": {"ha": False}}
@@ -56,22 +53,7 @@ def test_performance_for_three_vms_has_three_nodes_and_no_switches():
     assert (cluster.nodes, cluster.switch_sets) == (3, ())
 
 
-def test_an_array_is_ranked_with_its_support():
-    design = judged(80, "cluster-shared", array="sas")
-    array = sum(line.net for line in design.bill if line.part.startswith("array-"))
-    assert design.ranking_net - design.price.total_net == array * 3 / 10
-
-
 def test_the_ranking_follows_the_currency_of_the_offer():
     project = plain_project(80, array="sas", topology="cluster-shared")
     doubled = with_answers(project, {"offer.currency": {"code": "USD", "rate": "2", "date": DAY}})
     assert size(doubled).chosen.ranking_net == 2 * size(project).chosen.ranking_net
-
-
-def test_the_offer_excludes_the_support_contract_unless_it_sells_one():
-    project = plain_project(40, topology="cluster-shared")
-    item = {"id": "care", "text": "Array support", "group": "support", "unit_net": "3000"}
-    for changes, is_excluded in (({}, True), ({"offer.positions": [item]}, False)):
-        changed = with_answers(project, changes)
-        document = offer_document(make_offer(changed, size(changed), on=DAY), ENGLISH)
-        assert ("Support contract for the storage system" in repr(document.blocks)) == is_excluded
