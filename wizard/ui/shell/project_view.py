@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QToolButton, QVBoxLayout, QWidget
 
 from wizard.flow.guided.questions import SurveyQuestion
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep, shown_step, shown_steps
+from wizard.flow.results.outcome import describe_assumed_copy
 from wizard.ui.configurator.views import OVERVIEW
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.exports import ExportController
@@ -419,7 +420,12 @@ class ProjectView(QWidget):
 
     def _update_status(self) -> None:
         updating = localise(UPDATING) if self._session.is_result_outdated else ""
-        text = " · ".join(filter(None, (self._status_message, localise(self._session.conversion_note), updating)))
+        session = self._session
+        notes = [session.conversion_note]
+        # A draft of an earlier version may open at a higher price than it was saved with.
+        if session.undo_name is None and session.assessment is not None:
+            notes.append(describe_assumed_copy(session.assessment))
+        text = " · ".join(filter(None, (self._status_message, *map(localise, notes), updating)))
         self.status.setText(text)
         self.status.setToolTip(escape_tooltip(text))
         self.status.setVisible(bool(text))
