@@ -11,6 +11,7 @@ from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import design_values, site_choices
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
+from wizard.flow.project.branch_standby import with_branches_covered
 from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.project.site_layout import (
     describe_removed_input,
@@ -61,7 +62,7 @@ def test_layouts_are_added_and_removed_without_touching_the_other_sites(start, o
         assert availability.problems(project, None) == []
         if wanted:
             assert project.sites[: len(before.sites)] == before.sites
-            assert project.workload == before.workload
+            assert with_branches_covered(project, is_covered=True).workload == STARTS[start].workload
             assert describe_removed_input(before, project) is None
             assert with_site_layout(project, layout, ENGLISH) == project
         else:

@@ -45,8 +45,10 @@ def test_a_recommended_design_has_no_warning(count):
 
 
 @pytest.mark.parametrize("feature", ["rooms", "standby"])
-def test_two_sites_warn_only_of_backups_at_one_site(feature):
-    warnings = deal_of(30, feature, availability__site_rpo_minutes=30).design.warnings
+def test_two_sites_warn_only_of_a_declined_copy(feature):
+    deal = deal_of(30, feature, availability__site_rpo_minutes=30)
+    assert deal.design.warnings == ()
+    warnings = deal.answer({"backup.offsite": "none"}).design.warnings
     assert [warning.key for warning in warnings] == ["backup.offsite_copies/one-room"]
 
 

@@ -13,7 +13,7 @@ from wizard.engine.bill_item import BillItem
 from wizard.engine.requirements.context import Context
 from wizard.engine.storage.support_share import billed_support_share, has_example_price
 from wizard.engine.topologies.site_pairs import witness_location
-from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING
+from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, SUPPORT_HEADING
 from wizard.model.parts.article import Article
 from wizard.model.parts.catalogue import NO_PRICE, Part
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
@@ -26,7 +26,17 @@ from wizard.model.results.location import MAIN_SITE
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
 
-BILL_GROUP_ORDER = ("nodes", "network", "quorum", "backup", UPS_HEADING, "subscriptions", KEPT_HEADING, LICENCE_HEADING)
+BILL_GROUP_ORDER = (
+    "nodes",
+    "network",
+    "quorum",
+    "backup",
+    UPS_HEADING,
+    "subscriptions",
+    KEPT_HEADING,
+    LICENCE_HEADING,
+    SUPPORT_HEADING,
+)
 """Bill headings in order."""
 _Section = tuple[str | None, str]
 """A location, or else a heading."""
