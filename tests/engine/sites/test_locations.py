@@ -55,11 +55,12 @@ def test_rooms_share_nodes_and_switches_and_the_witness_stands_apart():
     rooms = places(design_with("rooms"))
     assert {name: devices(room) for name, room in rooms.items()} == {
         "Works": {"compute": 2, "switch": 2, "backup": 1},
-        "Annex": {"compute": 2, "switch": 2},
+        "Annex": {"compute": 2, "switch": 2, "backup": 1},
         "Gate": {"tie-breaker": 1},
     }
     assert [(link.purpose, link.to) for name in ("Annex", "Gate") for link in rooms[name].links] == [
         ("cluster", ("Works",)),
+        ("backup", ("Works",)),
         ("witness", ("Works", "Annex")),
     ]
 

@@ -104,7 +104,8 @@ def test_only_the_chosen_groups_go_to_the_standby_site(rpo):
     everything = size(standby(60, {"site_rpo_minutes": rpo})).chosen
     assert 2 * design.standby.links[0].mbps_needed == everything.standby.links[0].mbps_needed
     assert design.price.total_net < everything.price.total_net
-    assert design.backup.copy_rule.offsite == 0
+    # A mirror has the assumed copy beside it, while a backup sync carries only the chosen groups.
+    assert design.backup.copy_rule.offsite == (1 if rpo else 0)
     failure = site_failures(project, design)[0]
     assert (failure.guests.restart, failure.guests.down) == (30, 30)
     assert all(name.startswith("Test") for name in failure.down_names)

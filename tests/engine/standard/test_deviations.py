@@ -72,8 +72,8 @@ def test_a_pin_wins_and_only_the_rules_that_it_prevents_are_missed(count, pins, 
     assert words in " ".join(str(deviation.text) for deviation in design.deviations)
 
 
-def stored_economy_design(count, standard):
-    hardware = size(plain_project(count, standard="economy")).chosen.configuration
+def stored_economy_design(count, standard, **pins):
+    hardware = size(plain_project(count, standard="economy", **pins)).chosen.configuration
     return size(plain_project(count, standard=standard, parts={"configuration": hardware})).chosen
 
 
@@ -110,6 +110,7 @@ def test_a_waiver_does_not_excuse_less_than_economy():
 def test_every_deviation_has_a_case():
     designs = [size(plain_project(count, **pins)).chosen for count, pins, *_ in PINNED]
     designs += [stored_economy_design(count, "standard") for count in (90, 150, 500)]
+    designs.append(stored_economy_design(90, "standard", topology="cluster-shared"))
     designs.append(size(plain_project(5, topology="single-raid", parts={"availability": {"ha": False}})).chosen)
     far_sites = {
         "sites": [{"name": "East"}, {"name": "West"}],

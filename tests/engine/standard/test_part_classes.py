@@ -126,7 +126,7 @@ def test_a_server_at_its_memory_limit_says_so_and_has_a_priced_fix():
 @pytest.mark.slow
 def test_a_backup_in_only_one_of_two_rooms_gets_a_warning_with_a_priced_fix():
     rooms = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
-    deal = deal_of(30, sites=rooms, availability={"survive_site_loss": True})
+    deal = deal_of(30, sites=rooms, availability={"survive_site_loss": True}, backup__offsite="none")
     assert "backup.offsite_copies/one-room" in {finding.key for finding in deal.design.warnings}
     deal.apply(price_tick(OFFSITE_ROW, deal.pricer).project)
     assert "backup.offsite_copies/one-room" not in {finding.key for finding in deal.design.warnings}

@@ -143,10 +143,11 @@ def test_pricing_exactly_the_items_of_a_quote_keeps_its_hardware(layout, seed):
     sizer = sizer_pricing_only(quoted, "ssd-sata-ri-7.68tb")
     binding = sizer.size(change_terms(project, mode="binding"), DAY).chosen
     assert quoted.backup is not None
-    assert [line.part for line in binding.bill] == [line.part for line in quoted.bill]
+    items = [line for line in quoted.bill if not line.supported_array]  # own prices end that estimate
+    assert [line.part for line in binding.bill] == [line.part for line in items]
     assert binding.deviations == quoted.deviations
     # With a copy, the datastore is as large as on the server without it, whose parts the quote does not have.
-    for before, after in zip(quoted.bill, binding.bill, strict=True):
+    for before, after in zip(items, binding.bill, strict=True):
         is_datastore = before.group == "backup" and before.part.startswith("hdd")
         assert after.quantity <= before.quantity if is_datastore else after.quantity == before.quantity
     assert not binding.blockers
