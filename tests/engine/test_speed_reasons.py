@@ -192,3 +192,13 @@ def test_ports_that_the_user_has_set_do_not_follow():
     for pin, gbps in (("vm_gbps", 100), ("storage_gbps", 100), ("storage_gbps", 25)):
         deal.apply(deal.editor().set(pin, gbps).project)
     assert speeds(deal) == (25, 100, 100)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("priced_for", "gbps"), [(104, 100), (108, 25)])
+def test_priced_servers_keep_their_network_when_more_vms_strain_the_budget(priced_for, gbps):
+    answers = {"preferences__standard": "performance", "budget__net": 250_000}
+    assert deal_of(109, **answers).design.known_gbps("ceph") == 25
+    deal = deal_of(priced_for, **answers).type_server_price(30_000)
+    assert deal.design.known_gbps("ceph") == gbps
+    assert deal.answer({"workload.groups.0.count": 109}).design.known_gbps("ceph") == gbps

@@ -17,6 +17,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import NOTHING_LOWERED, STANDARD_RULES, LoweredRules
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import join_texts
+from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.topology import REPLICATED_TOPOLOGIES
 from wizard.model.results.assessment import BudgetRelaxation
 from wizard.model.results.concessions import describe_concessions
@@ -57,6 +58,9 @@ def propose_within_budget(
     if standard_design is None or search.fitting(NOTHING_LOWERED):
         return BudgetedProposal(standard)
     lowered = search.least_lowered()
+    if lowered is not None and not fits_total and _slows_priced_servers(project, search.offered(lowered)):
+        search = _BudgetSearch(project, proposer, extension_for, price_of, keeps_ports=True)
+        lowered = search.least_lowered()
     if lowered is not None:
         relaxation = _relaxation_of(search.offered(lowered) or standard_design, lowered, standard_design)
         return BudgetedProposal(_with_relaxation_named(search.propose(lowered), relaxation), relaxation)
@@ -66,6 +70,19 @@ def propose_within_budget(
     lowest = None if cheapest.best_design is None else proposer.total(cheapest.best_design)
     nothing_relaxed = BudgetRelaxation(rules=(), standard_design=standard_design, lowest_total_net=lowest)
     return BudgetedProposal(standard, nothing_relaxed, cheapest=cheapest)
+
+
+def _slows_priced_servers(project: Project, design: Design | None) -> bool:
+    """Return whether the budget takes slower ports for nodes whose price was typed without that concession."""
+    prices = [price for price in project.offer.server_prices if price.rows and price.group == "nodes"]
+    if design is None or not prices:
+        return False
+    levels = {missed.lowered_to for missed in design.deviations if (missed.rule, missed.cause) == ("ports", "budget")}
+    earlier_level = project.kept_for.relaxed.level_of("ports") if project.kept_for else None
+    if levels <= {earlier_level} or earlier_level == "economy":
+        return False
+    cards = {cards.part.id: cards.count for cards in main_nodes(design.configuration.clusters[0]).cards}
+    return not any(cards.items() <= price.counts.items() for price in prices)
 
 
 def with_side_answers(budgeted: BudgetedProposal, proposer: Proposer) -> BudgetedProposal:
@@ -97,7 +114,10 @@ class _BudgetSearch:
         proposer: Proposer,
         extension_for: ExtensionFunction,
         price_of: Callable[[Design], Decimal],
+        *,
+        keeps_ports: bool = False,
     ) -> None:
+        self._keeps_ports = keeps_ports
         self._project = project
         self._proposer = proposer
         self._extension_for = extension_for
@@ -128,7 +148,11 @@ class _BudgetSearch:
         answers = self.propose(NOTHING_LOWERED).answers
         rules = self._proposer.rules
         to_standard = relaxable_rules(answers, rules, "standard") if answers.standard == "performance" else ()
-        return LoweredRules(relaxable_rules(answers, rules), to_standard, drops_backup_copy=answers.plans_backup_copy)
+        to_economy = relaxable_rules(answers, rules)
+        if self._keeps_ports:
+            to_economy = tuple(rule for rule in to_economy if rule != "ports")
+            to_standard = tuple(rule for rule in to_standard if rule != "ports")
+        return LoweredRules(to_economy, to_standard, drops_backup_copy=answers.plans_backup_copy)
 
     def _may_fit_without_copy(self) -> bool:
         """Return whether a search without the assumed copy is worth its time. It saves less than the whole backup."""
