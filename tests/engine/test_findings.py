@@ -1141,6 +1141,8 @@ PART_CLASS_WARNINGS = [
 ]
 """Tested with their fixes in ``test_part_classes``."""
 PORT_FINDINGS = [
+    "The uplinks to your network have 20 Gbit/s, and the VMs’ traffic is 30 Gbit/s in all. If most of it leaves the "
+    "cluster, add uplinks.",
     "The other nodes rebuild a failed node’s replicas; the inter-site link limits the speed.",
     "VM network runs at 1 Gbit/s. The VMs’ traffic needs 1.2 Gbit/s per node.",
     "Evacuating a node by live migration moves 180 GiB of memory.",

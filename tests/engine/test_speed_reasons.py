@@ -202,3 +202,10 @@ def test_priced_servers_keep_their_network_when_more_vms_strain_the_budget(price
     deal = deal_of(priced_for, **answers).type_server_price(30_000)
     assert deal.design.known_gbps("ceph") == gbps
     assert deal.answer({"workload.groups.0.count": 109}).design.known_gbps("ceph") == gbps
+
+
+@pytest.mark.parametrize(("mbps", "is_limit"), [(160, False), (161, True)])
+def test_uplinks_below_the_traffic_are_a_limit(mbps, is_limit):
+    design = design_for(100, {"network_mbps": mbps}, existing__switch_gbps=10)
+    limits = [str(finding.text) for finding in design.findings if finding.role == "limit"]
+    assert any("uplinks to your network have 20 Gbit/s" in text for text in limits) == is_limit

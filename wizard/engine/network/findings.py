@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from fractions import Fraction
 
 from wizard.engine.cluster.network import SwitchStack
 from wizard.engine.cluster.resolved import ResolvedCluster
@@ -14,7 +15,7 @@ from wizard.model.labels.names import NETWORK_LABELS, short_part_name
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
-from wizard.model.values.units import BITS_PER_BYTE, GB
+from wizard.model.values.units import BITS_PER_BYTE, GB, MB, rounded_up_to_tenths
 
 
 def check_corosync_link(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
@@ -34,12 +35,28 @@ def check_uplinks(cluster: ResolvedCluster, context: Context) -> Iterator[Findin
     for stack in cluster.network.stacks:
         for target, per_switch in stack.uplinks:
             if target == "lan":
-                continue  # reported with the other ports that the existing network must have free
+                # These ports are counted with the others that the existing network must have free.
+                yield from _check_lan_uplinks(stack, context)
+                continue
             rule = "network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"
             if cluster.hardware.array is None:
                 yield context.finding(Level.ADVICE, rule, _describe_uplinks(stack, target, per_switch))
             if target != "site":
                 yield from _check_storage_uplink(stack, target, rule, context)
+
+
+def _check_lan_uplinks(stack: SwitchStack, context: Context) -> Iterator[Finding]:
+    """State the uplinks as a limit if the VMs' traffic exceeds them. How much of it leaves the cluster is not known."""
+    traffic_gbps = Fraction(context.demand.network_mbps * MB, GB)
+    uplink_gbps = stack.uplink_gbps("lan")
+    if VM_NETWORK in stack.networks and traffic_gbps > uplink_gbps * context.rules("network.link_share"):
+        text = Text(
+            "The uplinks to your network have {uplinks} Gbit/s, and the VMs’ traffic is {traffic:number} Gbit/s in "
+            "all. If most of it leaves the cluster, add uplinks.",
+            uplinks=uplink_gbps,
+            traffic=rounded_up_to_tenths(traffic_gbps),
+        )
+        yield context.advice("limit", "network.uplinks_per_switch/vm-traffic", text)
 
 
 def _check_storage_uplink(stack: SwitchStack, target: str, rule: str, context: Context) -> Iterator[Finding]:

@@ -18,16 +18,16 @@ from wizard.model.labels.names import NETWORK_LABELS
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.values.text import Text
 
-_AT_ANY_SPEED = ("corosync", "management", "backup")
-"""The networks whose reason holds for any port."""
+_FASTER_CARDS = Text("{needed} Gbit/s would be enough, but the cards have faster ports.")
+_WITHOUT_PIN = ("corosync", "management", "backup")
 
 
 def speed_reason(network: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> Text:
     """Return why a network runs at ``gbps``."""
     limits = enforced_limits(context.answers, context.rules)
     need = largest_need(network, cluster.shape, limits, context)
-    if network.name in _AT_ANY_SPEED:
-        return need.reason
+    if network.name in _WITHOUT_PIN:
+        return need.reason if gbps <= need.gbps else _FASTER_CARDS.filled(needed=need.gbps)
     if is_specified(network.name, gbps, cluster.hardware, context):
         return Text("As specified.")
     needed_gbps = recommended_gbps(need, context)
@@ -55,11 +55,13 @@ def _why_faster(network: NetworkNeed, gbps: int, needed_gbps: int, cluster: Reso
         return Text("Your switches support this speed.")
     stack = cluster.network.stack_for(network.name)
     if stack is None:
-        return Text("{needed} Gbit/s would be enough, but the cards have faster ports.", needed=needed_gbps)
+        return _FASTER_CARDS.filled(needed=needed_gbps)
     for other, _ in cluster.network.ports:
         if other is not network and other.name in stack.networks and _asks_for(other, gbps, cluster, context):
             text = Text("{gbps} Gbit/s would be enough, but it shares the switches of “{network}”.")
             return text.filled(network=NETWORK_LABELS[other.name], gbps=needed_gbps)
+    if context.answers.is_standby and stack.switch.grade == "data-centre":
+        return Text("The standby site has the same class of switches as the main site.")
     return Text("{needed} Gbit/s would be enough, but the switches have faster ports.", needed=needed_gbps)
 
 

@@ -50,8 +50,13 @@ def describe_node_count(
         return _reason(cause, Text("The VMs are spread over {n:node|nodes}."), shape)
     text = _enough_nodes_reason(shape, context.demand).text
     if can_self_heal(shape) and shape.failure_domains == 1:
-        text = join_texts((text, Text("Ceph rebuilds a failed node’s copies by itself.")), " ")
+        text = with_rebuild_named(text)
     return DesignReason("nodes", cause, text)
+
+
+def with_rebuild_named(reason: Text) -> Text:
+    """Add what a Ceph cluster gains from more nodes than copies."""
+    return join_texts((reason, Text("Ceph rebuilds a failed node’s copies by itself.")), " ")
 
 
 def _enough_nodes_reason(shape: Shape, demand: Demand) -> DesignReason:

@@ -93,13 +93,24 @@ def describe_faster_rebuild(before: Design, after: Design) -> Text:
     for old, new in zip(before.clusters, after.clusters, strict=True):
         gbps = new.design.known_gbps("ceph")
         if old.design.traffic and new.design.traffic and gbps != old.design.known_gbps("ceph"):
-            return Text(
+            gain = Text(
                 "With {gbps} Gbit/s, a rebuild takes {new:minutes} instead of {old:minutes}.",
                 gbps=gbps,
                 new=new.design.traffic.rebuild_minutes,
                 old=old.design.traffic.rebuild_minutes,
             )
+            return _with_vm_ports_named(gain, old.design, new.design)
     return FASTER_CEPH_PORTS.effect
+
+
+def _with_vm_ports_named(effect: Text, before: Design, after: Design) -> Text:
+    """Add a change of the VM ports, which the customer's switches may have to match. They are the first network."""
+    old = before.networks[0]
+    new = after.networks[0]
+    if (old.gbps, old.connector) == (new.gbps, new.connector):
+        return effect
+    text = Text("{effect} The VM ports become {gbps} Gbit/s {connector}.")
+    return text.filled(effect=effect, gbps=new.gbps, connector=new.connector)
 
 
 def _has_switches(_before: Design, after: Design) -> bool:
