@@ -310,6 +310,18 @@ def with_ports_of(cluster: ClusterConfiguration, plan: BackupPlan | None, cache:
     return on_existing_switches(plan, cache.context)
 
 
+def with_copy_ports_of(cluster: ClusterConfiguration, plan: BackupPlan, cache: SearchCache) -> BackupPlan:
+    """Return a proposed plan whose servers at the second location have ports for the cluster beside them."""
+    second = plan.second_location
+    if plan.locations == 1 or second.server is None:
+        return plan
+    server = with_lan_ports(second.server, cache)
+    copy = replace(second, server=server, locations=1, media=BackupMedia(), hosted=None)
+    if not any(group.owned for group in cluster.groups):
+        copy = with_ports_of(cluster, copy, cache) or copy
+    return plan if copy.server is None else replace(plan, offsite=copy)
+
+
 def on_existing_switches(plan: BackupPlan, context: Context) -> BackupPlan:
     """Return a proposed plan for servers that share no new switches; it has no server if no card suits the others."""
     is_possible = context.answers.backup.own_network or lan_card_gbps(context) is None

@@ -22,8 +22,7 @@ def with_backup_additions(offered: Configuration, proposed: Configuration) -> It
         yield offered.changed(backup=kept)
         for servers in _with_more_drives(kept.servers):
             yield offered.changed(backup=kept.changed(servers=servers))
-        ports = {name: getattr(current.servers, name) for name in ("cards", "connections", "cables")}
-        wanted = wanted.changed(servers=wanted.servers.changed(**ports))
+        wanted = wanted.changed(servers=wanted.servers.with_ports_of(current.servers))
     yield offered.changed(backup=wanted)
 
 

@@ -17,7 +17,7 @@ from wizard.engine.evaluation.design import ClusterFigures, build_design, comple
 from wizard.engine.evaluation.standby import evaluate_site_failover, plan_takeover
 from wizard.engine.fleet.findings import as_standby_findings, check_fleet, merge_site_deviations, merge_site_findings
 from wizard.engine.fleet.replication import with_backup_sync
-from wizard.engine.fleet.shared_backup import backup_for
+from wizard.engine.fleet.shared_backup import backup_for, with_copy_on_switches
 from wizard.engine.fleet.shared_switches import on_shared_switches
 from wizard.engine.fleet.site_cache import cached_for_site, site_key
 from wizard.engine.licences.findings import LICENCE_FINDING_RULES
@@ -51,6 +51,7 @@ def build_fleet_design(configuration: Configuration, backup: BackupPlan | None, 
     ledger = Ledger(context.rules)
     separate_sites = tuple(site_designs(configuration, requests, backup, context))
     per_site, switch_faults = on_shared_switches(configuration, separate_sites, context)
+    per_site = with_copy_on_switches(configuration, per_site, context)
     figures = _sum_sites(configuration, requests, per_site, context, ledger)
     fleet_findings = tuple(check_fleet(configuration, planned, per_site, context, ledger))
     gbps = _backup_link_gbps(per_site, requests, context)

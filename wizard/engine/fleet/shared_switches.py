@@ -76,7 +76,7 @@ class SiteSwitches:
             if end.device not in shared:
                 ends.append(end)
                 continue
-            alike = _ports_like(end, self._models[end.device])
+            alike = ports_like(end, self._models[end.device])
             free = next((port for port in alike if port not in used), None)
             if free is None:
                 return None
@@ -94,7 +94,7 @@ def _same_cable(run: CableRun, reusable: list[CableRun]) -> CableRun | None:
     return None
 
 
-def _ports_like(end: PortEnd, switch: Switch) -> Iterator[PortEnd]:
+def ports_like(end: PortEnd, switch: Switch) -> Iterator[PortEnd]:
     """Yield the ports of a switch that have the same type as one of them."""
     types = []
     for ports in switch.ports:

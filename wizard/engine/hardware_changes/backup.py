@@ -12,6 +12,7 @@ from wizard.engine.hardware_changes.cluster_edit import Reasons
 from wizard.engine.hardware_changes.machines import with_dependent_parts
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.violations.assembly import machine_faults, part_text
 from wizard.engine.violations.backup import backup_violations
 from wizard.model.inputs.pins import BACKUP_PINS
@@ -35,17 +36,32 @@ def set_backup_part(
         servers = with_fitting_options(backup.servers.changed(chassis=Chassis(part=chosen)), context)
         moved = backup.changed(servers=with_dependent_parts(servers, StorageKind.ZFS, context))
         if _fault(moved := backup_with_fitting_options(moved, context), context) is None:
-            return configuration.changed(backup=moved), {}
+            return configuration.changed(backup=_with_equal_copy(moved, backup, context)), {}
     for pins in ({**backup_values(configuration), pin: part}, {**dict.fromkeys(BACKUP_PINS), pin: part}):
         plan = plan_backup(SearchCache(replace(context, answers=replace(context.answers, **pins))))
         if plan is None or plan.server is None:
             continue
         servers = plan.server.machine.changed(count=plan.servers_per_location * backup.equal_locations)
-        ported = servers.changed(**{name: getattr(backup.servers, name) for name in ("cards", "connections", "cables")})
+        ported = servers.with_ports_of(backup.servers)
         servers = servers if any(machine_faults(ported, StorageKind.ZFS, context)) else ported
         if _fault(changed := backup_with_fitting_options(backup.changed(servers=servers), context), context) is None:
+            changed = _with_equal_copy(changed, backup, context)
             return with_backup(configuration, changed, context), dict.fromkeys(BACKUP_PINS, reason)
     raise InputFault(Text("No backup server with this part holds the backups."))
+
+
+def _with_equal_copy(
+    changed: BackupConfiguration, before: BackupConfiguration, context: Context
+) -> BackupConfiguration:
+    """Repeat a change at a site that takes over VMs, if its servers differed from the first only in their ports."""
+    if before.offsite is None or not takeover_sites(context.answers):
+        return changed
+    copy = before.offsite.servers
+    if before.servers.with_ports_of(copy) != copy:
+        return changed
+    servers = with_fitting_options(changed.servers.with_ports_of(copy), context)
+    repeated = changed.with_new_servers([changed.servers, servers])
+    return repeated if _fault(repeated, context) is None else changed
 
 
 def _fault(backup: BackupConfiguration, context: Context) -> Text | None:

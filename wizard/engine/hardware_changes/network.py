@@ -10,6 +10,7 @@ from wizard.engine.backup.planning import resolve_backup, with_ports_of
 from wizard.engine.bill_edits.wiring import connect_cluster
 from wizard.engine.cluster.backup_plan import BackupPlan, local_server_count
 from wizard.engine.compute.chassis import chassis_limits
+from wizard.engine.fleet.shared_backup import cluster_beside_copy
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import fit_nodes
 from wizard.engine.network.card_selection import Cabling
@@ -136,15 +137,29 @@ def with_backup_ports(changed: ClusterEdit, before: ClusterEdit) -> ClusterEdit:
     """Return the edit with the ports of new backup servers adapted, if the VM network beside them has changed."""
     backup = changed.configuration.backup
     ports = changed.cluster.groups[0].connections_to("production")
-    if backup is None or backup.servers.owned or not changed.request.is_central or not ports:
+    second = cluster_beside_copy(changed.configuration.clusters, changed.project)
+    if backup is None or backup.servers.owned or not ports:
+        return changed
+    has_own_ports = second is not None and backup.locations > 1 and not backup.builds[-1].servers.owned
+    is_beside_copy = has_own_ports and changed.index == second
+    if not (changed.request.is_central or is_beside_copy):
         return changed
     if ports == before.cluster.groups[0].connections_to("production"):
         return changed
-    stored = _with_free_slots(resolve_backup(backup, changed.project))
-    plan = with_ports_of(changed.cluster, stored, changed.search_cache({}))
+    stored = resolve_backup(backup, changed.project)
+    if stored is not None and is_beside_copy:
+        stored = stored.second_location
+    plan = with_ports_of(changed.cluster, _with_free_slots(stored), changed.search_cache({}))
     if plan is None or plan.server is None:
         return changed
-    return changed.with_configuration(changed.configuration.changed(backup=backup.changed(servers=plan.server.machine)))
+    if has_own_ports:
+        servers = backup.new_servers_by_location()
+        location = 1 if is_beside_copy else 0
+        servers[location] = servers[location].with_ports_of(plan.server.machine)
+        backup = backup.with_new_servers(servers)
+    else:
+        backup = backup.changed(servers=plan.server.machine)
+    return changed.with_configuration(changed.configuration.changed(backup=backup))
 
 
 def _with_free_slots(plan: BackupPlan | None) -> BackupPlan | None:

@@ -350,6 +350,24 @@ def _backup_network_links(
             yield Link("backup", stack.kind, server.allocate(stack.kind, "backup"), end, site)
 
 
+def second_location_runs(
+    backup: BackupConfiguration, kind: PortClass, free_ports: Sequence[Iterator[PortEnd]], site: str | None
+) -> list[CableRun]:
+    """Return the runs from the second location's backup servers to the free ports of each switch, if all fit."""
+    links = []
+    for device, machine in _backup_server_devices(backup):
+        if machine.location == 0:
+            continue
+        server = _NodePortAllocator(device, machine.build.cards, machine.build.links)
+        for connection in machine.build.connections:
+            for link in range(connection.count):
+                end = next(free_ports[link % len(free_ports)], None)
+                if end is None or PortClass(connection.gbps, connection.connector) != kind:
+                    return []
+                links.append(Link("backup", kind, server.allocate(kind, "backup"), end, site))
+    return [run for run in _as_runs(links, backup.builds[-1].servers.cables) if run.part]
+
+
 def auxiliary_cable_runs(
     configuration: Configuration, cabled: Iterable[CableRun], context: Context
 ) -> Iterator[CableRun]:

@@ -7,6 +7,7 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.sites import takeover_sites
 from wizard.model.inputs.standard import (
     DESIGN_STANDARDS,
     NOTHING_LOWERED,
@@ -32,7 +33,7 @@ class Limits:
 
     subscription: SubscriptionLevel = "community"
     offsite_subscription: SubscriptionLevel = "community"
-    """The level of a backup server that only holds a copy."""
+    """The level of the second backup server, which may be lower if it only holds a copy."""
     free_bays: int = 0
     max_empty_backup_bays: int | None = None
     max_small_drives: int | None = None
@@ -236,7 +237,8 @@ def assumed_subscription(answers: Answers, rules: Rulebook) -> SubscriptionLevel
 
 def offsite_subscription(answers: Answers, rules: Rulebook) -> str:
     """Return the subscription level of a backup server that only holds a copy."""
-    if not answers.has_own_subscription_levels:
+    serves_vms = answers.offsite == "two-way" or takeover_sites(answers)
+    if serves_vms or not answers.has_own_subscription_levels:
         return answers.subscription
     for_size = enforced_limits(answers, rules).offsite_subscription
     at_least_basic = max(for_size, "basic", key=SUBSCRIPTION_LEVELS.index)

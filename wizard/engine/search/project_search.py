@@ -6,11 +6,12 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from wizard.engine.backup.planning import backup_configuration, on_existing_switches, with_ports_of
+from wizard.engine.backup.planning import backup_configuration, on_existing_switches, with_copy_ports_of, with_ports_of
 from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.bill_edits.nodes import with_third_vote
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.evaluation.evaluate import evaluate
+from wizard.engine.fleet.shared_backup import cluster_beside_copy
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.requirements.context import Context
 from wizard.engine.search.switch_sharing import with_shared_switches
@@ -107,6 +108,9 @@ def connected_backup(
     local = next((cluster for cluster in clusters if cluster.site in central and not cluster.name), None)
     if local is not None and local.rooms > 1 and search.context.answers.standby is None:
         backup = replace(backup, offsite=None)  # each room must be able to restore at full speed
+    second = cluster_beside_copy(clusters, search.context)
+    if second is not None:
+        backup = with_copy_ports_of(clusters[second], backup, search.cache)
     if local is None or any(group.owned for group in local.groups):
         return on_existing_switches(backup, search.context)
     return with_ports_of(local, backup, search.cache)

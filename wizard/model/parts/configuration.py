@@ -6,7 +6,7 @@ It holds no prices and needs no catalogue, so a stored configuration describes t
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from operator import not_
 from typing import Annotated, Any, NamedTuple, Self, TypeVar
 
@@ -341,6 +341,20 @@ class BackupConfiguration(BackupServers):
     def servers_per_location(self) -> int:
         """Number of servers at the first location, and at the second unless ``offsite`` is set."""
         return self.count // self.equal_locations
+
+    def new_servers_by_location(self) -> list[NodeGroup]:
+        """Return the servers of each location, given that none is owned."""
+        first = self.servers.changed(count=self.servers_per_location)
+        if self.offsite is None:
+            return [first] * self.locations
+        return [first, self.offsite.delivered().servers]
+
+    def with_new_servers(self, by_location: Sequence[NodeGroup]) -> Self:
+        """Return the backup with these servers at each location; equal ones become one build."""
+        first = by_location[0]
+        if first != by_location[-1]:
+            return self.changed(servers=first, added_servers=0, offsite=BackupServers(servers=by_location[-1]))
+        return self.changed(servers=first.changed(count=first.count * self.locations), added_servers=0, offsite=None)
 
     def machines(self) -> Iterator[BackupMachine]:
         """Yield each server, in the order of the locations. The owned ones go to the locations of a build in turn."""

@@ -346,6 +346,10 @@ class NodeGroup(InputModel):
             links[connection.gbps, connection.connector] += connection.count
         return links
 
+    def with_ports_of(self, other: NodeGroup) -> Self:
+        """Return the machines with the network cards, connections and cables of others."""
+        return self.changed(cards=other.cards, connections=other.connections, cables=other.cables)
+
     def connections_to(self, network: str) -> tuple[Connection, ...]:
         """Return the machine's ports in a network."""
         return tuple(connection for connection in self.connections if connection.network == network)
