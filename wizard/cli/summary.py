@@ -247,7 +247,7 @@ def _describe_load(design: Design, *, has_guests: bool) -> Text:
     memory = used_share(loads["memory"].needed, loads["memory"].there)
     if design.main_cluster.per_site and has_guests and cores is not None and memory is not None:
         return Text(
-            "in the fullest cluster: cores {cores:percent}, memory {memory:percent}", cores=cores, memory=memory
+            "in the fullest active cluster: cores {cores:percent}, memory {memory:percent}", cores=cores, memory=memory
         )
     available = compute.cores_available, compute.memory_available_bytes
     needed = compute.cores_needed, compute.memory_needed_bytes

@@ -67,7 +67,7 @@ def is_fulfilled(name, text):
         ("two-rooms", WORK_CONTINUES, ["Another site takes over", "15 minutes of work"]),
         ("three-rooms", WORK_CONTINUES, ["No saved data is lost"]),
         ("rbd", WORK_STOPS, ["An administrator starts the VMs", "about 2 hours", "30 minutes of work"]),
-        ("partial", WORK_STOPS, ["An administrator starts the VMs", "10 VMs are not covered"]),
+        ("partial", WORK_STOPS, ["An administrator starts the VMs", "does not apply to 10 VMs (Main)"]),
     ],
 )
 def test_first_page_states_the_loss_of_a_site(name, outcome, phrases):
@@ -181,7 +181,7 @@ def test_a_remedy_for_one_site_does_not_change_the_others():
 
 def test_the_opening_counts_the_vms_that_the_standby_site_lacks():
     opening = next(opening_blocks(offer_source(offer_of("partial"), ENGLISH))).text
-    assert "10 VMs are not covered" in opening
+    assert "does not apply to 10 VMs (Main)" in opening
 
 
 @pytest.mark.parametrize(("vms", "event"), [(12, "A drive fails"), (200, "A drive or a switch fails")])

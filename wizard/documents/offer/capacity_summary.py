@@ -87,14 +87,23 @@ def _describe_ratio(source: DocumentSource, column: SizingColumn) -> Iterator[Te
         yield Text("The vCPUs of VMs with another ratio are converted to this one.")
 
 
-def usable_storage_blocks(source: DocumentSource, rows: Sequence[CapacityRow], anchor: str) -> Iterator[Block]:
+def at_sites(sites: str, title: Text) -> Text:
+    """Return a heading with the sites that it is about, if the design has several."""
+    return Text("{site}: {reason}", site=sites, reason=title) if sites else title
+
+
+def usable_storage_blocks(
+    source: DocumentSource, rows: Sequence[CapacityRow], anchor: str, sites: str
+) -> Iterator[Block]:
     """Yield a stepped bar for each pool whose raw capacity is known."""
     render = source.formatter.render
     pools = [row.column for row in rows if row.column is not None and row.column.resource == "storage"]
     pools = [pool for pool in pools if pool.steps[0].key == "installed"]
     if not pools:
         return
-    yield Heading(2, render(Text("From raw to usable storage")), anchor, kept_blocks=1, is_numbered=False)
+    yield Heading(
+        2, render(at_sites(sites, Text("From raw to usable storage"))), anchor, kept_blocks=1, is_numbered=False
+    )
     for pool in pools:
         steps = list(takewhile(lambda step: step.key != "today", pool.steps))
         title = render(pool.title) if len(pools) > 1 else ""

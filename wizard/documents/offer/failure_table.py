@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from wizard.documents.blocks import Block, Heading, Paragraph, Row, labelled_table
 from wizard.documents.formatting import truncate_line
-from wizard.documents.offer.plain_language import describe_lost_work
+from wizard.documents.offer.plain_language import describe_lost_work, describe_uncovered_vms
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_power_cut
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -282,10 +282,8 @@ def _site_failover_scenarios(design: Design) -> Iterator[FailureScenario]:
             manual = Text("An administrator starts the VMs at the standby site, which takes {time}.")
             if standby.site is None:
                 manual = Text("An administrator starts the VMs at another site, which takes {time}.")
-            consequences = [manual.filled(time=time), lost]
-            if standby.unprotected_guests:
-                consequences.append(Text("{n:VM is|VMs are} not covered.", n=standby.unprotected_guests))
-            yield FailureScenario(WORK_STOPS, event, tuple(consequences), ("fleet.failover",))
+            consequences = (manual.filled(time=time), lost, *describe_uncovered_vms(design))
+            yield FailureScenario(WORK_STOPS, event, consequences, ("fleet.failover",))
 
 
 def _unprotected_site_scenario(offer: Offer) -> FailureScenario:

@@ -12,7 +12,7 @@ from wizard.documents.offer.existing_servers import (
     describe_support_end,
 )
 from wizard.documents.offer.failure_table import count_vms_without_ha
-from wizard.documents.offer.plain_language import lost_time
+from wizard.documents.offer.plain_language import describe_uncovered_vms, lost_time
 from wizard.documents.offer.site_figures import short_cluster_name, short_site_name
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.project import Project
@@ -184,8 +184,7 @@ def _describe_site_loss(design: Design) -> Iterator[Text]:
             yield Text("If {site} fails, the other takes over, and {loss}.", site=rooms, loss=loss)
         else:
             yield Text("If a site is lost, an administrator starts its VMs at another, and {loss}.", loss=loss)
-            if design.standby is not None and design.standby.unprotected_guests:
-                yield Text("{n:VM is|VMs are} not covered.", n=design.standby.unprotected_guests)
+            yield from describe_uncovered_vms(design)
             return
     if design.relies_on_existing_backup or design.failover_rooms:
         return

@@ -5,12 +5,12 @@ The self-assessment window and the self-assessment report both use these texts.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from fractions import Fraction
 from math import ceil
 from typing import Final
 
-from wizard.documents.offer.site_figures import describe_site_capacity
+from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
 from wizard.model.labels.names import unchecked_backup_notice
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
@@ -203,3 +203,19 @@ def _describe_fire_outcome(design: Design) -> Text:
             stated=offsite.mbps_stated,
         )
     return Text("A fire would also destroy the backups.")
+
+
+def describe_uncovered_vms(design: Design) -> Iterator[Text]:
+    """Yield the exception to a manual failover, if there is one: the VMs that no other site takes over."""
+    standby = design.standby
+    if standby is None or not standby.unprotected_guests:
+        return
+    vms = Text("{n:VM|VMs}", n=standby.unprotected_guests)
+    sites = standby.unprotected_sites
+    if len(sites) == 1:
+        vms = Text("{vms} ({site})", vms=vms, site=short_site_name(sites[0]))
+    elif sites:
+        vms = Text(
+            "{vms} ({site} and {n:other site|other sites})", vms=vms, site=short_site_name(sites[0]), n=len(sites) - 1
+        )
+    yield Text("This does not apply to {vms}, which no other site takes over.", vms=vms)

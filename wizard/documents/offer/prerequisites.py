@@ -38,7 +38,7 @@ from wizard.model.labels.names import (
     join_with_and,
 )
 from wizard.model.results.findings import SITE_LINKS_RULE
-from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location
+from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location, mbps_between
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.survey_answers import has_core_licences, has_own_ups, lacks_linux_skills
 from wizard.model.values.judgement import Level
@@ -214,7 +214,7 @@ def _link_texts(source: DocumentSource) -> dict[str, list[Text]]:
     counts = {location.name: location.count for location in reversed(source.offer.design.locations)}
     titles: dict[frozenset[str | None], str] = {}
     texts: dict[str, list[Text]] = {}
-    for start, end, text in (*_required_links(source), *_stated_links(source)):
+    for start, end, text in (*_required_links(source), *_link_totals(source), *_stated_links(source)):
         if end:
             names = [location_name(name, formatter, counts.get(name, 1)) for name in (start, end)]
             title = " – ".join(filter(None, names))
@@ -242,6 +242,17 @@ def _required_links(source: DocumentSource) -> Iterator[_LinkStatement]:
                     yield _LinkStatement(
                         location.name, end, Text("The round trip must stay below {ms} ms", ms=link.round_trip_ms)
                     )
+
+
+def _link_totals(source: DocumentSource) -> Iterator[_LinkStatement]:
+    """Yield the whole need of each line that carries both the replication and the backups."""
+    design = source.offer.design
+    if design.standby is None:
+        return
+    for link in design.standby.links:
+        needs = mbps_between(design.locations, link.site, design.standby.site)
+        if len(needs) > 1:
+            yield _LinkStatement(link.site, design.standby.site, Text("Together {mbps:number} Mbit/s", mbps=sum(needs)))
 
 
 def _stated_links(source: DocumentSource) -> Iterator[_LinkStatement]:

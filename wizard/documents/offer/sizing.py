@@ -7,7 +7,13 @@ from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table
 from wizard.documents.formatting import NBSP
-from wizard.documents.offer.capacity_summary import capacity_notes, capacity_table, labelled_note, usable_storage_blocks
+from wizard.documents.offer.capacity_summary import (
+    at_sites,
+    capacity_notes,
+    capacity_table,
+    labelled_note,
+    usable_storage_blocks,
+)
 from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.existing_servers import describe_work
 from wizard.documents.offer.graphics_cards import gpu_section
@@ -145,8 +151,7 @@ def _cluster_blocks(
 ) -> Iterator[Block]:
     render = source.formatter.render
     rows = list(capacity_rows(cluster, source.offer.assessment))
-    title = Text("{site}: {reason}", site=sites, reason=capacity_title(cluster)) if sites else capacity_title(cluster)
-    yield Heading(2, render(title), anchor, is_numbered=False)
+    yield Heading(2, render(at_sites(sites, capacity_title(cluster))), anchor, is_numbered=False)
     is_main = any(cluster is listed.design and listed.role == "main" for listed in source.offer.design.clusters)
     if not is_main and not source.is_request and not source.is_bid and cluster.explanation is not None:
         yield Paragraph(render(cluster.explanation))  # The main cluster's is stated above.
@@ -157,7 +162,7 @@ def _cluster_blocks(
     if not source.offer.design.per_site:
         yield from _reserve_notes(source)
         yield from _backup_notes(source)
-    yield from usable_storage_blocks(source, rows, f"{anchor}-storage")
+    yield from usable_storage_blocks(source, rows, f"{anchor}-storage", sites)
     if cluster.storage.erasure_profile:
         text = Text(
             "Erasure coding saves drives, but small reads and writes are several times slower than with replicas. It "
@@ -168,7 +173,7 @@ def _cluster_blocks(
         for table in sizing_tables(cluster, source.offer.assessment):
             yield table_block(table, source.formatter.language)
         yield Paragraph(render(SIZING_LEGEND), "small")
-    yield Heading(2, render(Text("Network ports of each node")), f"{anchor}-ports", is_numbered=False)
+    yield Heading(2, render(at_sites(sites, Text("Network ports of each node"))), f"{anchor}-ports", is_numbered=False)
     yield ports_table(source, cluster)
     yield Paragraph(describe_redundancy(source, cluster), "small")
 

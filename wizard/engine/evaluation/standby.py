@@ -24,7 +24,7 @@ from wizard.engine.fleet.replication import (
 )
 from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.sites import replicated_guests
+from wizard.engine.requirements.sites import groups_by_site, replicated_guests
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.engine.topologies.restart_time import start_duration
 from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names
@@ -127,6 +127,7 @@ def evaluate_site_failover(
         guests=guests,
         unprotected_guests=sum(group.count for group in answers.groups if not group.standby),
         links=links,
+        unprotected_sites=_unprotected_sites(context),
     )
     reasons = (*takeover.violations, *link_violations(links, context))
     if reasons:
@@ -145,6 +146,11 @@ def evaluate_site_failover(
     )
     findings = (*_check_standby(standby, replication, backup_design, context), *_check_branches(takeover, context))
     return SiteFailover(standby, recovery, findings)
+
+
+def _unprotected_sites(context: Context) -> tuple[str, ...]:
+    by_site = groups_by_site(context.answers)
+    return tuple(site for site, groups in by_site.items() if not all(group.standby for group in groups))
 
 
 def _record_restore(

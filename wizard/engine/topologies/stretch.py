@@ -30,7 +30,7 @@ def _check_two_sites(context: Context) -> Reason | None:
         return None
     return context.reason(
         "cluster.stretch_nodes_per_site",
-        Text("A stretch cluster needs 2 sites with VMs; the project has {sites}.", sites=sites),
+        Text("A stretch cluster spans 2 sites with nodes; the project has {sites}.", sites=sites),
     )
 
 

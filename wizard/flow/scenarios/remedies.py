@@ -235,12 +235,14 @@ def _only_adds(before: Offer, after: Offer) -> bool:
 
 def _describe_side_effects(before: Design, after: Design) -> Iterator[Text]:
     """Yield that an alternative replaces hardware, and the risks that come with it."""
-    servers_before = sum(nodes.count for nodes in before.active_nodes)
-    servers = sum(nodes.count for nodes in after.active_nodes)
-    if servers == servers_before:
+    if after.node_count == before.node_count:
         yield Text("Other parts replace some of those offered.")
     else:
-        yield Text("You get {n:node|nodes} instead of {before}, with other parts.", n=servers, before=servers_before)
+        yield Text(
+            "You get {n:node|nodes} instead of {before}, with other parts.",
+            n=after.node_count,
+            before=before.node_count,
+        )
     known = {cause.key for finding in before.findings for cause in finding.causes}
     for finding in after.findings:
         is_risk = finding.level is Level.WARNING

@@ -57,6 +57,8 @@ class Standby:
     """Number of today's VMs that can be started there."""
     unprotected_guests: int
     links: tuple[StandbyLink, ...]
+    unprotected_sites: tuple[str, ...] = ()
+    """The sites of the VMs that cannot be started there."""
 
     @property
     def mirrors_rbd(self) -> bool:
@@ -91,8 +93,10 @@ def describe_coverage(standby: Standby) -> Text:
 def describe_bandwidth(link: StandbyLink) -> Text:
     """Return the required and the stated bandwidth of a link."""
     if link.mbps_stated is None:
-        return Text("{needed:number} Mbit/s required; the line’s bandwidth is not stated", needed=link.mbps_needed)
-    text = Text("{needed:number} Mbit/s required, {stated:number} Mbit/s available")
+        return Text(
+            "{needed:number} Mbit/s for replication; the line’s bandwidth is not stated", needed=link.mbps_needed
+        )
+    text = Text("{needed:number} Mbit/s for replication, {stated:number} Mbit/s available")
     return text.filled(needed=link.mbps_needed, stated=link.mbps_stated)
 
 

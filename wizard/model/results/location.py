@@ -81,6 +81,17 @@ class Location:
     ups: LocationUps | None = None
 
 
+def mbps_between(locations: Sequence[Location], first: str | None, second: str | None) -> list[int]:
+    """Return the bandwidth that the replication and the backups each need on the line between two locations."""
+    needs = []
+    for location in locations:
+        for link in location.links:
+            is_on_line = {location.name, *link.to} == {first, second}
+            if is_on_line and link.mbps_needed and link.purpose in ("replication", "backup"):
+                needs.append(link.mbps_needed)
+    return needs
+
+
 def location_label(name: str, count: int = 1) -> Text:
     """Return the name of a location, with the number of identical branches that it stands for."""
     label = UNNAMED_LOCATIONS.get(name) or Text("{name}", name=name)

@@ -232,7 +232,7 @@ class SizingPanel(ScrollArea):
             notes = [SPECIFIED_NOTICE if assessment.is_specified else None]
             if (design := assessment.chosen) is not None:
                 notes += design.missed_requirements
-                notes.append(Text("Loads are those of the fullest cluster.") if design.is_fleet else None)
+                notes.append(Text("Loads are those of the fullest active cluster.") if design.is_fleet else None)
             self.message.setText(" ".join(localise(note) for note in notes if note is not None))
         elif assessment is not None:
             self.topology.setText(tr("No topology fits"))

@@ -29,6 +29,7 @@ from wizard.flow.project.site_layout import (
     with_site_layout,
     with_site_role,
 )
+from wizard.flow.results.sites import layout_obstacle
 from wizard.flow.scenarios.site_choices import (
     BRANCH_COVER_KEY,
     BRANCH_COVER_TITLE,
@@ -140,7 +141,12 @@ class SiteLayoutCard(Card):
         for layout, tile in self.tiles.items():
             set_checked_silently(tile, layout == main_layout(project))
             change = self.pricer.prices.get(layout)
-            tile.show_price("" if change is None else format_difference(change))
+            obstacle = None if change is None else layout_obstacle(change)
+            tile.set_description(localise(obstacle or _LAYOUT_EFFECTS[layout]))
+            if obstacle is not None:
+                tile.show_price(tr("does not fit"))
+            else:
+                tile.show_price("" if change is None else format_difference(change))
         self._show_branch_cover()
         note = self._removed[1] if self._removed is not None and self._removed[0] is project else None
         self.removed_note.setText(localise(note))
