@@ -28,7 +28,8 @@ from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.standard import LoweredRules
-from wizard.model.labels.names import DRIVE_INTERFACES, short_part_name
+from wizard.model.labels.names import short_part_name
+from wizard.model.labels.part_kinds import drive_type_name
 from wizard.model.parts.catalogue import Catalogue, Cpu, Drive, Part
 from wizard.model.parts.configuration import NO_HARDWARE
 from wizard.model.parts.node_group import NodeGroup
@@ -250,7 +251,7 @@ def _display_name(part: Part, language: Language) -> str:
     name = language.translate(short_part_name(part) if isinstance(part, Cpu) else part.full_name)
     if isinstance(part, Drive):
         capacity = part.label.replace(".", language.usage.decimal)
-        return f"{capacity} {DRIVE_INTERFACES[part.kind]}, {name}"
+        return f"{capacity} {drive_type_name(part)}, {name}"
     return name
 
 

@@ -16,7 +16,7 @@ from wizard.model.inputs.pins import BACKUP_PINS
 from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names
 from wizard.model.labels.pin_table import backup_values, main_nodes
 from wizard.model.parts.catalogue import Part
-from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.results.bill import BillLine
 from wizard.model.results.design import Design
 from wizard.model.values.money import ZERO
@@ -93,6 +93,9 @@ def describe_hardware_changes(before: Design, after: Design) -> list[Text]:
             # One side describes the existing servers, and the other those that are added.
             old_values = _only_counts(old_values)
             new_values = _only_counts(new_values)
+        if (old.clusters[old_index].array is None) != (new.clusters[new_index].array is None):
+            old_values = _with_drive_location(old_values, old.clusters[old_index])
+            new_values = _with_drive_location(new_values, new.clusters[new_index])
         texts = _changed_values(old_values, new_values, parts)
         changes.extend(Text("{site}: {reason}", site=site, reason=text) if site else text for text in texts)
     paired_old = {old_index for old_index, _ in pairs}
@@ -146,6 +149,15 @@ def _cluster_values(design: Design, index: int) -> dict[str, Any]:
     return {name: value for name, value in values.items() if name not in BACKUP_PINS}
 
 
+def _with_drive_location(values: dict[str, Any], cluster: ClusterConfiguration) -> dict[str, Any]:
+    """Return the values with what the number of drives counts: those of one node, or of the storage system."""
+    count = values.get("drives_per_node")
+    if not count:
+        return values
+    text = Text("{n} per node") if cluster.array is None else Text("{n} in the storage system")
+    return values | {"drives_per_node": text.filled(n=count)}
+
+
 def _only_counts(values: Mapping[str, Any]) -> dict[str, Any]:
     return {name: values.get(name) for name in ("topology", "nodes_per_site")}
 
@@ -168,6 +180,8 @@ def _changed_values(old: Mapping[str, Any], new: Mapping[str, Any], parts: Mappi
 def _short_value(name: str, value: Any, parts: Mapping[str, Part]) -> Text:
     if not value:
         return Text("none")
+    if isinstance(value, Text):
+        return value
     if name == "topology":
         return TOPOLOGY_LABELS[value]
     if name == "memory_per_node":

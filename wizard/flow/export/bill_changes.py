@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.flow.export.answer_changes import describe_customer_changes
+from wizard.flow.offer.item_titles import title_on_bill
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import without_revisions
@@ -41,6 +42,8 @@ class _Item:
     """The sum of an item's positions."""
 
     text: Text | None = None
+    title: Text | None = None
+    """The text as the bill words it."""
     quantity: Decimal = ZERO
     net: Decimal = ZERO
     """Its share of the total, before the discounts on headings and on the offer."""
@@ -88,6 +91,7 @@ def _sum_items(positions: Iterable[SentPosition | OfferLine], terms: OfferTerms,
         kind = "" if position.counted else position.kind
         item = items[_ItemKey(heading, name, kind, position.key.endswith(SPARES_SUFFIX))]
         item.text = item.text or Text("{text}", text=position.text)
+        item.title = item.title or title_on_bill(position.key, position.text)
         item.quantity += position.quantity
         item.unit_prices.add(position.unit_net)
         if position.counted:
@@ -96,7 +100,7 @@ def _sum_items(positions: Iterable[SentPosition | OfferLine], terms: OfferTerms,
 
 
 def _item_title(key: _ItemKey, item: _Item) -> Text:
-    labels = (POSITION_KIND_LABELS.get(key.kind), BILL_GROUP_LABELS.get(key.heading), item.text)
+    labels = (POSITION_KIND_LABELS.get(key.kind), BILL_GROUP_LABELS.get(key.heading), item.title)
     return join_texts(filter(None, labels), ": ")
 
 

@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 from wizard.engine.bill.accessory_estimates import lacks_warranty
+from wizard.flow.offer.item_titles import title_on_bill
 from wizard.flow.offer.position_numbers import NumberedItem, SentItem, number_positions
 from wizard.flow.offer.vat_rates import position_vat_rate
 from wizard.model.inputs.offer_terms import (
@@ -357,7 +358,7 @@ def _dropped_line(item: SentItem) -> PricedLine:
         kind=sent.kind,
         group=group,
         part="",
-        text=Text("{text}", text=sent.text),
+        text=title_on_bill(sent.key, sent.text),
         quantity=Decimal(0),
         unit=sent.unit,
         per=sent.per,

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
-from wizard.model.labels.names import BRIEF_DRIVE_KINDS, join_texts, join_with_and
+from wizard.model.labels.names import BRIEF_DRIVE_KINDS, DRIVE_INTERFACES, join_texts, join_with_and
 from wizard.model.parts.catalogue import (
     Adapter,
     Array,
@@ -80,8 +80,7 @@ def _server_part_kind(part: Part) -> _Kind | None:
         case MemoryModule():
             return _Kind(Text("Memory"), Text("{size:size}", size=part.size))
         case Drive():
-            is_sas_ssd = (part.sas or isinstance(part, ArrayDrive)) and part.kind != "hdd"
-            return _drive_kind(Text("SSD") if is_sas_ssd else _DRIVE_KINDS[part.kind], part.bytes)
+            return _drive_kind(Text("SSD") if _is_sas_ssd(part) else _DRIVE_KINDS[part.kind], part.bytes)
         case BootDevice():
             return _drive_kind(Text("Boot drive"), part.bytes)
         case Controller():
@@ -104,6 +103,15 @@ def _network_part_kind(part: Part) -> _Kind | None:
         case Array():
             return _Kind(Text("Storage system"), Text("{n:bay|bays}", n=part.bays))
     return None
+
+
+def _is_sas_ssd(drive: Drive) -> bool:
+    return drive.kind == "sata-ssd" and (drive.sas or isinstance(drive, ArrayDrive))
+
+
+def drive_type_name(drive: Drive) -> str:
+    """Return the type of a drive. Its ``kind`` alone does not tell SAS from SATA."""
+    return "SAS SSD" if _is_sas_ssd(drive) else DRIVE_INTERFACES[drive.kind]
 
 
 def _drive_kind(noun: Text, size: int) -> _Kind:

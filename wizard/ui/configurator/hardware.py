@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Set
+from collections.abc import Iterable, Mapping, Set
 from typing import Final, get_args
 
 from PySide6.QtCore import Qt, Signal
@@ -26,8 +26,9 @@ from wizard.flow.configurator.rows import (
 )
 from wizard.model.inputs.design_parts import DesignPartKind
 from wizard.model.labels.names import PART_LABELS, TOPOLOGY_LABELS
-from wizard.model.labels.pin_table import DRIVE_KIND_LABELS, SINGLE_DRIVE_LABELS
-from wizard.model.parts.catalogue import Drive, Part
+from wizard.model.labels.part_kinds import drive_type_name
+from wizard.model.labels.pin_table import DRIVE_KIND_LABELS, SINGLE_DRIVE_LABELS, main_nodes
+from wizard.model.parts.catalogue import Adapter, ArrayDrive, Drive, Part
 from wizard.model.parts.configuration import NO_HARDWARE
 from wizard.model.parts.erasure import NO_ERASURE, describe_profile
 from wizard.model.parts.topology import Topology
@@ -75,6 +76,10 @@ _FURTHER_PINS: Final = ("sockets", "drive_kind")
 _ROWS_WITH_DETAIL: Final = ("nodes", "memory", "gpu", "drives", "storage", "switches", "backup")
 
 
+def _speed_options(template: Text, cards: Iterable[Adapter]) -> list[FieldOption]:
+    return [(gbps, template.filled(gbps=gbps)) for gbps in sorted({card.ports.gbps for card in cards})]
+
+
 def _create_fields(editing: RowEditing) -> dict[str, RowField]:
     """Create the control of each value."""
     services = editing.session.services
@@ -84,11 +89,7 @@ def _create_fields(editing: RowEditing) -> dict[str, RowField]:
     def parts(pin: str) -> list[FieldOption]:
         return [(value, Text("{name}", name=label)) for value, label in names.get(pin, {}).items()]
 
-    def speeds(template: Text, *media: str) -> list[FieldOption]:
-        cards = services.sizer().catalogue.adapters
-        values = sorted({card.ports.gbps for card in cards if card.ports.medium in media})
-        return [(gbps, template.filled(gbps=gbps)) for gbps in values]
-
+    ethernet_cards = [card for card in services.sizer().catalogue.adapters if card.ports.medium == "ethernet"]
     topologies = [(kind, label) for kind, label in TOPOLOGY_LABELS.items() if kind is not Topology.FLEET]
     profiles = (NO_ERASURE, *(chunks.profile for chunks in standard_profiles(services.sizer().rulebook)))
     choices = {
@@ -98,8 +99,8 @@ def _create_fields(editing: RowEditing) -> dict[str, RowField]:
         "vendor": (Text("Server manufacturer"), parts("vendor"), Text("any make")),
         "gpu": (Text("Graphics card"), parts("gpu"), Text("none")),
         "drive_kind": (Text("Drive type"), list(DRIVE_KIND_LABELS.items()), none),
-        "vm_gbps": (Text("VM network"), speeds(Text("VMs {gbps} Gbit/s"), "ethernet"), none),
-        "storage_gbps": (Text("Storage network"), speeds(Text("Storage {gbps} Gbit/s"), "ethernet", "fc", "sas"), none),
+        "vm_gbps": (Text("VM network"), _speed_options(Text("VMs {gbps} Gbit/s"), ethernet_cards), none),
+        "storage_gbps": (Text("Storage network"), [], none),
         "switch": (Text("Switch"), parts("switch"), Text("no new switches")),
         "backup_platform": (Text("Backup server"), parts("backup_platform"), Text("none")),
         "backup_drive": (Text("Backup drive"), parts("backup_drive"), none),
@@ -302,6 +303,7 @@ class HardwareCard(Card):
         existing = existing_part_names(design, scope)
         hardware = (last and last.hardware) or (design.configuration if design else NO_HARDWARE)
         parts: Mapping[str, Part] = hardware.parts()
+        self._list_storage_speeds(design)
         for pin in ("single_drive", "erasure"):
             self.fields[pin].setVisible(pin in values)
         for pin, field in self.fields.items():
@@ -316,15 +318,23 @@ class HardwareCard(Card):
                 field.show_name(localise(name), current_language().translate(part.full_name))
             else:
                 field.show_name("" if pin in values else existing.get(pin, ""))
-        cluster = shown_cluster(design, scope)
-        if (
-            cluster is not None
-            and cluster.array is not None
-            and isinstance(drive := parts.get(values.get("drive", "")), Drive)
-        ):
+        drive = parts.get(values.get("drive", ""))
+        if isinstance(drive, Drive) and (drive.sas or isinstance(drive, ArrayDrive)):
             kind_field = self.fields["drive_kind"]
             assert not isinstance(kind_field, StepperField)
-            kind_field.show_name(f"{drive.interface.upper()} {'HDD' if drive.kind == 'hdd' else 'SSD'}")
+            kind_field.show_name(drive_type_name(drive))
+
+    def _list_storage_speeds(self, design: Design | None) -> None:
+        """List the speeds of the storage network's medium; without a design, those of every medium."""
+        cards = self._session.services.sizer().catalogue.adapters
+        cluster = shown_cluster(design, self._session.pin_scope)
+        if cluster is not None:
+            connectors = {ports.connector for ports in main_nodes(cluster).connections_to("storage")}
+            medium = next((card.ports.medium for card in cards if card.ports.connector in connectors), "ethernet")
+            cards = tuple(card for card in cards if card.ports.medium == medium)
+        field = self.fields["storage_gbps"]
+        assert isinstance(field, RowChoiceField)
+        field.set_options(_speed_options(Text("Storage {gbps} Gbit/s"), cards))
 
     def _show_message(self) -> None:
         """Mark the rows that had to follow, and say why; or name the limit, or why rows are locked."""
