@@ -252,7 +252,7 @@ CASES = [
     # --- two sites
     (
         "stretch-ceph",
-        "A stretch cluster needs 2 sites with VMs; the project has 1.",
+        "A stretch cluster spans 2 sites with nodes; the project has 1.",
         {"sites": SITES[:1]},
         stretch_project(),
     ),

@@ -152,7 +152,8 @@ def test_the_configurator_shows_the_main_site_of_a_standby_design():
     assert str(offered_solution_name(assessment)).endswith("with a standby site")
     text, fits = describe_layout_result(project, assessment)
     assert fits
-    assert f"needs {design.standby.links[0].mbps_needed} Mbit/s" in str(text)
+    total = design.standby.links[0].mbps_needed + design.backup.offsite_copy.mbps_needed
+    assert f"needs {total} Mbit/s" in str(text)
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
+from wizard.ui.configurator.hardware import HardwareCard
 from wizard.ui.drill.tool import DrillTool
 
 pytestmark = pytest.mark.slow
@@ -37,6 +38,15 @@ def visible_figures(person: Person) -> set[str]:
     """Go to a step that has the panel, and return the panel's figures."""
     person.go(StepId.BUDGET)
     return {key for key, figure in person.window.view.panel.figures.items() if figure.isVisible()}
+
+
+def test_an_array_has_sas_drives_and_ceph_has_ethernet_speeds(show: Show) -> None:
+    person = show("array")
+    fields = open_rows(person).findChild(HardwareCard).fields
+    assert fields["drive_kind"].combo.brief_text == "SAS SSD"
+    fields = open_rows(show("fixed")).findChild(HardwareCard).fields
+    speeds = fields["storage_gbps"].combo
+    assert [speeds.itemText(row).split()[1] for row in range(speeds.count())] == ["1", "10", "25", "100"]
 
 
 def test_extension_has_the_figures_and_diagrams_of_a_new_design(show: Show) -> None:
