@@ -10,9 +10,10 @@ from tests.support.engine.sites import servers
 from tests.support.features import SIZER, project_with, seeded_triples
 from tests.support.flow.sending import TRAINING, offer_of, send
 from tests.support.property_runs import example_count
-from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.document import offer_document, offer_source
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
+from wizard.flow.offer.item_titles import title_on_bill
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 
@@ -28,6 +29,13 @@ def rows(offer):
     return [(str(change.cause), str(change.effect), change.net) for change in offer.changes]
 
 
+def printed(offer):
+    """Return each item's words on the bill. Mirroring is said of a server's boot drives, and not of the part."""
+    titles = offer_source(offer, ENGLISH).bill_titles
+    words = {line.key: titles.item(line).description for line in offer.lines if not line.dropped}
+    return {key: text.removesuffix(", mirrored").removesuffix(", not mirrored") for key, text in words.items()}
+
+
 def test_a_drive_added_by_hand_is_the_only_change_of_the_nodes():
     sent = send(project_with("topology pin"))
     design = SIZER.size(sent, DAY, offered_only=True).chosen
@@ -37,7 +45,7 @@ def test_a_drive_added_by_hand_is_the_only_change_of_the_nodes():
     line = next(line for line in offer.lines if line.part == cluster.groups[0].pools[0].drives[0].part.id)
     effect = f"{line.quantity} instead of {line.quantity - cluster.nodes}"
     of_nodes = [row for row in rows(offer) if row[0].startswith("Nodes")]
-    assert of_nodes == [(f"Nodes: {line.text}", effect, cluster.nodes * line.unit_net)]
+    assert of_nodes == [(f"Nodes: {printed(offer)[line.key]}", effect, cluster.nodes * line.unit_net)]
     assert any("LTO" in cause for cause, _, _ in rows(offer)), "the automatic backup follows the answer"
     (answer,) = offer.changed_answers
     assert str(answer).endswith(": yes (previously no)")
@@ -106,8 +114,9 @@ def test_the_changes_add_up_and_name_only_items_of_the_two_bills(names):
     revision = sent.revisions[0]
     assert sum(change.net for change in offer.changes) == offer.total_net - revision.total_net
     assert rows(offer) == rows(offer_of(project, "internal"))
+    items = tuple(printed(offer).values())
     for subject, effect, _ in rows(offer):
         if effect.endswith("added"):
-            assert any(subject.endswith(str(line.text)) for line in offer.lines if not line.dropped)
+            assert subject.endswith(items)
         if effect.endswith("removed"):
-            assert any(subject.endswith(position.text) for position in revision.positions)
+            assert any(subject.endswith(str(title_on_bill(item.key, item.text))) for item in revision.positions)
