@@ -37,7 +37,7 @@ def test_each_network_has_its_ports_and_a_reason(path: Path) -> None:
     ports = next(table for table in tables if table.columns[0].title == "Network")
     (kind,) = node_ports(offer.design)
     assert len(ports.rows) == len(kind.networks)
-    assert all(row.cells[1] and (row.cells[3] or kind.owned) for row in ports.rows)
+    assert all(row.cells[1] and (row.cells[2] or kind.owned) for row in ports.rows)
 
 
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)

@@ -108,10 +108,10 @@ def link_speeds(cards, topology, **existing):
     [
         ({25: 1}, (25, 10, 1)),
         ({25: 2}, (25, 25, 1)),
-        ({25: 3}, (25, 25, 25)),
+        ({25: 3}, (25, 25, 10)),
         ({25: 2, 1: 1}, (25, 25, 1)),
         ({25: 1, 10: 1}, (25, 10, 1)),
-        ({25: 1, 100: 1}, (100, 25, 1)),
+        ({25: 1, 100: 1}, (100, 10, 1)),
     ],
 )
 def test_storage_and_vms_get_the_fast_ports_before_corosync(topology, storage, cards, speeds):
@@ -120,7 +120,7 @@ def test_storage_and_vms_get_the_fast_ports_before_corosync(topology, storage, c
 
 def test_iscsi_and_vms_get_the_fast_ports_before_corosync():
     speeds = link_speeds({25: 2}, Topology.CLUSTER_SHARED, storage=[{"kind": "iscsi", "usable": "40 TiB"}])
-    assert speeds == {"storage": 25, "production": 25, "corosync": 1}
+    assert speeds == {"storage": 10, "production": 10, "corosync": 1}
 
 
 def test_chip_density_is_not_the_size_of_a_module():
@@ -211,3 +211,7 @@ def test_bays_that_a_quote_does_not_state_are_unknown(chassis, free):
     design = offer_of(configured(name="Example node", contents=(*CONTENTS[:-1], (1, chassis)))).design
     texts = " ".join(str(entry.text) for entry in (*design.findings, *design.deviations))
     assert re.findall(r"\d+ free bays?|bays are full", texts) == free
+
+
+def test_quoted_25_gbit_cards_ask_no_faster_ports_of_the_customer():
+    assert link_speeds({25: 2, 1: 1}, Topology.HCI_CEPH_MESH, switch_gbps=10)["production"] == 10

@@ -21,6 +21,7 @@ OWN_PARTS = (
     ("S-B", "7450 PRO 480GB M.2 NVMe SSD", 200),
     ("H-18", "18TB SAS 3.5in 7.2k Enterprise HDD", 450),
     ("N-25", "BCM57414 2x 25GbE SFP28 PCIe network card", 240),
+    ("N-10", "X710-T2L 2x 10GBASE-T RJ45 OCP 3.0 network card", 260),
     ("N-1", "I350-T4 4x 1GbE RJ45 PCIe network card", 130),
     ("K-1", "HBA 9500-16i", 470),
     ("W-25", "Switch, 48x 25G SFP28, 8x 100G QSFP28, 2 PSU", 5200),

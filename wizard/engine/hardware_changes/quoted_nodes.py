@@ -225,6 +225,9 @@ def _with_own_ports(
     for need in sorted(needs, key=lambda need: (need.name not in _STORAGE, need.name != "production", -need.gbps)):
         free = _free_links(need, cards, taken)
         suitable = list(_suitable_ports(need, free, resolved, context))
+        if need.name == "production" and need.fabric is Fabric.PAIR and need.gbps > context.answers.switch_gbps:
+            # It needs new switches, and with the storage's type of port it can share theirs.
+            suitable.sort(key=lambda kind: (kind.gbps, kind.connector) not in taken)
         kind = designed.get(need.name)
         if kind is None or (kind not in suitable and need.name not in required):
             kind = next(iter(suitable), None)
@@ -265,7 +268,8 @@ def _suitable_ports(
         if need.name in NODE_STORAGE_NETWORKS:
             yield from (kind for kind in fastest if _can_be_connected(kind, need, cluster, context))
         elif need.name == "production" and need.gbps == 1 and context.answers.switch_gbps_stated is None:
-            yield from fastest
+            # The quoted cards are used, but at the least speed that they ask of the customer's switches.
+            yield from (kind for kind in kinds if kind.gbps > 1)
     yield from (kind for kind in kinds if kind.gbps >= need.gbps)
     least = min_storage_gbps(need, context.rules) if need.name in _STORAGE else 1
     yield from (kind for kind in reversed(kinds) if kind.gbps >= least)
