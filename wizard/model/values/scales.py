@@ -30,3 +30,12 @@ def to_cents(amount: Decimal | int | Fraction) -> Decimal:
 def round_to_whole(amount: Decimal | int) -> int:
     """Return ``amount`` in whole currency units, rounded half up."""
     return int(Decimal(amount).to_integral_value(ROUND_HALF_UP))
+
+
+def round_size_down(size: int, unit: int, places: int) -> Fraction:
+    """Return ``size`` bytes in ``unit``, rounded down to ``places`` decimals.
+
+    Less than one missing byte is ignored: a typed 8.6 TiB is stored in whole bytes, and must not become 8.5.
+    """
+    steps = 10**places
+    return Fraction(((size + 1) * steps - 1) // unit, steps)

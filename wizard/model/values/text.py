@@ -7,6 +7,7 @@ plural forms: ``{n:node|nodes}``, ``{n:guest is|guests are}``. ``{name:part}`` i
 may have its own translation; ``{room:sold}`` is a size in the decimal units printed on drives, for non-technical
 readers; ``{asked:minutes}`` is a duration, such as 45 min or 24 h; ``{saving:estimate}`` is money without cents;
 ``{tax:title}`` starts with a capital letter; ``{names:appended}`` is a colon and VM names, unless all are private.
+``{usable:capacity}`` is a usable capacity, or the need beside it, shortened and rounded down.
 """
 
 from __future__ import annotations
@@ -34,6 +35,7 @@ from wizard.model.values.scales import (
     SECONDS_PER_MINUTE,
     TB,
     TIB,
+    round_size_down,
     round_to_whole,
     to_cents,
 )
@@ -99,6 +101,18 @@ class Language:
         factor, unit = next((step for step in ((TIB, "TiB"), (GIB, "GiB")) if value >= step[0]), (MIB, "MiB"))
         amount = Fraction(value, factor)
         return f"{self.number(amount, 1 if amount < 10 else 0)} {unit}"
+
+    def capacity(self, value: int) -> str:
+        """Shorten a capacity without promising more than there is: one decimal below 100, rounded down.
+
+        Examples
+        --------
+        >>> [ENGLISH.capacity(size) for size in (13 * TIB - 1, 101 * TIB - 1, TIB - 1, 86 * TIB // 10)]
+        ['12.9 TiB', '100 TiB', '1,023 GiB', '8.6 TiB']
+        """
+        factor, unit = next((step for step in ((TIB, "TiB"), (GIB, "GiB")) if value >= step[0]), (MIB, "MiB"))
+        places = 1 if value < 100 * factor else 0
+        return f"{self.number(round_size_down(value, factor, places))} {unit}"
 
     def sold_size(self, value: int) -> str:
         """Format a size as printed on drives: in decimal units, with one decimal place."""
@@ -176,8 +190,8 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
     match spec.removeprefix("+"):
         case "size":
             return language.size(value, signed=signed)
-        case "rough":
-            return language.rough_size(value)
+        case "rough" | "capacity" as kind:
+            return language.rough_size(value) if kind == "rough" else language.capacity(value)
         case "sold" | "label" as kind:
             return language.sold_size(value) if kind == "sold" else language.drive_label(value)
         case "money" | "estimate" as kind:
