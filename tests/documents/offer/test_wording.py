@@ -215,8 +215,8 @@ def test_fleet_failover_capacity_counts_only_sites_with_a_reserve() -> None:
 def test_identical_sites_are_described_once() -> None:
     document = example_document("fleet")
     headings = [block.text for block in document.blocks if isinstance(block, Heading)]
-    # sizing, network, recovery, calculations, cabling
-    assert sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 5
+    # capacity, raw to usable, ports, network, recovery, calculations, cabling
+    assert sum("Branch 1, Branch 2 and 4 more" in text for text in headings) == 7
     listed = [text for text in document_texts(document) if text.startswith("Identical in each of these clusters")]
     assert len(listed) == 4
     assert all("Branch 6" in text for text in listed)
