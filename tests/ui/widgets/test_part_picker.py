@@ -59,11 +59,11 @@ def row_texts(picker: PartPicker) -> list[list[str]]:
 
 
 @pytest.mark.slow
-def test_each_processor_shows_cores_clock_price_and_unfit_reason(person: Person) -> None:
+def test_possible_processors_come_first_and_the_others_have_a_reason(person: Person) -> None:
     picker = open_picker(person, " ")
-    person.qtbot.waitUntil(lambda: row_texts(picker)[0][-1] == UNFIT_REASON)
-    assert [row[1:3] for row in row_texts(picker)] == [["6", "3.9"], ["64", "2.3"], ["64", "2.4"]]
-    assert row_texts(picker)[1] == ["AMD EPYC 8534P", "64", "2.3", "4,230.00\N{NO-BREAK SPACE}EUR", ""]
+    person.qtbot.waitUntil(lambda: row_texts(picker)[-1][-1] == UNFIT_REASON)
+    assert [row[1:3] for row in row_texts(picker)] == [["64", "2.3"], ["64", "2.4"], ["6", "3.9"]]
+    assert row_texts(picker)[0] == ["AMD EPYC 8534P", "64", "2.3", "4,230.00\N{NO-BREAK SPACE}EUR", ""]
     assert picker.status_label.text() == UNFIT_REASON, "the whole reason of the current one stands below"
     assert person.window.screen().availableGeometry().contains(picker.geometry())
 

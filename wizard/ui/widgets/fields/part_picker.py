@@ -24,10 +24,9 @@ from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, CellPainter, TableView
 from wizard.ui.widgets.text_edits import LineEdit
 
-_POPUP_WIDTH: Final = 860
 _SCREEN_MARGIN: Final = 8
-_MAX_NAME_WIDTH: Final = 380
-"""Maximum width of the name column; longer names are elided and shown in full in the tooltip."""
+_REASON_WIDTH: Final = 420
+_MIN_REASON_WIDTH: Final = 130
 _NAME_PADDING: Final = 24
 _FRAME_WIDTH: Final = 44
 """Width not available to the columns: the popup's margins and the scroll bar."""
@@ -144,7 +143,11 @@ class PartPicker(QFrame):
             .adjusted(_SCREEN_MARGIN, _SCREEN_MARGIN, -_SCREEN_MARGIN, -_SCREEN_MARGIN)
         )
         field_rect = QRect(field.mapToGlobal(QPoint(0, 0)), field.size())
-        width = min(_POPUP_WIDTH, screen.width())
+        metrics = self.view.fontMetrics()
+        longest = max((metrics.horizontalAdvance(_part_name(part)) for part in self._parts), default=0) + _NAME_PADDING
+        spec_widths = [column.width for column in self.model.columns[1:-1]]
+        fixed_width = sum(spec_widths) + _FRAME_WIDTH
+        width = min(longest + fixed_width + _REASON_WIDTH, screen.width())
         below = screen.bottom() - field_rect.bottom()
         above = field_rect.top() - screen.top()
         extra_height = self.search_edit.sizeHint().height() + 3 * ROW_HEIGHT + 50
@@ -152,9 +155,7 @@ class PartPicker(QFrame):
         top = field_rect.bottom() if below >= above else field_rect.top() - height
         left = min(max(field_rect.left(), screen.left()), screen.right() - width)
         self.setGeometry(left, top, width, height)
-        metrics = self.view.fontMetrics()
-        longest = max((metrics.horizontalAdvance(_part_name(part)) for part in self._parts), default=0) + _NAME_PADDING
-        widths = [min(longest, _MAX_NAME_WIDTH), *(column.width for column in self.model.columns[1:-1])]
+        widths = [min(longest, width - fixed_width - _MIN_REASON_WIDTH), *spec_widths]
         # The reason column takes the remaining width; the current row's full reason is shown below the table.
         for number, column_width in enumerate([*widths, width - sum(widths) - _FRAME_WIDTH]):
             self.view.setColumnWidth(number, column_width)
@@ -163,16 +164,31 @@ class PartPicker(QFrame):
         """Show the exclusion reasons found so far."""
         self.model.exclusion_reasons = reasons
         self._check_finished = done
+        if done:  # sorting once keeps the rows from moving under the pointer again and again
+            self._move_possible_parts_up()
         if self.model.rowCount():
             last = self.model.index(self.model.rowCount() - 1, self.model.columnCount() - 1)
             self.model.dataChanged.emit(self.model.index(0, 0), last)
         self._on_current_row_changed(self.view.currentIndex())
 
-    def _apply_search(self) -> None:
+    def _move_possible_parts_up(self) -> None:
+        parts = self._listed_parts()
+        if parts == list(self.model.all_records()):
+            return
+        current = self.model.record(self.view.currentIndex().row())
+        self.model.set_records(parts)
+        row = parts.index(current) if current in parts else 0
+        self.view.selectRow(row)
+        self.view.scrollTo(self.model.index(row, 0), QAbstractItemView.ScrollHint.PositionAtCenter)
+
+    def _listed_parts(self) -> list[Part]:
+        """Return the parts that the search finds, the possible ones first."""
         words = self.search_edit.text().casefold().split()
-        self.model.set_records(
-            [part for part in self._parts if all(word in self._searchable_text(part) for word in words)]
-        )
+        found = (part for part in self._parts if all(word in self._searchable_text(part) for word in words))
+        return sorted(found, key=lambda part: self.model.exclusion_reasons.get(part.id) is not None)
+
+    def _apply_search(self) -> None:
+        self.model.set_records(self._listed_parts())
         self.view.selectRow(0)
         if self.isVisible():
             announce(tr("{n:number} of {all:number}", n=self.model.rowCount(), all=len(self._parts)), topic="parts")
@@ -240,7 +256,7 @@ _SPEC_COLUMNS: Final[dict[type[Part], tuple[_SpecColumn, ...]]] = {
         (Text("Drives"), 64, _format_bay_count),
     ),
     Drive: (
-        (Text("Size"), 90, lambda part, formatter: formatter.language.sold_size(part.bytes)),
+        (Text("Size"), 90, lambda part, formatter: formatter.language.drive_label(part.bytes)),
         (Text("DWPD"), 96, lambda part, formatter: "" if part.dwpd is None else formatter.number(part.dwpd)),
     ),
 }
