@@ -146,8 +146,14 @@ FINDING_PAIRS = [
     ),
     (
         WARNING,
-        "Are hard disks fast enough for files? Size alone decides now: hard disks from 10 TiB per VM, flash below. "
-        "The answer can change the price.",
+        "Are hard disks fast enough for files? They are planned from 10 TiB per VM.",
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="40 TiB"))}),
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="40 TiB", storage="disk"))}),
+        ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4 TiB"))}),
+    ),
+    (
+        ADVICE,
+        "Flash is planned for files. Hard disks suit files and archives, but not databases.",
         ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4 TiB"))}),
         ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4095 GiB"))}),
         ("single-zfs", {**NO_HA, **with_groups(group(name="files", count=1, disk="4 TiB", storage="flash"))}),

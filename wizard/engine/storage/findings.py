@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from fractions import Fraction
 
 from wizard.engine.capacity import external
@@ -240,21 +241,26 @@ def _check_trays(machines: Iterable[NodeGroup], context: Context) -> Iterator[Fi
 
 
 def check_open_medium(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
-    """Ask for the medium of guests whose size alone decides it, or nearly does, where hard disks are possible."""
+    """Ask about guests that their size alone has put on hard disks. For smaller ones, these may be a saving."""
     if not cluster.pools or cluster.shape.storage is StorageKind.SINGLE or cluster.shape.is_stretch:
         return
     groups = groups_with_open_medium(context.answers.guests, context.rules)
-    if all(pool.medium == "flash" for pool in cluster.pools):
-        # The largest VMs were allowed on hard disks and still got flash, so their answer would change nothing.
-        groups = tuple(group for group in groups if group.disk < context.rules("storage.disk_from"))
-    if groups:
+    from_bytes = context.rules("storage.disk_from")
+    large = tuple(group for group in groups if group.disk >= from_bytes)
+    smaller = tuple(group for group in groups if group.disk < from_bytes)
+    if large and any(pool.medium == "disk" for pool in cluster.pools):
         text = Text(
-            "Are hard disks fast enough for {names}? Size alone decides now: hard disks from {size:size} per VM, flash "
-            "below. The answer can change the price.",
-            names=abbreviate_vm_groups(groups),
-            size=context.rules("storage.disk_from"),
+            "Are hard disks fast enough for {names}? They are planned from {size:size} per VM.",
+            names=abbreviate_vm_groups(large),
+            size=from_bytes,
         )
         yield context.seller_warning("storage.disk_from", text)
+    elif smaller:
+        text = Text(
+            "Flash is planned for {names}. Hard disks suit files and archives, but not databases.",
+            names=abbreviate_vm_groups(smaller),
+        )
+        yield replace(context.finding(Level.ADVICE, "storage.disk_ask_share", text), seller_only=True)
 
 
 def check_assumed_iops(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:

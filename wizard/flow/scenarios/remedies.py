@@ -93,9 +93,18 @@ def find_remedies(
         pricer = ChangePricer(without_remedy_option(project, rule.key), assessment, size, offer.date)
         with progress_stage(number, number + 1, total=len(rules)):
             best = min(_try_remedy(rule, offer, pricer), key=_trial_sort_key, default=None)
-        if best is not None and not _repeats_further_node(best, trials):
+        if best is not None and not _repeats_further_node(best, trials) and not _saves_nothing(best):
             trials.append(best)
     return tuple(trials)
+
+
+def _saves_nothing(trial: RemedyTrial) -> bool:
+    """Return whether a remedy moves VMs from flash to hard disks without lowering the price."""
+    remedy = trial.remedy
+    is_saving = remedy.key == "disk" and all(finding.level is Level.ADVICE for finding in remedy.mends)
+    if not is_saving or remedy.positions:
+        return False
+    return trial.after.total_net >= trial.before.total_net
 
 
 def _repeats_further_node(trial: RemedyTrial, earlier: Iterable[RemedyTrial]) -> bool:

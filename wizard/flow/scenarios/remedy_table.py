@@ -137,7 +137,11 @@ def _specify_medium(medium: StorageMedium, project: Project, design: Design) -> 
     if medium == "flash" and design.storage.erasure_profile:
         return None  # Flash does not make an erasure-coded pool fast enough for databases.
     groups = project.workload.groups
-    open_groups = set(groups_with_open_medium(summarise_guests(groups), project_rules(project)))
+    rules = project_rules(project)
+    open_groups = set(groups_with_open_medium(summarise_guests(groups), rules))
+    if any(cause.rule == "storage.disk_from" for finding in design.warnings for cause in finding.causes):
+        # The warning names only the VMs that are on hard disks.
+        open_groups = {group for group in open_groups if group.disk >= rules("storage.disk_from")}
     specified = tuple(validated_copy(group, storage=medium) if group in open_groups else group for group in groups)
     return {"workload.groups": specified}
 
@@ -248,14 +252,16 @@ REMEDY_RULES = (
         ),
     ),
     _remedy(
-        ("storage.disk_from",),
+        ("storage.disk_from", "storage.disk_ask_share"),
         Purchase(
             "disk",
             Text("Large VMs on hard disks"),
             Text("Their storage suits files, archives and video, but not databases."),
             partial(_specify_medium, "disk"),
+            accepts=lambda before, after: before.configuration == after.configuration,
             may_redesign=True,
         ),
+        for_advice=True,
     ),
     RemedyRule(
         "switches",
