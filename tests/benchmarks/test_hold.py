@@ -199,7 +199,7 @@ def measure_navigation(timer: ActionTimer) -> None:
     for step in WIZARD_STEPS:
         timer.do(f"{step.id}: again", lambda step=step: window.view.go_to_step(step.id))
     timer.do("why: the cores", window.view.panel.figures["cores"].click)
-    timer.do("why: the price", window.view.panel.figures["price"].click)
+    timer.do("why: the storage", window.view.panel.figures["storage"].click)
     timer.page_at(StepId.DESIGN, RecommendationPage)
     timer.do("user guide", lambda: window._show_guide("start"))
     for name in ("workload", "glossary", "keys"):

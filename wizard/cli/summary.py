@@ -23,7 +23,7 @@ from wizard.flow.results.outcome import (
     main_savings,
     offered_solution_name,
 )
-from wizard.flow.scenarios.main_findings import MAIN_WARNINGS, main_findings
+from wizard.flow.scenarios.main_findings import open_findings
 from wizard.flow.server_decision import describe_chosen_servers
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS, NETWORK_LABELS, ROLE_LABELS, TOPOLOGY_LABELS, join_texts
@@ -47,6 +47,7 @@ from wizard.model.values.units import TB
 
 SCREEN_LINES = 24
 SCREEN_COLUMNS = 80
+_MAIN_WARNINGS = 3
 _PROMPT_LINES = 1
 _LABEL_WIDTH = 11
 _MAX_SITE_TYPES = 2
@@ -85,8 +86,9 @@ def build_summary(
         lines += _finding_lines(blocker, language)
     findings = (*design.findings, *(assessment.existing.findings if assessment.existing else ()))
     others = [finding for finding in dict.fromkeys(findings) if finding not in design.blockers]
-    main = [finding for finding in main_findings(project, assessment).shown if finding.level is Level.WARNING]
-    main += [finding for finding in others if finding.role in ("limit", "prerequisite")][: MAIN_WARNINGS - len(main)]
+    warnings = [finding for finding in open_findings(project, assessment) if finding.level is Level.WARNING]
+    main = warnings[:_MAIN_WARNINGS]
+    main += [finding for finding in others if finding.role in ("limit", "prerequisite")][: _MAIN_WARNINGS - len(main)]
     rest = _remainder_lines([finding for finding in others if finding not in main], language)
     free_lines = SCREEN_LINES - _PROMPT_LINES - len(lines) - len(rest)
     warning_lines, complete = _fit_warnings(main, free_lines, language)

@@ -8,7 +8,7 @@ from wizard.flow.configurator.pin_scope import PinScope, with_pins
 from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable_pins, shown_site
 from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.results.options import keep_option
-from wizard.flow.scenarios.main_findings import main_findings
+from wizard.flow.scenarios.main_findings import open_warnings_and_blockers
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.pins import HARDWARE_PINS
@@ -54,14 +54,14 @@ def test_changing_a_selected_option_leaves_the_option_as_it_was():
     assert [tab.key for tab in design_tabs(changed, size(changed)) if tab.is_offered] == ["current"]
 
 
-def test_blockers_come_first_and_the_other_warnings_are_counted():
+def test_blockers_come_first_and_no_warning_is_lost():
     project = example(nodes_per_site=3, memory_per_node="256 GiB")
     assessment = size(project)
-    findings = main_findings(project, assessment)
+    findings = open_warnings_and_blockers(project, assessment)
     design = assessment.chosen
     assert design.blockers
-    assert findings.shown[: len(design.blockers)] == tuple(f for f in findings.shown if f.level is Level.BLOCKER)
-    assert len(findings.shown) + findings.more_warnings == len(design.blockers) + len(design.warnings)
+    levels = [Level.BLOCKER] * len(design.blockers) + [Level.WARNING] * len(design.warnings)
+    assert [finding.level for finding in findings] == levels
 
 
 def test_only_the_node_count_can_be_changed_beside_retained_servers():

@@ -37,7 +37,7 @@ def test_result_is_announced_in_one_sentence() -> None:
 def test_an_explanation_has_the_source_of_every_rule() -> None:
     assessment = assessment_for(sample.design())
     assert assessment.best is not None
-    for figure in ("cores", "memory", "storage", "price"):
+    for figure in ("cores", "memory", "storage"):
         explanation = explain_figure(assessment, figure)
         for step in explanation.steps:
             assert [rule for rule, _ in step.rules] == list(dict.fromkeys(step.calculation.rules))

@@ -147,7 +147,7 @@ def show_import_review(window: MainWindow) -> Iterator[tuple[str, ImportReviewDi
 def _explanation_popups(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     window.show_project(StepId.WORKLOAD)
     QApplication.processEvents()
-    for key in ("cores", "storage", "price"):
+    for key in ("cores", "storage"):
         figure = window.view.panel.figures[key]
         if figure.isVisible():
             figure.click()

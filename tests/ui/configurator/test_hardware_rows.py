@@ -17,7 +17,7 @@ def test_existing_servers_have_their_verdict_as_the_reason_and_their_rows_are_ex
     card = page.hardware
     assert (card.fields["memory_per_node"].isEnabled(), card.fields["nodes_per_site"].isEnabled()) == (False, True)
     assert "existing servers" in card.message == card.accessibleDescription()
-    assert card.message in page.last_action.text.text()
+    assert card.message in page.last_action.details.text()
     assert show(person, example()).hardware.isVisible()
     assert not card.message
 

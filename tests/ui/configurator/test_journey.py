@@ -126,7 +126,7 @@ def test_a_change_is_announced_priced_and_undone(person, monkeypatch):  # noqa: 
     after = person.session.offer_total()
     assert f"{nodes + 1}" in announcements[-1]
     assert f"{round(after):,}" in announcements[-1]
-    assert f"Nodes: 5 instead of 4: +{round(after - before):,} EUR" in page.last_action.text.text()
+    assert f"Nodes: 5 instead of 4 · +{round(after - before):,}" in page.last_action.text.text()
     person.click(person.found(QPushButton, "release-part-servers"))
     person.wait()
     assert person.session.offer_total() == before
@@ -163,7 +163,7 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
     page = show(person, example())
     nodes = shown(person, "nodes_per_site")
     page.hardware.fields["nodes_per_site"].plus_button.click()
-    page.hardware.compare_button.click()
+    person.session.comparison_requested.emit()
     wait_for_comparison(person)
     person.click(person.found(QPushButton, "keep-option"))
     person.wait()

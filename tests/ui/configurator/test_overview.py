@@ -94,5 +94,33 @@ def test_notices_neither_cut_the_picture_nor_hide_the_budget(person):  # noqa: F
     wait_for_prices(person)
     assert person.session.project_before_edits is unedited
     assert page.picture.board.verticalScrollBar().maximum() == 0
-    assert page.redesign.label.visibleRegion().boundingRect() == page.redesign.label.rect()
-    assert page.tabs.buttons[1].text().endswith("(reduced)")
+    assert page.verticalScrollBar().maximum() == 0
+    assert sum(row.isVisible() for row in page.notices.rows) <= 1
+    excess = person.session.offer_total() - person.session.project.budget.net
+    assert page.price_head.budget.accessibleName() == f"{excess:,.0f} over the budget"
+    assert "budget" not in person.step(StepId.DESIGN).note
+    person.click(page.price_head.budget)
+    assert person.window.view.step is StepId.BUDGET
+
+
+def test_blockers_are_always_shown_and_warnings_are_one_click_away(person):  # noqa: F811
+    page = show(person, example(topology="hci-ceph-mesh", nodes_per_site=4, memory_per_node="64 GiB"))
+    design = person.session.assessment.chosen
+
+    def shown():
+        return {row.finding for row in page.notices.rows if row.isVisible()} - {None}
+
+    assert design.blockers
+    assert design.warnings
+    assert shown() == set(design.blockers)
+    person.click(page.notices.more_button)
+    assert shown() == {*design.blockers, *design.warnings}
+    person.click(page.views.buttons["sizing"])
+    assert shown() == set(design.blockers)
+
+
+def test_the_price_opens_the_items(person):  # noqa: F811
+    page = show(person, plain_project(12))
+    person.session.offer_tab = "review"
+    person.click(page.price)
+    assert (person.window.view.step, person.session.offer_tab) == (StepId.OFFER, "items")

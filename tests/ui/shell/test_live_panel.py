@@ -90,7 +90,7 @@ def test_each_pool_has_its_own_figure(open_window: OpenWindow) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("key", ["cores", "memory", "storage", "price"])
+@pytest.mark.parametrize("key", ["cores", "memory", "storage"])
 def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -> None:
     person = open_with_real_engine(open_window)
     figure = person.window.view.panel.figures[key]
@@ -181,12 +181,12 @@ def test_the_popup_can_be_closed_or_switched_while_it_is_built(open_window: Open
 @pytest.mark.slow
 def test_the_close_button_and_an_outside_click_close_the_popup(open_window: OpenWindow) -> None:
     person = open_sample_project(open_window)
-    price = person.window.view.panel.figures["price"]
-    person.click(price)
+    cores = person.window.view.panel.figures["cores"]
+    person.click(cores)
     person.click(person.found(QPushButton, "close-why"))
     assert visible_popup(person) is None
-    assert person.focus() is price
-    person.click(price)
+    assert person.focus() is cores
+    person.click(cores)
     person.click(person.step(StepId.SITES))
     assert visible_popup(person) is None
     assert person.window.view.step is StepId.SITES
@@ -252,7 +252,7 @@ def test_the_more_findings_button_opens_all_findings(open_window: OpenWindow) ->
     QTest.keyClick(more_button, Qt.Key.Key_Space)
     assert person.window.view.step is StepId.DESIGN
     person.rest()
-    assert configurator(person).more_warnings.isChecked()
+    assert configurator(person).notices.more_button.isChecked()
 
 
 @pytest.mark.slow

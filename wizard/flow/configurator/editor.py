@@ -253,4 +253,4 @@ def _adjusted_parts(before: Configuration, after: Configuration) -> Iterator[Tex
         if old != new or (kind is Subscriptions and has_other_nodes and new):
             yield label
     if before.quorum_host != after.quorum_host:
-        yield Text("Witness")
+        yield Text("witness")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 
@@ -16,11 +16,13 @@ from wizard.flow.results.options import (
 )
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import DESIGN_STANDARDS, STANDARD_LABELS, STANDARD_SUMMARIES, DesignStandard
+from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import Change, ProjectChange
+from wizard.model.results.change_pricing import Change, PricedChange, ProjectChange
+from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
-OWN_DESIGN = Text("Your design")
+OWN_DESIGN = Text("Your choice")
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,3 +98,37 @@ def _standard_tabs(project: Project, assessment: Assessment, can_be_offered: boo
 def with_automatic_standard(standard: DesignStandard, project: Project) -> Project:
     """Return the project with the design that the search finds for a standard."""
     return select_standard(with_automatic_design(project), standard)
+
+
+def repeated_standards(assessment: Assessment, prices: Mapping[str, PricedChange]) -> set[str]:
+    """Return the standards that give the hardware of another, as under a budget."""
+    seen = []
+    repeated: set[str] = set()
+    for standard in sorted(DESIGN_STANDARDS, key=lambda standard: standard != assessment.standard):
+        # The offered standard is the only one that is not priced.
+        design = prices[standard].design if standard in prices else assessment.chosen
+        if design is None:
+            continue
+        if design.configuration in seen:
+            repeated.add(standard)
+        seen.append(design.configuration)
+    return repeated
+
+
+def name_other_topology(design: Design | None, offered: Design | None) -> Text | None:
+    """Name the kind of storage of a design, if the offered one has another."""
+    if design is None or offered is None or not (design.has_nodes and offered.has_nodes):
+        return None
+    name = _storage_name(design.clusters[0].design)
+    return None if name == _storage_name(offered.clusters[0].design) else name
+
+
+def _storage_name(cluster: Design) -> Text:
+    storage = cluster.storage
+    if storage.is_ceph:
+        return Text("Ceph")
+    if storage.kind == "external":
+        return Text("storage system")
+    if cluster.node_count > 1:
+        return Text("ZFS replication")
+    return Text("one server, RAID") if cluster.topology is Topology.SINGLE_RAID else Text("one server")

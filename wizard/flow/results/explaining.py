@@ -156,8 +156,6 @@ def _values_for_figure(design: Design, figure: str) -> tuple[object, ...]:
             return tuple(
                 with_site_prefix(value, number) if design.per_site else value for number, value in _gpu_values(design)
             )
-        case "price":
-            return (design.price.total_net,)
     return ()
 
 

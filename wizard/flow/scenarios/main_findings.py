@@ -1,8 +1,7 @@
-"""The findings that the configurator shows: every blocker and the main warnings."""
+"""The findings that the configurator shows: every blocker, and the warnings by severity."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Final
 
 from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES
@@ -17,17 +16,8 @@ from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
-MAIN_WARNINGS: Final = 3
 _MAX_DEVIATIONS: Final = 2
 _SEVERITY: Final = {rule: rank for rank, remedy in reversed(list(enumerate(REMEDY_RULES))) for rule in remedy.rules}
-
-
-@dataclass(frozen=True, slots=True)
-class MainFindings:
-    """The findings on the first screen, and the number of further warnings."""
-
-    shown: tuple[Finding, ...]
-    more_warnings: int
 
 
 def open_findings(project: Project, assessment: Assessment) -> list[Finding]:
@@ -49,21 +39,14 @@ def _severity(finding: Finding) -> tuple[int, int]:
     return list(Level).index(finding.level), rank
 
 
-def main_findings(project: Project, assessment: Assessment) -> MainFindings:
-    """Return every blocker, also of pins that nothing fits, and the most severe warnings."""
+def open_warnings_and_blockers(project: Project, assessment: Assessment) -> list[Finding]:
+    """Return every blocker, also of pins that nothing fits, and then the warnings from the most severe."""
     findings = open_findings(project, assessment)
     blockers = [finding for finding in findings if finding.level is Level.BLOCKER]
     conflicts = () if blockers else pin_conflicts(project, assessment)
     blockers += (Finding(Level.BLOCKER, reason.rule, reason.text, reason.source) for reason in conflicts)
     warnings = [finding for finding in findings if finding.level is Level.WARNING]
-    shown = warnings[:MAIN_WARNINGS]
-    return MainFindings((*blockers, *shown), len(warnings) - len(shown))
-
-
-def open_warnings_and_blockers(project: Project, assessment: Assessment) -> list[Finding]:
-    """Return the main findings, followed by the other warnings."""
-    warnings = (finding for finding in open_findings(project, assessment) if finding.level is Level.WARNING)
-    return list(dict.fromkeys((*main_findings(project, assessment).shown, *warnings)))
+    return [*blockers, *warnings]
 
 
 def is_mended_on_availability(finding: Finding, design: Design) -> bool:

@@ -29,6 +29,12 @@ _CONCESSIONS: dict[StandardRule, Text] = {
 
 def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) -> Text | None:
     """Return what the budget takes from a design. Kept hardware has no ``relaxation`` to compare with."""
+    concessions = list_concessions(design, relaxation)
+    return Text("To meet the budget: {what}.", what=join_with_and(concessions)) if concessions else None
+
+
+def list_concessions(design: Design, relaxation: BudgetRelaxation | None) -> list[Text]:
+    """Return each thing that the budget takes from a design, as a phrase."""
     rules = {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
     given_up = {rule: text for rule, text in _CONCESSIONS.items() if rule in rules}
     if "array" in rules:
@@ -44,9 +50,7 @@ def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) ->
             given_up["nodes"] = Text("{n:node|nodes} instead of {before}", n=design.node_count, before=full.node_count)
         if relaxation.allows_data_loss:
             losses.append(Text("the loss of the last minutes of work if a node fails"))
-    if not given_up and not losses:
-        return None
-    return Text("To meet the budget: {what}.", what=join_with_and([*given_up.values(), *losses]))
+    return [*given_up.values(), *losses]
 
 
 def _describe_array(design: Design, relaxation: BudgetRelaxation | None) -> Text:

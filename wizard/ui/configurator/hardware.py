@@ -36,6 +36,7 @@ from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 from wizard.ui.configurator.editing import RowEditing
 from wizard.ui.configurator.fields import RowChoiceField, StepperField
+from wizard.ui.configurator.last_action import LastActionLine
 from wizard.ui.configurator.part_field import PartField
 from wizard.ui.configurator.part_header import CONTROL_HEIGHT, PartHeader
 from wizard.ui.state.session import Session
@@ -123,7 +124,6 @@ class HardwareCard(Card):
     """The four rows that are changed most, and the others on request."""
 
     site_selected = Signal()
-    message_changed = Signal()
     rows_changed = Signal()
 
     def __init__(self, session: Session) -> None:
@@ -152,9 +152,6 @@ class HardwareCard(Card):
         self.more_button = create_button("", "link", name="more-hardware")
         self.more_button.setCheckable(True)
         self.more_button.toggled.connect(self._on_more_toggled)
-        self.compare_button = create_button(tr("Compare"), "link", name="compare-edits")
-        self.compare_button.clicked.connect(session.comparison_requested)
-        self.header.addWidget(self.compare_button)
         self.header.addWidget(self.more_button)
         self._separators = {kind: create_separator() for kind in self.headers if kind != "servers"}
         self._grid = grid = QGridLayout()
@@ -170,6 +167,9 @@ class HardwareCard(Card):
         self.body.addLayout(grid)
         self.body.setSpacing(2)
         self.body.addStretch(1)
+        self.body.addSpacing(4)
+        self.last_action = LastActionLine(session)
+        self.body.addWidget(self.last_action)
 
     def _build_header(self) -> None:
         self.site_combo = ComboBox()
@@ -264,11 +264,10 @@ class HardwareCard(Card):
         for key in ("memory", "backup"):
             self._details[key].setVisible(self.shows_all)
         self._details["drives"].setVisible(self.shows_all or array is not None)
-        self._grid.setVerticalSpacing(3 if self.shows_all else 8)
+        self._grid.setVerticalSpacing(3 if self.shows_all else 6)
         self.more_button.setText(tr("Less") if self.shows_all else tr("More …"))
         self.more_button.setVisible(self.editing.design is not None)
         self.more_button.setAccessibleName(tr("Topology, models and ports"))
-        self.compare_button.setVisible(self.editing.design is not None or bool(self._session.project.options))
 
     def _on_more_toggled(self) -> None:
         self.show_design(self.editing.design)
@@ -353,7 +352,7 @@ class HardwareCard(Card):
         consequences = describe_consequences(reasons, last.adjusted if last else ())
         self.message = localise(consequences or explain_locked_rows(self.editing.design, self._session.pin_scope))
         self.setAccessibleDescription(localise(limit) or self.message)
-        self.message_changed.emit()
+        self.last_action.show_state(self.message, localise(limit))
 
     def _show_sites(self, sites: list[tuple[str, str]], shown: str | None) -> None:
         if sites != self._sites:

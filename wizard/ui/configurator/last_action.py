@@ -1,23 +1,29 @@
-"""The line below the picture that says what the last edit on the Design step changed."""
+"""The note in the Hardware card that says what the last edit on the Design step changed."""
 
 from __future__ import annotations
 
-from typing import Final
+from decimal import Decimal
+from typing import Final, NamedTuple
 
-from PySide6.QtWidgets import QFrame, QHBoxLayout
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QFrame, QGridLayout
 
 from wizard.flow.configurator.part_summary import describe_hardware_changes
-from wizard.flow.results.changes import signed_money
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
 
 _MIN_HEIGHT: Final = 34
-_MAX_CHANGES: Final = 6
+_MAX_CHANGES: Final = 3
+
+
+class _Action(NamedTuple):
+    changes: list[Text]
+    difference: Decimal
 
 
 class LastActionLine(QFrame):
@@ -29,15 +35,20 @@ class LastActionLine(QFrame):
         self.setProperty("role", "notice")
         self.setMinimumHeight(_MIN_HEIGHT)
         self.setProperty("level", "advice")
-        self.text = create_label("", wrap=True)
+        self.text = create_label("", "label", wrap=True)
+        self.details = create_label("", "caption", wrap=True)
         self._edit: Project | None = None
         """The result of the last edit on this step."""
         self.undo_button = create_button(tr("Undo"), "link", name="undo-last-action")
         self.undo_button.clicked.connect(self._on_undo)
-        self.row = QHBoxLayout(self)
-        self.row.setContentsMargins(14, 3, 8, 3)
-        self.row.addWidget(self.text, 1)
-        self.row.addWidget(self.undo_button)
+        grid = QGridLayout(self)
+        grid.setContentsMargins(10, 4, 4, 6)
+        grid.setSpacing(0)
+        grid.setColumnStretch(0, 1)
+        grid.addWidget(self.text, 0, 0)
+        grid.addWidget(self.undo_button, 0, 1, Qt.AlignmentFlag.AlignTop)
+        grid.addWidget(self.details, 1, 0, 1, 2)
+        self.hide()
 
     def note_change(self, *, is_edit_here: bool) -> None:
         """Remember whether the current project comes from an edit on this step."""
@@ -45,33 +56,49 @@ class LastActionLine(QFrame):
 
     def show_state(self, remark: str, limit: str) -> None:
         """Show the limit that refused a change, or else the last edit with its ``remark``."""
-        change = "" if limit else self._describe_last_action()
-        self.text.setText(limit or " ".join(filter(None, (change, remark))))
+        action = None if limit else self._last_action()
+        headline = limit
+        brief = "" if limit else remark
+        full = brief
+        if action is not None:
+            what = action.changes[0] if len(action.changes) == 1 else self._session.undo_name
+            headline = f"{localise(what)} · {tr('{amount:+estimate}', amount=action.difference)}"
+        if action is not None and len(action.changes) > 1:
+            full = f"{localise(join_texts(action.changes, '; '))}. {remark}"
+            # What followed from a change by hand is named with its reason.
+            brief = remark or _shortened(action.changes)
+        for label, text in ((self.text, headline), (self.details, brief)):
+            label.setText(text)
+            label.setVisible(bool(text))
+        self.setToolTip(escape_tooltip(full) if full else "")
+        self.undo_button.setAccessibleDescription(f"{headline}. {full}")
+        self.undo_button.setVisible(action is not None)
         set_style_property(self, "level", "warning" if limit else "advice")
-        self.undo_button.setVisible(bool(change))
-        self.setVisible(bool(self.text.text()))
+        self.setVisible(bool(headline or brief))
 
-    def _describe_last_action(self) -> str:
+    def _last_action(self) -> _Action | None:
         session = self._session
         if self._edit is not session.project:
-            return ""
+            return None
         before = session.result_before_last_action()
         assessment = session.assessment
         if before is None or assessment is None or session.assessed_project is not session.project:
-            return ""
+            return None
         _, earlier = before
         if earlier.chosen is None or assessment.chosen is None or earlier.currency != assessment.currency:
-            return ""
+            return None
         changes = describe_hardware_changes(earlier.chosen, assessment.chosen)
         difference = (assessment.offer_total_net or ZERO) - (earlier.offer_total_net or ZERO)
         if not changes and not difference and earlier.part_states == assessment.part_states:
-            return ""
-        if len(changes) > _MAX_CHANGES:
-            changes[_MAX_CHANGES:] = [Text("{n:further change|further changes}", n=len(changes) - _MAX_CHANGES)]
-        what = join_texts(changes, "; ") if changes else session.undo_name
-        if len(changes) > _MAX_CHANGES:
-            return tr("{what}. In all: {amount}.", what=what, amount=signed_money(difference, assessment.currency))
-        return tr("{what}: {amount}.", what=what, amount=signed_money(difference, assessment.currency))
+            return None
+        return _Action(changes, difference)
 
     def _on_undo(self) -> None:
         self._session.undo()
+
+
+def _shortened(changes: list[Text]) -> str:
+    shown = changes[:_MAX_CHANGES]
+    if len(changes) > len(shown):
+        shown.append(Text("{n:further change|further changes}", n=len(changes) - len(shown)))
+    return f"{localise(join_texts(shown, '; '))}."

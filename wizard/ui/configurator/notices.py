@@ -104,8 +104,3 @@ class NoticeRows(QWidget):
         for number, row in enumerate(self.rows):
             row.setVisible(number < len(notices))
         self.setVisible(bool(notices))
-
-    def show_fixes(self, fixes: Sequence[PricedChange]) -> None:
-        """Show each fix that has been priced beside its finding."""
-        for row in self.rows:
-            row.show_changes([fix for fix in fixes if row.finding in fix.mends])

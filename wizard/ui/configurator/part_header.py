@@ -35,9 +35,10 @@ class PartHeader(QWidget):
         self.row.setContentsMargins(0, 0, 0, 0)
         self._name = name
         self.title = create_label(name, "heading")
-        for widget in (self.title, self.state, self.release_button):
-            self.row.addWidget(widget)
+        self.row.addWidget(self.title)
+        self.row.addWidget(self.state)
         self.row.addStretch(1)
+        self.row.addWidget(self.release_button)
         self.row.addWidget(self.subtotal)
         self.setFixedHeight(CONTROL_HEIGHT if kind == "servers" else _HEIGHT)  # only that one holds the list of sites
 
@@ -45,9 +46,10 @@ class PartHeader(QWidget):
         """Show whether the user has chosen a part, and unless ``is_brief`` its price."""
         is_card_heading = is_brief and self._kind == "servers"
         self.title.setText(tr("Hardware") if is_card_heading else self._name)
-        self.title.setVisible(not (is_card_heading and is_chosen))
         self.state.setText(tr("Your choice") if is_chosen else tr("automatic"))
-        self.state.setVisible(is_chosen or (bool(subtotal) and not is_brief))
+        # The button above the card already says whose choice its servers are.
+        has_state = is_chosen or (bool(subtotal) and not is_brief)
+        self.state.setVisible(has_state and not is_card_heading)
         set_style_property(self.state, "fixed", is_chosen)
         self.release_button.setVisible(is_chosen)
         self.subtotal.setText(subtotal)

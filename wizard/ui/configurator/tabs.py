@@ -2,53 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QHBoxLayout, QPushButton, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QGridLayout, QHBoxLayout, QPushButton, QWidget
 
-from wizard.flow.configurator.tabs import DesignTab, design_tabs
+from wizard.flow.configurator.tabs import DesignTab, design_tabs, name_other_topology, repeated_standards
 from wizard.flow.results.changes import signed_number
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.faults import InputFault
-from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
-from wizard.ui.widgets.base import set_checked_silently
+from wizard.ui.widgets.base import create_button, set_checked_silently
 
 COMPARE_KEYS: Final = "Ctrl+Shift+C"
 _MAX_TITLE_LENGTH: Final = 22
-_MAX_TABS_PER_ROW: Final = 6
-_MIN_TAB_WIDTH: Final = 145
-_PRICE_WIDTH = 55
-_REMARK_WIDTH = 90
-_PADDING = 26
-
-
-class _TabButton(QPushButton):
-    """A design's button. It takes the width that it is given, and shows the longest of its texts that fits."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._texts: Sequence[str] = ("",)
-        self.setProperty("role", "choice")
-        self.setCheckable(True)
-        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
-
-    def show_texts(self, *texts: str) -> None:
-        self._texts, metrics = texts, self.fontMetrics()
-        fitting = (text for text in texts if metrics.horizontalAdvance(text) + _PADDING <= self.width())
-        self.setText(next(fitting, texts[-1]).replace("&", "&&"))
-
-    @guard_exceptions
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        self.show_texts(*self._texts)
+_MAX_TABS_PER_ROW: Final = 4
 
 
 class DesignTabs(QWidget):
@@ -62,78 +35,65 @@ class DesignTabs(QWidget):
         self._session = session
         self._tabs: list[DesignTab] = []
         self._assessment: Assessment | None = None
-        self.buttons: list[_TabButton] = []
-        self._rows: list[QHBoxLayout] = []
-        self._column = QVBoxLayout(self)
-        self._column.setSpacing(6)
-        self._column.setContentsMargins(0, 0, 0, 0)
+        self.buttons: list[QPushButton] = []
+        self._repeated: set[str] = set()
+        """The tabs whose hardware another has. They stay hidden while new prices are calculated."""
+        self._frame = QFrame()
+        self._frame.setProperty("role", "segments")
+        self._grid = QGridLayout(self._frame)
+        self._grid.setContentsMargins(0, 0, 0, 0)
+        self._grid.setSpacing(0)
+        row = QHBoxLayout(self)
+        row.setContentsMargins(0, 0, 0, 0)
+        row.addWidget(self._frame, 0, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
 
     def show_assessment(self, project: Project, assessment: Assessment) -> None:
-        """Show the tabs of an assessed project; only the offered one has a price yet."""
+        """Take the tabs of an assessed project; :meth:`show_prices` words them."""
         self._tabs = design_tabs(project, assessment)
         self._assessment = assessment
-        self.setMinimumWidth(_MIN_TAB_WIDTH * min(len(self._tabs), _MAX_TABS_PER_ROW))
+        self._frame.setVisible(bool(self._tabs))
         while len(self.buttons) < len(self._tabs):
-            self._add_button()
-        for number, button in enumerate(self.buttons):
-            button.setVisible(number < len(self._tabs))
-        for number, (button, tab) in enumerate(zip(self.buttons, self._tabs, strict=False)):
+            button = create_button("", "segment")
+            button.setCheckable(True)
+            button.toggled.connect(self._on_toggled)
+            self._grid.addWidget(button, *divmod(len(self.buttons), _MAX_TABS_PER_ROW))
+            self.buttons.append(button)
+        for button in self.buttons[len(self._tabs) :]:
+            button.hide()
+        for button, tab in zip(self.buttons, self._tabs, strict=False):
             button.setObjectName(f"design-{tab.key}")
             set_checked_silently(button, tab.is_offered)
-            width = button.fontMetrics().horizontalAdvance(_short_title(tab)) + 2 * _PADDING
-            if tab.key != "current":
-                width += _PRICE_WIDTH
-            if tab.key != "current" and assessment.budget_net is not None:
-                width += _REMARK_WIDTH
-            # The offered design has no price to drop, so it must not shrink with the others.
-            button.setMinimumWidth(width - _PADDING // 2 if tab.key == "current" else 0)
-            button.setMaximumWidth(width)
-            self._rows[number // _MAX_TABS_PER_ROW].setStretchFactor(button, width)
-
-    def _add_button(self) -> None:
-        if len(self.buttons) % _MAX_TABS_PER_ROW == 0:
-            self._rows.append(QHBoxLayout())
-            self._rows[-1].addStretch()
-            self._column.addLayout(self._rows[-1])
-        self.buttons.append(button := _TabButton())
-        button.toggled.connect(self._on_toggled)
-        self._rows[-1].addWidget(button, 1, Qt.AlignmentFlag.AlignTop)
 
     def show_prices(self, prices: Mapping[str, PricedChange]) -> None:
         """Show what the other tabs add to the total, as far as they are known."""
+        if self._assessment is None:
+            return
+        offered = self._assessment.chosen
+        if all(tab.is_offered or tab.key in prices for tab in self._tabs):
+            self._repeated = repeated_standards(self._assessment, prices)
         for button, tab in zip(self.buttons, self._tabs, strict=False):
-            amount = "…"
-            remark = ""
-            if tab.is_offered or tab.key in prices:
-                assessment = self._assessment if tab.is_offered else prices[tab.key].assessment
-                amount = _format_total(assessment)
-                remark = _remark_on(assessment)
-                button.setVisible(tab.is_offered or not self._repeats_offer(assessment))
-            total = f"{amount} ({remark})" if remark else amount
+            priced = None if tab.is_offered else prices.get(tab.key)
+            text = _short_title(tab)
+            details = [localise(tab.title)]
             if tab.is_offered:
-                amount = ""
-            elif tab.key in prices and prices[tab.key].difference_net is not None:
-                amount = localise(signed_number(round(prices[tab.key].difference_net or 0)))
-            title = _short_title(tab)
-            priced = f"{title} {amount}".strip()
-            if remark:
-                # Where the remark does not fit beside a price, an asterisk points to the tooltip.
-                button.show_texts(f"{priced} ({remark})", f"{priced}*" if amount else title, title)
+                details += [_format_total(self._assessment), _remark_on(self._assessment)]
+            elif priced is None:
+                text = f"{text} …"
             else:
-                button.show_texts(priced, title)
-            button.setAccessibleName(f"{localise(tab.title)}, {total}")
+                other = priced.assessment.chosen if priced.assessment else None
+                topology = localise(name_other_topology(other, offered))
+                if topology:
+                    text = f"{text}: {topology}"
+                text = f"{text} {_format_difference(priced)}"
+                details += [topology, _format_total(priced.assessment), _remark_on(priced.assessment)]
+            button.setText(text.replace("&", "&&"))
+            button.setVisible(tab.is_offered or tab.key not in self._repeated)
+            button.setAccessibleName(", ".join(filter(None, details)))
             button.setToolTip(escape_tooltip("\n".join(filter(None, (button.accessibleName(), localise(tab.hint))))))
-
-    def _repeats_offer(self, other: Assessment | None) -> bool:
-        """A budget can cut two standards down to the same design."""
-        offered = self._assessment
-        if offered is None or other is None or offered.chosen is None or other.chosen is None:
-            return False
-        return other.budget_relaxation is not None and other.chosen.configuration == offered.chosen.configuration
 
     def _on_toggled(self) -> None:
         button = self.sender()
-        assert isinstance(button, _TabButton)
+        assert isinstance(button, QPushButton)
         tab = self._tabs[self.buttons.index(button)]
         set_checked_silently(button, tab.is_offered)
         if tab.is_offered:
@@ -152,6 +112,14 @@ class DesignTabs(QWidget):
 def _short_title(tab: DesignTab) -> str:
     title = localise(tab.title)
     return title if len(title) <= _MAX_TITLE_LENGTH else f"{title[: _MAX_TITLE_LENGTH - 1]}…"
+
+
+def _format_difference(priced: PricedChange) -> str:
+    if priced.design is None:
+        return f"({tr('does not fit')})"
+    if priced.difference_net is None:
+        return _format_total(priced.assessment)
+    return localise(signed_number(round(priced.difference_net)))
 
 
 def _format_total(assessment: Assessment | None) -> str:

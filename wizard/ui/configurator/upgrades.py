@@ -56,7 +56,9 @@ class UpgradesCard(Card):
         super().__init__(tr("Upgrades"))
         self._session = session
         self._upgrades: Sequence[PricedChange] = ()
+        self._first_rows = _FIRST_ROWS
         self.rows: list[UpgradeRow] = []
+        self._is_priced = False
         self.body.setSpacing(4)
         self.more_button = create_button("", "link", name="more-upgrades")
         self.more_button.setCheckable(True)
@@ -64,25 +66,26 @@ class UpgradesCard(Card):
         self.header.addWidget(self.more_button)
         self.hide()
 
-    def show_upgrades(self, upgrades: Sequence[PricedChange] | None) -> None:
+    def show_upgrades(self, upgrades: Sequence[PricedChange] | None, *, is_cramped: bool = False) -> None:
         """Show priced upgrades. While new prices are calculated, the rows stay in place but cannot be chosen."""
-        for row in self.rows:
-            row.setEnabled(upgrades is not None)
+        self._is_priced = upgrades is not None
         if upgrades is not None:
             self._upgrades = upgrades
-            self._show_rows()
+        self._first_rows = 1 if is_cramped else _FIRST_ROWS
+        self._show_rows()
 
     def _show_rows(self) -> None:
         is_open = self.more_button.isChecked()
-        shown = self._upgrades if is_open else self._upgrades[:_FIRST_ROWS]
+        shown = self._upgrades if is_open else self._upgrades[: self._first_rows]
         while len(self.rows) < len(shown):
             self.rows.append(UpgradeRow(self._session))
             self.body.addWidget(self.rows[-1])
         for row, change in zip(self.rows, shown, strict=False):
             row.show_change(change)
+            row.setEnabled(self._is_priced)
         for number, row in enumerate(self.rows):
             row.setVisible(number < len(shown))
-        further = len(self._upgrades) - _FIRST_ROWS
+        further = len(self._upgrades) - self._first_rows
         self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=further))
         self.more_button.setAccessibleName(self.more_button.text())
         self.more_button.setVisible(further > 0)

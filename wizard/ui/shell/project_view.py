@@ -378,7 +378,7 @@ class ProjectView(QWidget):
         self.scheduler.run_remaining()
         if isinstance(page := self.pages[StepId.DESIGN], RecommendationPage):
             page.views.open_view(OVERVIEW)
-            page.more_warnings.setChecked(True)
+            page.notices.more_button.setChecked(True)
 
     # --- layout -----------------------------------------------------------------------------------------------------
 

@@ -227,6 +227,9 @@ class StepRail(QWidget):
         problems = step_status.step_problems(self._session, step)
         if step.id is StepId.OFFER and step.id not in self._session.visited:
             return [problem for problem in problems if problem.blocking]
+        if step.id is StepId.DESIGN and step is self.buttons[self._current].step:
+            # The page states the budget beside its price.
+            return [problem for problem in problems if problem.field != "budget.net"]
         return problems
 
     def _state(self, step: WizardStep, problems: Sequence[StepProblem]) -> str:

@@ -515,20 +515,6 @@ class Session(Undoable[Project, str], QObject):
             return None if solution is None else solution.price.total_net
         return None if offer is None else offer.total_net
 
-    def explain_total_difference(self) -> Text | None:
-        """Explain why the offer total differs from the price that designs are compared by, if it does."""
-        solution = offered_solution(self.assessment)
-        total = self.offer_total()
-        if solution is None or total in (None, solution.price.total_net):
-            return None
-        return Text(
-            "Designs are compared on hardware and subscriptions: {sized:money} {currency}. With your own items, "
-            "quantities and discounts, the offer comes to {offered:money} {currency}.",
-            sized=solution.price.total_net,
-            offered=total,
-            currency=solution.price.currency,
-        )
-
     def _follow_catalogue_currency(self) -> None:
         self._catalogue_currency = currency = self.services.currency()
         if entered_currency(self.project) not in (None, currency):

@@ -28,9 +28,7 @@ class RedesignNotice(QWidget):
         super().__init__()
         self._session = session
         self._shows_gap = shows_gap
-        self.pricer: BackgroundPricer[PricedChange | None] = BackgroundPricer(
-            session, session.redesign_worker, _price_redesign, None, self
-        )
+        self.pricer = redesign_pricer(session, self)
         self.pricer.priced.connect(self.refresh)
         self.label = create_label("", wrap=True)
         self.button = create_button("", name="redesign")
@@ -81,6 +79,11 @@ class RedesignNotice(QWidget):
 
     def _on_show_ways(self) -> None:
         self._session.step_requested.emit(StepId.BUDGET)
+
+
+def redesign_pricer(session: Session, view: QWidget) -> BackgroundPricer[PricedChange | None]:
+    """Return the pricer of the new design that is worth offering, which runs while ``view`` is visible."""
+    return BackgroundPricer(session, session.redesign_worker, _price_redesign, None, view)
 
 
 def _price_redesign(pricer: ChangePricer) -> Iterator[PricedChange | None]:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QWidget
 
 from wizard.documents.formatting import Formatter
+from wizard.flow.guided.steps import StepId
 from wizard.flow.results.explaining import explain_figure
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
@@ -39,6 +38,11 @@ class FigureExplainer(QObject):
     def _on_figure_clicked(self) -> None:
         figure = self.sender()
         assert isinstance(figure, FigureButton)
+        if figure.key == "price":  # the items explain it, by their names
+            self._session.offer_tab = "items"
+            self._session.order_changed.emit()
+            self._session.step_requested.emit(StepId.OFFER)
+            return
         if self.popup is None:
             self.popup = ExplanationPopup(self._owner.parentWidget() or self._owner)
             self._dimmer = Dimmer(self._session, self.popup)
@@ -54,8 +58,6 @@ class FigureExplainer(QObject):
         if assessment is None or assessment.chosen is None:
             return
         explanation = explain_figure(assessment, figure.key)
-        if figure.key == "price":
-            explanation = replace(explanation, sentence=self._session.explain_total_difference())
         title = f"{figure.name.text()}: {figure.value.text()}"
         popup.show_explanation(title, explanation, Formatter(i18n.current_language(), assessment.currency))
         self._dimmer.refresh()

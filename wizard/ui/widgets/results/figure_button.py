@@ -124,9 +124,10 @@ class FigureButton(QAbstractButton):
         parts = (self.name.text(), self.value.text(), self.remark.text(), self.change.text())
         text = " ".join(part for part in parts if part)
         self.setAccessibleName(text)
-        self.setAccessibleDescription(tr("Opens the calculation"))
+        action = tr("Opens the items") if self.key == "price" else tr("Opens the calculation")
+        self.setAccessibleDescription(action)
         # The labels may be elided, so the tooltip has the full text.
-        self.setToolTip(escape_tooltip(f"{text}\n{tr('Opens the calculation')}"))
+        self.setToolTip(escape_tooltip(f"{text}\n{action}"))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Treat Enter like Space, and move the focus with the arrow keys."""

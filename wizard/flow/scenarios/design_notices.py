@@ -1,0 +1,57 @@
+"""What the Design step has to say about the offered design, the gravest first, each with its priced changes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from wizard.flow.scenarios.design_prices import FurtherPrices
+from wizard.model.inputs.offer_terms import OfferTerms
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.change_pricing import PricedChange
+from wizard.model.results.findings import Finding
+from wizard.model.sales.priced_servers import describe_changed_price
+from wizard.model.values.judgement import Level
+from wizard.model.values.text import Text
+
+
+class DesignNotice(NamedTuple):
+    """A blocker, a warning or a saving."""
+
+    level: Level
+    text: Text | None
+    changes: Sequence[PricedChange] = ()
+    finding: Finding | None = None
+
+
+def design_notices(
+    assessment: Assessment,
+    terms: OfferTerms,
+    findings: Sequence[Finding],
+    prices: FurtherPrices,
+    redesign: PricedChange | None,
+) -> Iterator[DesignNotice]:
+    """Yield the missed requirements, the open ``findings``, and then what would improve or cheapen the design."""
+    design = assessment.chosen
+    missed = design.missed_requirements if design else ()
+    ways_out = [prices.way_out] if prices.way_out else []
+    worded = [finding.text for finding in findings]
+    for text in missed:
+        if text not in worded:
+            yield DesignNotice(Level.WARNING, text, ways_out)
+    for finding in sorted(findings, key=lambda finding: finding.text not in missed):
+        fixes = [fix for fix in prices.fixes if finding in fix.mends]
+        if finding.text in missed:
+            fixes += ways_out
+        yield DesignNotice(finding.level, finding.text, fixes, finding)
+    if design is None:
+        return
+    changed_price = describe_changed_price(terms, design.bill)
+    if changed_price is not None:
+        yield DesignNotice(Level.ADVICE, changed_price)
+    other_design = redesign or prices.suggestion
+    if other_design is not None:
+        yield DesignNotice(Level.ADVICE, other_design.details, [other_design])
+    for fix in prices.fixes:
+        if fix.key == "disk" and all(finding.level is Level.ADVICE for finding in fix.mends):
+            yield DesignNotice(Level.ADVICE, fix.mends[0].text, [fix])

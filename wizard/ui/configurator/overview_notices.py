@@ -1,0 +1,93 @@
+"""The notices below the picture: every blocker, the gravest of the others, and the rest on request."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.scenarios.design_notices import DesignNotice, design_notices
+from wizard.flow.scenarios.design_prices import FurtherPrices
+from wizard.flow.scenarios.main_findings import open_warnings_and_blockers
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.findings import Finding
+from wizard.model.values.judgement import Level
+from wizard.model.values.text import Text
+from wizard.ui.configurator.notices import NoticeRows
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button
+from wizard.ui.widgets.price_gap_notice import PriceGapNotice
+from wizard.ui.widgets.redesign_notice import redesign_pricer
+
+_GAP = 8
+
+
+class OverviewNotices(QWidget):
+    """It stays visible while it is empty, so that its pricers notice when the page is shown."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._assessment: Assessment | None = None
+        self._findings: Sequence[Finding] = ()
+        self._fault = ""
+        self._prices = FurtherPrices()
+        self._only_blockers = False
+        self._list = NoticeRows(session)
+        self.rows = self._list.rows
+        self.redesign = redesign_pricer(session, self)
+        self.redesign.priced.connect(self._show_rows)
+        self.gap_notice = PriceGapNotice(session)
+        self.gap_notice.checked.connect(self._show_rows)
+        self.more_button = create_button("", "link", name="more-warnings")
+        self.more_button.setCheckable(True)
+        self.more_button.toggled.connect(self._show_rows)
+        self.more_button.hide()
+        self._column = QVBoxLayout()
+        self._column.addWidget(self.gap_notice)
+        self._column.addWidget(self._list)
+        self._outer = QHBoxLayout(self)
+        self._outer.setContentsMargins(0, 0, 0, 0)
+        self._outer.addLayout(self._column, 1)
+        self._outer.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignVCenter)
+
+    def show_assessment(self, assessment: Assessment | None, fault: str = "") -> None:
+        """Take the findings of an assessment, or the reason why there is none; :meth:`show_prices` shows them."""
+        project = self._session.assessed_project or self._session.project
+        self._assessment = assessment
+        self._fault = fault
+        self._findings = () if assessment is None else open_warnings_and_blockers(project, assessment)
+
+    def show_prices(self, prices: FurtherPrices, *, only_blockers: bool) -> None:
+        """Show the notices with the fixes and savings that are priced so far."""
+        self._prices = prices
+        self._only_blockers = only_blockers
+        self.gap_notice.setVisible(not only_blockers)
+        self._show_rows()
+
+    def _notices(self) -> Iterator[DesignNotice]:
+        if self._fault:
+            yield DesignNotice(Level.BLOCKER, Text("{text}", text=self._fault))
+        if self._assessment is not None:
+            terms = self._session.project.offer
+            yield from design_notices(self._assessment, terms, self._findings, self._prices, self.redesign.prices)
+
+    def _show_rows(self) -> None:
+        notices = list(self._notices())
+        blockers = [notice for notice in notices if notice.level is Level.BLOCKER]
+        others = [] if self._only_blockers else [notice for notice in notices if notice.level is not Level.BLOCKER]
+        has_gap = self.gap_notice.frame.isVisibleTo(self)
+        unfolded = 0 if blockers or has_gap else 1
+        is_open = self.more_button.isChecked()
+        shown = blockers + (others if is_open else others[:unfolded])
+        self._list.show_notices([(notice.level, localise(notice.text), notice.finding) for notice in shown])
+        for row, notice in zip(self.rows, shown, strict=False):
+            row.show_changes(notice.changes)
+        folded = len(others[unfolded:])
+        self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=folded))
+        self.more_button.setAccessibleName(tr("{n:more notice|more notices}", n=folded))
+        self.more_button.setVisible(folded > 0)
+        self._column.setSpacing(5 if has_gap and shown else 0)
+        self._outer.setContentsMargins(0, _GAP if shown or has_gap else 0, 0, 0)
