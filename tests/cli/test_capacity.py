@@ -20,15 +20,15 @@ NODES = "--nodes 3 --drives 4 --drive-size 4TB"
 def test_the_steps_lead_from_raw_to_usable():
     lines = [" ".join(line.split()) for line in run_command("capacity", LAYOUT).stdout.splitlines()]
     assert lines[:9] == [
-        "8.22 TiB usable of 41.91 TiB raw",
+        "8.21 TiB usable of 41.9 TiB raw",
         "Storage, TiB",
-        "Installed 12 × 3.84 TB 41.91",
-        "3 copies ÷ 3 13.97",
+        "Installed 12 × 3.84 TB 41.90",
+        "3 copies ÷ 3 13.96",
         "Ceph itself × 0.99 13.83",
         "One drive of a node fails × 3/4 10.37",
-        "Drives fill unevenly × 0.88 9.13",
-        "Fill limit for a rebuild × 0.9 8.22",
-        "Usable 8.22",
+        "Drives fill unevenly × 0.88 9.12",
+        "Fill limit for a rebuild × 0.9 8.21",
+        "Usable 8.21",
     ]
 
 

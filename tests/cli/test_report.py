@@ -33,7 +33,7 @@ def test_assessment_output() -> None:
     lines = lines[lines.index("") + 1 :]
     del lines[lines.index("From installed to required:") : lines.index("Recommended: hci-ceph")]
     assert lines[:10] == [
-        "Current VMs: 803. Required at the end of the planning period: 3,212 vCPUs, 1.18 TiB memory, 25.4 TiB of disk "
+        "Current VMs: 803. Required at the end of the planning period: 3,212 vCPUs, 1.17 TiB memory, 25.4 TiB of disk "
         "space",
         "",
         "Recommended: hci-ceph",
@@ -41,7 +41,7 @@ def test_assessment_output() -> None:
         "  4 × Node (Vienna): 2U server, 24 × NVMe, 1 × AMD EPYC 9355P, 512 GiB",
         "  1 × Backup server (Vienna): 2U backup server, 1 × AMD EPYC 8024P, 64 GiB",
         "  1 × Witness (Vienna): Small fanless computer",
-        "  Storage: 167.64 TiB raw, 32.7 TiB usable; one node may fail, and its data is rebuilt on the others",
+        "  Storage: 167.63 TiB raw, 32.7 TiB usable; one node may fail, and its data is rebuilt on the others",
         "  Prices: 10 lines, 2 estimated",
         "  Advice: 4 nodes rebuild a lost node; three would not",
     ]

@@ -104,7 +104,7 @@ def test_traced_input_matches_its_source_calculation(path: Path) -> None:
     ("value", "unit", "words"),
     [
         (2_600_000_000, "bytes/s", "2.42 GiB/s"),
-        (400_000_000, "bytes/s", "381.47 MiB/s"),
+        (400_000_000, "bytes/s", "381.46 MiB/s"),
         (2**30, "bytes/TiB", "1 GiB/TiB"),
         (Fraction(1, 8), "s/node", "0.125 s per node"),
         (4, "nodes", "4"),

@@ -34,7 +34,7 @@ def warnings(design):
         (220, {}, {"existing__switch_gbps": 100}, 25, "Proxmox recommends 25"),
         (221, {}, {"existing__switch_gbps": 100}, 100, "Your switches support this speed."),
         (240, {"disk": "500 GB"}, {}, 25, "Proxmox recommends 25"),
-        (240, {"disk": "501 GB"}, {}, 100, "With 109.36 TiB on flash"),
+        (240, {"disk": "501 GB"}, {}, 100, "With 109.35 TiB on flash"),
         (12, {}, {"preferences__storage_gbps": 100}, 100, "As specified."),
         (100, {}, {"preferences__rebuild_hours": 1, "preferences__nodes_per_site": 4}, 100, "A rebuild within 1 h"),
     ],

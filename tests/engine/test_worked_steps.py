@@ -198,7 +198,7 @@ REASONS = {
         "1 server for the VMs",
         "15 cores per node for VMs, 2 threads for the host",
         "128 GiB per node, including 23.01 GiB for the host",  # 5.2, 2 and 2, and one for each of 13.81 TiB
-        "8 per node; 10.99 TiB usable in total for VM data",
+        "8 per node; 10.98 TiB usable in total for VM data",
         "Connects the drives directly, without hardware RAID",
         "Mirrored boot drives, separate from VM data",
         "Ports for: VM network",
@@ -317,7 +317,7 @@ LIMITS = {
     # Twelve drives hold three copies: 4 × 3.84 TB
     "four nodes with Ceph": "the loss of a host, whose data must fit on the others (at most 13.97 TiB)",
     "two sites and a tie-breaker": "when a drive fails, its data must fit on the other drives in the same host "
-    "(at most 10.48 TiB). A failed host’s replicas are not rebuilt until it is repaired or replaced",
+    "(at most 10.47 TiB). A failed host’s replicas are not rebuilt until it is repaired or replaced",
     "two nodes on existing storage": "the storage is filled to 80 %",
 }
 

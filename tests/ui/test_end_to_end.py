@@ -111,9 +111,9 @@ def check_panel(person: Person, assessment: dict[str, Any], design: dict[str, An
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert person.figure("cores") == cores
     memory = compute["memory_needed_after_failure_bytes"], compute["memory_after_failure_bytes"]
-    rough = FORMATTER.language.rough_size
-    assert person.figure("memory") == format_load(Load(*memory), rough)
-    assert person.figure("storage") == format_load(Load(storage["needed_bytes"], storage["usable_bytes"]), rough)
+    shorten = FORMATTER.language.capacity
+    assert person.figure("memory") == format_load(Load(*memory), shorten)
+    assert person.figure("storage") == format_load(Load(storage["needed_bytes"], storage["usable_bytes"]), shorten)
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
 
 
@@ -123,7 +123,7 @@ def check_configurator(person: Person, assessment: dict[str, Any], design: dict[
     assert (page.title.text(), assessment["recommended"][:8]) == ("3 nodes with Ceph", "hci-ceph")
     cores = f"{compute['cores_needed_after_failure']} of {compute['cores_after_failure']}"
     assert page.load.buttons["cores"].value.text() == cores
-    usable = ENGLISH.rough_size(design["storage"]["usable_bytes"])
+    usable = ENGLISH.capacity(design["storage"]["usable_bytes"])
     assert f"{usable} usable" in page.picture.board.accessibleDescription()
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
     open_detail(person, "topologies").comparison.fold.button.setChecked(True)

@@ -9,6 +9,7 @@ from tests.support.deals import deal_of
 from tests.support.documents import sample
 from tests.support.documents.scenes import assert_valid_layout, labels_of, picture_of
 from tests.support.engine.equal_vms import plain_project, size
+from tests.support.engine.two_pools import two_pool_project
 from tests.support.examples import EXAMPLES, FURTHER_PROJECTS, assess_example
 from wizard.api import change_project
 from wizard.documents import fonts
@@ -71,7 +72,7 @@ def test_the_picture_has_the_counts_of_the_design(name):
     for nodes in cluster.cluster_nodes:
         assert nodes.role != "compute" or f"{nodes.cores} cores" in text
     for pool in stated_pools(cluster.storage) if cluster.storage.specified else ():
-        assert str(Text("{size:rough}", size=pool.usable_bytes)).replace("\xa0", " ") in text
+        assert str(Text("{size:capacity}", size=pool.usable_bytes)).replace("\xa0", " ") in text
     if can_drill(design) and design.cabling:
         assert {device.key for device in picture.devices} - {ADD_COPY_KEY} <= set(build_drill(project, design).devices)
 
@@ -143,3 +144,12 @@ def test_a_backup_outside_the_offer_is_named(backup, words):
     scene = picture_of(size(change_project(plain_project(12), {"backup": backup})).chosen).scene
     assert_clean(scene)
     assert words in " ".join(labels_of(scene))
+
+
+@pytest.mark.slow
+def test_the_small_picture_does_not_add_flash_and_hard_disks():
+    design = size(two_pool_project()).chosen
+    english = language("en")
+    scene = small_picture(design, Formatter(english, "EUR"), fonts.measure_label, 240, 10).scene
+    flash, disks = (english.capacity(pool.usable_bytes) for pool in design.storage.pools)
+    assert f"{flash} + {disks}" in " ".join(labels_of(scene))

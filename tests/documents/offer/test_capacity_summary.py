@@ -114,7 +114,7 @@ def test_the_stepped_bar_divides_by_the_copies_first_and_ends_at_what_is_availab
     assert (raw.cells[3], copies.cells[0], copies.cells[3]) == (1, "3 copies", Fraction(1, 3))
     assert (
         with_plain_spaces(usable.cells[2])
-        == f"{ENGLISH.number(Fraction(offer.design.storage.usable_bytes, TIB), 2)} TiB"
+        == f"{ENGLISH.number(Fraction(100 * offer.design.storage.usable_bytes // TIB, 100), 2)} TiB"
     )
 
 

@@ -65,14 +65,14 @@ CASES = [
     ),
     (
         "single-external",
-        "Each node needs cores (16), memory (19.91 GiB) and drives (1.56 TiB) for VMs, plus network ports (4): no "
+        "Each node needs cores (16), memory (19.9 GiB) and drives (1.56 TiB) for VMs, plus network ports (4): no "
         "machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=16, memory="1 GiB")},
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB")},
     ),
     (
         "single-external",
-        "Each node needs cores (16), memory (19.91 GiB) and drives (1.56 TiB, 1,600 IOPS) for VMs, plus network ports "
+        "Each node needs cores (16), memory (19.9 GiB) and drives (1.56 TiB, 1,600 IOPS) for VMs, plus network ports "
         "(4): no machine in the catalogue has enough bays, lanes and slots. Nodes tried: up to 1.",
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=16, memory="1 GiB", iops=100)},
         {**NO_HA, **EXISTING_STORAGE, **workload_of(count=15, memory="1 GiB", iops=100)},
@@ -80,7 +80,7 @@ CASES = [
     # 2.5 vCPUs on a core: 15 cores give 37.5
     (
         "single-external",
-        "Each node needs cores (16), memory (46.39 GiB) *",
+        "Each node needs cores (16), memory (46.38 GiB) *",
         {**NO_HA, **EXISTING_STORAGE, **dense_workload(38)},
         {**NO_HA, **EXISTING_STORAGE, **dense_workload(37)},
     ),

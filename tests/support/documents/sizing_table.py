@@ -67,6 +67,8 @@ def check_printed_table(table):
                 expected = (100 * least / largest, 100 * most / (smallest or Fraction(1, 10**6)))
             else:
                 printed = interval(value, column.places)
+                if column.resource != "cores":  # sizes are rounded down
+                    printed = number(value), number(value) + Fraction(1, 10**column.places)
                 expected = _expected(operation, above, operand_places)
                 if expected is None:
                     expected = printed if key in ("installed", "today") else above

@@ -17,7 +17,7 @@ from wizard.ui.configurator.capacity_calculator import CapacityTool
 
 pytestmark = pytest.mark.slow
 MAX_INPUTS = 6
-EXPECTED = "8.22 TiB usable of 41.92 TiB raw"
+EXPECTED = "8.21 TiB usable of 41.91 TiB raw"
 
 
 @pytest.fixture

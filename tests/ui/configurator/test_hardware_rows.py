@@ -115,5 +115,5 @@ def test_the_sizing_view_follows_a_change_by_hand(person):  # noqa: F811
     person.click(page.views.buttons["sizing"])
     person.wait()
     words = person.words()
-    assert "Installed\n4 × 64\n256\n4 × 768\n3,072\n20 × 7.68 TB\n139.73" in words
+    assert "Installed\n4 × 64\n256\n4 × 768\n3,072\n20 × 7.68 TB\n139.72" in words
     assert "Proxmox recommends 25 Gbit/s or more for Ceph" in words

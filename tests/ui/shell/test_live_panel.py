@@ -80,7 +80,7 @@ def test_each_pool_has_its_own_figure(open_window: OpenWindow) -> None:
     assert not [figure for figure in summed_figures(storage, ENGLISH) if figure in text]
     for pool, name in zip(storage.pools, ("Flash", "Hard disks"), strict=True):
         figure = panel.figures[f"storage-{pool.medium}"]
-        value = format_load(Load(pool.needed_bytes, pool.usable_bytes), ENGLISH.rough_size)
+        value = format_load(Load(pool.needed_bytes, pool.usable_bytes), ENGLISH.capacity)
         assert figure.name.text() == name
         assert value in text
         person.click(figure)
@@ -276,7 +276,7 @@ def test_a_fleet_shows_and_explains_the_fullest_site_instead_of_the_sum(open_win
     figure = person.window.view.panel.figures["memory"]
     memory = resource_loads(design)["memory"]
     assert memory.there < design.compute.memory_available_bytes
-    assert format_load(Load(memory.needed, memory.there), ENGLISH.rough_size) in " ".join(person.words(figure).split())
+    assert format_load(Load(memory.needed, memory.there), ENGLISH.capacity) in " ".join(person.words(figure).split())
     person.click(figure)
     text = " ".join(popup_text(person).split())
     assert ENGLISH.size(memory.there) in text

@@ -12,7 +12,9 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.model.results.capacity_summary import CapacityRow, describe_deductions
 from wizard.model.results.loads import fastest_growth, growth_parameters
 from wizard.model.results.sizing_table import SizingColumn, SizingStep
+from wizard.model.values.scales import round_down
 from wizard.model.values.text import Text
+from wizard.model.values.units import GB, TB
 
 
 def capacity_table(source: DocumentSource, rows: Sequence[CapacityRow]) -> Table:
@@ -46,11 +48,16 @@ def capacity_table(source: DocumentSource, rows: Sequence[CapacityRow]) -> Table
 
 
 def _capacity_cells(source: DocumentSource, row: CapacityRow) -> list[Cell]:
+    counts_cores = row.column is not None and row.column.resource == "cores"
+
     def amount(value: Fraction | None) -> str | None:
-        return None if value is None else source.formatter.language.number(value, row.places, fixed=row.places > 1)
+        if value is None:
+            return None
+        shown = value if counts_cores else round_down(value, row.places)
+        return source.formatter.language.number(shown, row.places, fixed=row.places > 1)
 
     today = amount(row.today)
-    if row.today is not None and row.column is not None and row.column.resource == "cores":
+    if row.today is not None and counts_cores:
         today = source.formatter.render(Text("{n:vCPU|vCPUs}", n=row.today))
     later = map(amount, (row.with_reserve, row.required, row.available))
     return [source.formatter.render(row.label), today, *later, row.load]
@@ -120,7 +127,8 @@ def _step_row(source: DocumentSource, pool: SizingColumn, step: SizingStep) -> R
         label = Text("Raw: {drives}", drives=operation)
         operation = ""
     elif step.key == "available":
-        label = Text("Usable, about {size:sold}", size=int(step.value))
+        unit = TB if step.value >= TB else GB
+        label = Text("Usable, about {size:sold}", size=int(round_down(step.value / unit, 1) * unit))
     share = step.value / pool.steps[0].value if pool.steps[0].value else Fraction(0)
     cells = (source.formatter.render(label), operation, f"{pool.format_value(step, language)}{NBSP}TiB", share)
     return Row(cells, "total" if step.key == "available" else "body")

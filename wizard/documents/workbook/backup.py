@@ -74,7 +74,7 @@ def _write_figure(sheet: Worksheet, book: WorkbookWriter, row: int, figure: Whol
     """Write a calculated figure and its unit."""
     if figure.unit == "bytes":
         unit, unit_label = (GIB, "GiB") if figure < TIB else (TIB, "TiB")
-        book.write_calculated(sheet, row, 2, figure, "#,##0.00", unit)
+        book.write_calculated_size(sheet, row, 2, figure, unit)
     else:
         unit_label = book.source.formatter.unit_label(figure.unit)
         number_format = "#,##0.00" if isinstance(figure, ExactFigure) else INTEGER_FORMAT
@@ -99,7 +99,7 @@ def _write_space_usage(sheet: Worksheet, book: WorkbookWriter, backup: BackupDes
         book.write_text(sheet, data_row, 0, render(text))
         book.write_calculated(sheet, data_row, 1, size, INTEGER_FORMAT)
         book.define_name(sheet, name, data_row, 1)
-        book.write_formula(sheet, data_row, 2, f"={name}/2^40", Fraction(size, TIB), num_format="#,##0.00")
+        book.write_size(sheet, data_row, 2, f"{name}/2^40", Fraction(size, TIB))
         used = Fraction(size, backup.usable_bytes) if backup.usable_bytes else Fraction(0)
         formula = f"=IF(Backup_usable_bytes=0,0,{name}/Backup_usable_bytes)"
         book.write_formula(sheet, data_row, 3, formula, used, num_format="0.0 %")

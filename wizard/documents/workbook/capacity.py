@@ -14,6 +14,7 @@ from wizard.documents.workbook.server_blocks import write_changed_servers_warnin
 from wizard.documents.workbook.writer import (
     INPUT_STYLE,
     INTEGER_FORMAT,
+    SIZE_FORMAT,
     WorkbookWriter,
     Worksheet,
     absolute_cell,
@@ -29,7 +30,6 @@ from wizard.model.values.units import GIB, TIB
 
 _WIDTHS = (52, 24, 18, 18, 18, 44)
 _PERCENT_FORMAT = "0.0 %"
-_SIZE_FORMAT = "#,##0.00"
 _COPIES_COLOUR = "#B9C2CE"
 _CHART_OFFSETS = {"x_offset": 6, "y_offset": 10}
 
@@ -81,12 +81,12 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
         book.write_text(sheet, data_row, 0, render(text))
         book.write_calculated(sheet, data_row, 1, size, INTEGER_FORMAT)
         book.define_name(sheet, name, data_row, 1)
-        book.write_formula(sheet, data_row, 2, f"={name}/2^40", Fraction(size, TIB), num_format=_SIZE_FORMAT)
+        book.write_size(sheet, data_row, 2, f"{name}/2^40", Fraction(size, TIB))
         share = Fraction(size, storage.raw_bytes) if storage.raw_bytes else Fraction(0)
         book.write_formula(
             sheet, data_row, 3, f"=IF(Raw_bytes=0,0,{name}/Raw_bytes)", share, num_format=_PERCENT_FORMAT
         )
-        book.write_formula(sheet, data_row, 4, f"={name}/10^12", Fraction(size, 10**12), num_format=_SIZE_FORMAT)
+        book.write_size(sheet, data_row, 4, f"{name}/10^12", Fraction(size, 10**12))
         book.write_text(sheet, data_row, 5, note)
     details_row = row + len(steps) + 2
     if len(storage.pools) > 1:
@@ -110,9 +110,9 @@ def _write_pools(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     for data_row, pool in enumerate(pools, start=row + 1):
         book.write_text(sheet, data_row, 0, book.source.formatter.label_for(POOL_LABELS, pool.medium))
         for column, size in ((1, pool.usable_bytes), (2, pool.needed_bytes), (4, pool.raw_bytes)):
-            book.write_calculated(sheet, data_row, column, size, _SIZE_FORMAT, TIB)
-        usable = cell_ref(data_row, 1)
-        needed = cell_ref(data_row, 2)
+            book.write_calculated_size(sheet, data_row, column, size)
+        usable = book.exact_term(pool.usable_bytes)
+        needed = book.exact_term(pool.needed_bytes)
         share = Fraction(pool.needed_bytes, pool.usable_bytes) if pool.usable_bytes else Fraction(0)
         book.write_formula(
             sheet, data_row, 3, f"=IF({usable}=0,0,{needed}/{usable})", share, num_format=_PERCENT_FORMAT
@@ -130,20 +130,19 @@ def _write_pool_bars(sheet: Worksheet, book: WorkbookWriter, row: int, first_poo
     book.write_header_row(sheet, row, [render(title) for title in titles], range(1, 5))
     for index, pool in enumerate(pools):
         data_row = row + 1 + index
-        pool_row = first_pool_row + index
-        usable = cell_ref(pool_row, 1)
-        needed = cell_ref(pool_row, 2)
-        raw = cell_ref(pool_row, 4)
-        nominal = cell_ref(data_row, 1)
+        usable = book.exact_term(pool.usable_bytes)
+        needed = book.exact_term(pool.needed_bytes)
+        raw = book.exact_term(pool.raw_bytes)
+        nominal = book.exact_term(pool.nominal_bytes)
         book.write_text(sheet, data_row, 0, render(POOL_LABELS[pool.medium]))
-        book.write_calculated(sheet, data_row, 1, pool.nominal_bytes, _SIZE_FORMAT, TIB)
+        book.write_calculated_size(sheet, data_row, 1, pool.nominal_bytes)
         differences = (
-            (f"=MAX({nominal}-{usable},0)", max(pool.nominal_bytes - pool.usable_bytes, 0)),
-            (f"=MAX({raw}-{nominal},0)", max(pool.raw_bytes - pool.nominal_bytes, 0)),
-            (f"={usable}-{needed}", pool.usable_bytes - pool.needed_bytes),
+            (f"MAX({nominal}-{usable},0)/2^40", max(pool.nominal_bytes - pool.usable_bytes, 0)),
+            (f"MAX({raw}-{nominal},0)/2^40", max(pool.raw_bytes - pool.nominal_bytes, 0)),
+            (f"({usable}-{needed})/2^40", pool.usable_bytes - pool.needed_bytes),
         )
         for column, (formula, size) in enumerate(differences, start=2):
-            book.write_formula(sheet, data_row, column, formula, Fraction(size, TIB), num_format=_SIZE_FORMAT)
+            book.write_size(sheet, data_row, column, formula, Fraction(size, TIB))
     sheet_name = book.quoted_sheet_name(sheet)
     segments = (
         (first_pool_row, 1, PALETTE["accent"]),  # Usable, from the table above.
@@ -187,20 +186,20 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
     raw = storage.raw_bytes or storage.usable_bytes
     nominal = storage.nominal_bytes or storage.usable_bytes
     parts = (
-        (Text("usable"), "=Usable_bytes/2^40", storage.usable_bytes, PALETTE["accent"]),
+        (Text("usable"), "Usable_bytes/2^40", storage.usable_bytes, PALETTE["accent"]),
         (
             Text("reserve for failures and balancing"),
-            "=MAX(Nominal_bytes-Usable_bytes,0)/2^40",
+            "MAX(Nominal_bytes-Usable_bytes,0)/2^40",
             max(nominal - storage.usable_bytes, 0),
             PALETTE["reserve"],
         ),
-        (Text("replicas and parity"), "=MAX(Raw_bytes-Nominal_bytes,0)/2^40", max(raw - nominal, 0), _COPIES_COLOUR),
+        (Text("replicas and parity"), "MAX(Raw_bytes-Nominal_bytes,0)/2^40", max(raw - nominal, 0), _COPIES_COLOUR),
     )
     name = book.quoted_sheet_name(sheet)
     series = []
     for data_row, (text, formula, size, colour) in enumerate(parts, start=row):
         book.write_text(sheet, data_row, 0, render(text))
-        book.write_formula(sheet, data_row, 2, formula, Fraction(size, TIB), num_format=_SIZE_FORMAT)
+        book.write_size(sheet, data_row, 2, formula, Fraction(size, TIB))
         series.append(
             {
                 "name": f"={name}!{absolute_cell(data_row, 0)}",
@@ -211,9 +210,7 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
     spare_row = row + len(parts)
     book.write_text(sheet, spare_row, 0, render(Text("Spare at the end of the planning period")))
     spare_bytes = storage.usable_bytes - storage.needed_bytes
-    book.write_formula(
-        sheet, spare_row, 2, "=(Usable_bytes-Needed_bytes)/2^40", Fraction(spare_bytes, TIB), num_format=_SIZE_FORMAT
-    )
+    book.write_size(sheet, spare_row, 2, "(Usable_bytes-Needed_bytes)/2^40", Fraction(spare_bytes, TIB))
     share = Fraction(spare_bytes, storage.usable_bytes) if storage.usable_bytes else Fraction(0)
     book.write_formula(
         sheet, spare_row, 3, "=IF(Usable_bytes=0,0,1-Needed_bytes/Usable_bytes)", share, num_format=_PERCENT_FORMAT
@@ -237,12 +234,12 @@ def _write_compute(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     rows = (
         (Text("Cores"), compute.cores_needed, compute.cores_available, INTEGER_FORMAT, 1),
         (cores_label, compute.cores_needed_after_failure, compute.cores_after_failure, INTEGER_FORMAT, 1),
-        (Text("Memory (GiB)"), compute.memory_needed_bytes, compute.memory_available_bytes, _SIZE_FORMAT, GIB),
+        (Text("Memory (GiB)"), compute.memory_needed_bytes, compute.memory_available_bytes, SIZE_FORMAT, GIB),
         (
             memory_label,
             compute.memory_needed_after_failure_bytes,
             compute.memory_after_failure_bytes,
-            _SIZE_FORMAT,
+            SIZE_FORMAT,
             GIB,
         ),
     )
@@ -322,7 +319,7 @@ def _write_growth(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
 def _write_utilisation_inputs(sheet: Worksheet, book: WorkbookWriter, row: int) -> list[str]:
     """Write demand and capacity, and return the utilisation formulas in series order."""
     usage = resource_loads(book.source.offer.design)
-    units = {"cores": (INTEGER_FORMAT, 1), "memory": (_SIZE_FORMAT, GIB), "storage": (_SIZE_FORMAT, TIB)}
+    units = {"cores": (INTEGER_FORMAT, 1), "memory": (SIZE_FORMAT, GIB)}
     book.write_text(sheet, row, 0, book.render(Text("Required at the end of the planning period")))
     book.write_text(sheet, row + 1, 0, book.render(Text("Available")))
     formulas: list[str] = []
@@ -330,6 +327,11 @@ def _write_utilisation_inputs(sheet: Worksheet, book: WorkbookWriter, row: int) 
         if not load.there:
             continue
         column = len(formulas) + 1
+        if resource == "storage":
+            book.write_calculated_size(sheet, row, column, load.needed)
+            book.write_calculated_size(sheet, row + 1, column, load.there)
+            formulas.append(f"{book.exact_term(load.needed)}/{book.exact_term(load.there)}")
+            continue
         number_format, unit = units[resource]
         book.write_calculated(sheet, row, column, load.needed, number_format, unit)
         book.write_calculated(sheet, row + 1, column, load.there, number_format, unit)

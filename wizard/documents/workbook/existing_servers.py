@@ -11,7 +11,7 @@ from wizard.documents.offer.existing_servers import (
     format_runway_end,
     runway_resource_label,
 )
-from wizard.documents.workbook.writer import MONEY_FORMAT, NUMBER_FORMAT, WorkbookWriter, Worksheet
+from wizard.documents.workbook.writer import MONEY_FORMAT, WorkbookWriter, Worksheet
 from wizard.model.results.runway import ResourceRunway
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, TIB
@@ -52,7 +52,10 @@ def _write_runway(sheet: Worksheet, book: WorkbookWriter, row: int, runway: Reso
     unit, unit_suffix = _UNITS[runway.resource]
     book.write_text(sheet, row, 0, runway_resource_label(runway, book.source) + unit_suffix)
     for column, figure in enumerate((int(runway.today), runway.needed, runway.available), start=1):
-        book.write_calculated(sheet, row, column, figure, "#,##0.00" if unit > 1 else NUMBER_FORMAT, unit)
+        if unit > 1:
+            book.write_calculated_size(sheet, row, column, figure, unit)
+        else:
+            book.write_calculated(sheet, row, column, figure)
     book.write_text(sheet, row, len(RUNWAY_HEADINGS) - 1, format_runway_end(runway, book.source))
 
 

@@ -110,6 +110,9 @@ def _write_step(
     book.write_text(sheet, row, left, operation, operation_format)
     if step.operator == "=":
         book.write_number(sheet, row, left + 1, Fraction(step.value) / unit, **{**style, **INPUT_STYLE})
+    elif column.resource == "storage":
+        book.write_size(sheet, row, left + 1, above, step.value / unit, **style)
+        cells[step.key] = above  # The load follows from the exact figures.
     else:
         formula = f"=ROUNDUP(ROUND({above},6),0)" if step.operator == "round up" else f"={above}"
         book.write_formula(sheet, row, left + 1, formula, step.value / unit, **style)

@@ -20,7 +20,9 @@ from wizard.documents.drawings.scene import PALETTE, ColourRole
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.progress import silent_progress
 from wizard.documents.workbook.cell_index import CellIndex
+from wizard.model.values.scales import round_down
 from wizard.model.values.text import Text
+from wizard.model.values.units import TIB
 
 __all__ = [
     "INPUT_STYLE",
@@ -38,6 +40,7 @@ __all__ = [
 ]
 
 MONEY_FORMAT = "#,##0.00"
+SIZE_FORMAT = "#,##0.00"
 INTEGER_FORMAT = "#,##0"
 NUMBER_FORMAT = "General"
 """A number with the decimals that it has. Excel prints the point of ``0.##`` even after a whole number."""
@@ -292,6 +295,28 @@ class WorkbookWriter:
         # A space, because XlsxWriter stores an empty result as a number without a value.
         formula = f'=IF({condition},{_string_literal(self.render(warning))}," ")'
         sheet.write_formula(row, column, formula, self.cell_format(bold=True, font_color=PALETTE["red"], **style), " ")
+
+    def write_size(
+        self, sheet: Worksheet, row: int, column: int, expression: str, size: Fraction, **style: Any
+    ) -> None:
+        """Write the formula of a size, rounded down like every printed one; a number format would round it up."""
+        style = {"num_format": SIZE_FORMAT, **style}
+        self.write_formula(sheet, row, column, f"=ROUNDDOWN(ROUND({expression},8),2)", round_down(size, 2), **style)
+
+    def write_calculated_size(
+        self, sheet: Worksheet, row: int, column: int, size: int | Fraction, unit: int = TIB
+    ) -> None:
+        """Write calculated bytes in a unit, rounded down. Other formulas use :meth:`exact_term`, and not this cell."""
+        cell = self.cell_index.qualified_reference(size)
+        if cell is None:
+            self.write_number(sheet, row, column, round_down(Fraction(size, unit), 2), SIZE_FORMAT)
+            return
+        sheet.write_url(row, column, f"internal:{cell}", self.cell_format())
+        self.write_size(sheet, row, column, f"{cell}/{unit}", Fraction(size, unit), font_color=PALETTE["accent"])
+
+    def exact_term(self, figure: int) -> str:
+        """Return a figure for use in a formula: its cell on the calculations sheet, or else its value."""
+        return self.cell_index.qualified_reference(figure) or str(int(figure))
 
     def write_calculated(
         self,

@@ -23,6 +23,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.design import ClusterDesign, Design
+from wizard.model.results.pools import describe_room, pool_sizes
 from wizard.model.values.text import Text
 
 _MESH_NODES = 3
@@ -141,13 +142,15 @@ def describe_other_nodes(before: Design, after: Design) -> Text:
     if not drive_bytes:
         text = Text("Each node then has {cores:core|cores} and {memory:size}.")
     text = text.filled(cores=new.cores, memory=new.memory_bytes, drives=drive_bytes)
-    usable_before = main_site_design(before).storage.usable_bytes
-    usable = main_site_design(after).storage.usable_bytes
-    if usable >= usable_before:
+    old_storage = main_site_design(before).storage
+    storage = main_site_design(after).storage
+    usable = {pool.medium: pool.usable_bytes for pool in pool_sizes(storage)}
+    if all(usable.get(pool.medium, 0) >= pool.usable_bytes for pool in pool_sizes(old_storage)):
         return text
-    return Text(
-        "{nodes} Usable storage falls from {old:size} to {new:size}.", nodes=text, old=usable_before, new=usable
-    )
+    change = Text("{nodes} Usable storage falls from {old} to {new}.")
+    if len(storage.pools) > 1 or storage.usable_bytes >= old_storage.usable_bytes:
+        change = Text("{nodes} Usable storage is {new}, instead of {old}.")
+    return change.filled(nodes=text, old=describe_room(old_storage), new=describe_room(storage))
 
 
 def _data_drive_bytes(nodes: NodeSet) -> int:

@@ -11,6 +11,7 @@ from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.labels.names import STORAGE_LABELS, TOPOLOGY_LABELS, abbreviate_names, join_texts
+from wizard.model.results.pools import describe_room
 from wizard.model.values.text import Text
 
 
@@ -32,7 +33,7 @@ def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | No
         if array.system:
             storage = Text("{storage}, shared with other clusters", storage=storage)
     elif design is not None and design.storage_system is not None:
-        storage = Text("New array, {size:size} usable", size=design.storage.usable_bytes)
+        storage = Text("New array, {room} usable", room=describe_room(design.storage))
     elif design is not None and design.topology:
         storage = TOPOLOGY_LABELS[design.topology]
     yield Text("Storage"), storage

@@ -8,6 +8,7 @@ from fractions import Fraction
 from typing import Final, Literal, NamedTuple, get_args
 
 from wizard.model.results.loads import Resource
+from wizard.model.values.scales import round_down
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import GIB, TB, TIB
 
@@ -107,7 +108,9 @@ class SizingColumn:
         """Return the result of a step in the column's unit."""
         if step.operator == "load":
             return f"{language.number(step.value * 100, 0)} %"
-        return language.number(step.value / UNITS[self.resource], self.places, fixed=self.resource != "cores")
+        if self.resource == "cores":
+            return language.number(step.value, self.places)
+        return language.number(round_down(step.value / UNITS[self.resource], self.places), self.places, fixed=True)
 
     def format_operation(self, step: SizingStep, language: Language) -> str:
         """Return how a step's result comes about, such as ``− 4 × 20`` or ``× 3/4``."""

@@ -18,6 +18,8 @@ MINUTES_PER_HOUR = 60
 SECONDS_PER_MINUTE = 60
 SECONDS_PER_HOUR = MINUTES_PER_HOUR * SECONDS_PER_MINUTE
 CENT = Decimal("0.01")
+_WHOLE_BYTE_ERROR = Fraction(1, 10**9)
+"""Sizes are stored in whole bytes, so three typed 1.2 TiB fall this little short of 3.6, and must not become 3.5."""
 
 
 def to_cents(amount: Decimal | int | Fraction) -> Decimal:
@@ -32,10 +34,7 @@ def round_to_whole(amount: Decimal | int) -> int:
     return int(Decimal(amount).to_integral_value(ROUND_HALF_UP))
 
 
-def round_size_down(size: int, unit: int, places: int) -> Fraction:
-    """Return ``size`` bytes in ``unit``, rounded down to ``places`` decimals.
-
-    Less than one missing byte is ignored: a typed 8.6 TiB is stored in whole bytes, and must not become 8.5.
-    """
+def round_down(amount: Fraction, places: int) -> Fraction:
+    """Return a size in its unit, cut off after ``places`` decimals, so that no capacity is overstated."""
     steps = 10**places
-    return Fraction(((size + 1) * steps - 1) // unit, steps)
+    return Fraction(int(amount * (1 + _WHOLE_BYTE_ERROR) * steps), steps)

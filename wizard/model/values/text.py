@@ -35,7 +35,7 @@ from wizard.model.values.scales import (
     SECONDS_PER_MINUTE,
     TB,
     TIB,
-    round_size_down,
+    round_down,
     round_to_whole,
     to_cents,
 )
@@ -90,29 +90,26 @@ class Language:
         return formatted.translate({ord(","): self.usage.thousands, ord("."): self.usage.decimal, ord("-"): MINUS})
 
     def size(self, value: int, *, signed: bool = False) -> str:
-        """Format a size in the largest binary unit that gives a value of at least one."""
+        """Format a size in the largest binary unit that gives a value of at least one.
+
+        Every size is rounded down: a usable capacity must be, and a need that equals it must not look larger.
+        """
         for factor, unit in ((TIB, "TiB"), (GIB, "GiB"), (MIB, "MiB"), (KIB, "KiB")):
             if abs(value) >= factor:
-                return f"{self.number(Fraction(value, factor), signed=signed)} {unit}"
+                return f"{self.number(round_down(Fraction(value, factor), 2), signed=signed)} {unit}"
         return f"{self.number(value, signed=signed)} B"
-
-    def rough_size(self, value: int) -> str:
-        """Format a size as a person would say it: 4.1 TiB, 35 TiB, 375 GiB."""
-        factor, unit = next((step for step in ((TIB, "TiB"), (GIB, "GiB")) if value >= step[0]), (MIB, "MiB"))
-        amount = Fraction(value, factor)
-        return f"{self.number(amount, 1 if amount < 10 else 0)} {unit}"
 
     def capacity(self, value: int) -> str:
         """Shorten a capacity without promising more than there is: one decimal below 100, rounded down.
 
         Examples
         --------
-        >>> [ENGLISH.capacity(size) for size in (13 * TIB - 1, 101 * TIB - 1, TIB - 1, 86 * TIB // 10)]
+        >>> [ENGLISH.capacity(size) for size in (13 * TIB - MIB, 101 * TIB - MIB, TIB - MIB, 86 * TIB // 10)]
         ['12.9 TiB', '100 TiB', '1,023 GiB', '8.6 TiB']
         """
         factor, unit = next((step for step in ((TIB, "TiB"), (GIB, "GiB")) if value >= step[0]), (MIB, "MiB"))
         places = 1 if value < 100 * factor else 0
-        return f"{self.number(round_size_down(value, factor, places))} {unit}"
+        return f"{self.number(round_down(Fraction(value, factor), places))} {unit}"
 
     def sold_size(self, value: int) -> str:
         """Format a size as printed on drives: in decimal units, with one decimal place."""
@@ -190,8 +187,8 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
     match spec.removeprefix("+"):
         case "size":
             return language.size(value, signed=signed)
-        case "rough" | "capacity" as kind:
-            return language.rough_size(value) if kind == "rough" else language.capacity(value)
+        case "capacity":
+            return language.capacity(value)
         case "sold" | "label" as kind:
             return language.sold_size(value) if kind == "sold" else language.drive_label(value)
         case "money" | "estimate" as kind:

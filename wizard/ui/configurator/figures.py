@@ -96,7 +96,7 @@ class LoadCard(Card):
         for key, button in self.buttons.items():
             button.setVisible(key in shown)
             if key in shown:
-                format_value = formatter.number if key == "cores" else formatter.language.rough_size
+                format_value = formatter.number if key == "cores" else formatter.language.capacity
                 rate, _ = growth_parameters(assessment, "storage" if key in pools else "memory")
                 button.show_load(
                     shown[key], (1 + rate) ** years, limits.get(key, assessment.max_storage_fill), format_value

@@ -266,7 +266,7 @@ class SizingPanel(ScrollArea):
             if key not in ("cores", "memory") and not design.storage.specified:
                 self.figures[key].show_figure(tr("not specified"))
                 continue
-            format_value = formatter.number if key == "cores" else formatter.language.rough_size
+            format_value = formatter.number if key == "cores" else formatter.language.capacity
             value = format_load(load, format_value)
             self.figures[key].show_figure(value, "" if share is None else _whole_percent(share))
 

@@ -30,7 +30,7 @@ def _describe_backup(canvas: Canvas, design: Design, servers: BackupServers) -> 
     interval = words.backup_interval(design)
     if design.backup is None:
         return [interval]
-    return [join_texts((Text("{size:rough}", size=design.backup.usable_bytes), interval)), interval]
+    return [join_texts((Text("{size:capacity}", size=design.backup.usable_bytes), interval)), interval]
 
 
 def _draw_box(canvas: Canvas, column: Box, title: Text, detail: Text, servers: BackupServers | None = None) -> Box:

@@ -11,6 +11,7 @@ from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.drawings.system import shapes, words
 from wizard.documents.drawings.system.canvas import QUIET, TITLE, WIDTH, Box, Canvas, Style
 from wizard.documents.drawings.system.contents import Cluster, Drives
+from wizard.model.labels.names import join_texts
 from wizard.model.results.pools import stated_pools
 from wizard.model.values.text import Text
 
@@ -82,9 +83,11 @@ def _describe_storage(cluster: Cluster) -> list[Text]:
     storage = cluster.design.storage
     if not storage.specified:
         return [Text("Storage not specified"), Text("Storage")]
-    usable = Text("{size:rough} usable", size=sum(pool.usable_bytes for pool in stated_pools(storage)))
+    pools = stated_pools(storage)
+    sizes = join_texts((Text("{size:capacity}", size=pool.usable_bytes) for pool in pools), " + ")
+    usable = Text("{sizes} usable", sizes=sizes)
     name = Text("Storage system") if storage.kind == "external" else words.storage_name(storage)
-    return [Text("{name}, {detail}", name=name, detail=usable), usable]
+    return [Text("{name}, {detail}", name=name, detail=usable), usable, sizes, name]
 
 
 def draw_further_clusters(canvas: Canvas, clusters: Sequence[Cluster], top: float) -> float:

@@ -57,9 +57,9 @@ def capacities(cluster: Cluster) -> list[Capacity]:
             details[0] = join_texts((kind, protection), " · ")
         is_in_one_node = pool.kind == "zfs" and len(cluster.nodes) == 2  # The raw capacity is that of both.
         if pool.raw_bytes and not (pool.existing or is_in_one_node):
-            raw = Text("of {size:rough} raw", size=pool.raw_bytes)
+            raw = Text("of {size:capacity} raw", size=pool.raw_bytes)
             details = [*(join_texts((raw, detail), " · ") for detail in details), *details[-1:]]
-        found.append(Capacity(Text("{size:rough} usable", size=pool.usable_bytes), tuple(details)))
+        found.append(Capacity(Text("{size:capacity} usable", size=pool.usable_bytes), tuple(details)))
     return found
 
 
