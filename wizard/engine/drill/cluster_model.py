@@ -21,6 +21,7 @@ from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.results.design import Design
 from wizard.model.results.failures import Device, DriveGroups
 from wizard.model.results.pools import Storage
+from wizard.model.results.switch_numbers import switch_numbers
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 
@@ -344,11 +345,12 @@ class ClusterModel:
     def _network_devices(self) -> Iterator[Device]:
         if self.knows_lan_switches:
             yield Device("lan", "switch", ENDPOINT_LABELS["lan"])
+        numbers = switch_numbers(self.design)
         for key in self.known_switches:
             if key.startswith("lan/"):
                 yield Device(key, "switch", Text("Existing switch {n}", n=key.removeprefix("lan/")))
             else:
-                title = Text("Switch {n} ({networks})", n=key.rpartition("-")[-1], networks=self.switch_networks(key))
+                title = Text("Switch {n} ({networks})", n=numbers[key], networks=self.switch_networks(key))
                 yield Device(key, "switch", title)
         yield from map(cable_device, self.design.cabling)
         if len(self.sites) > 1:
