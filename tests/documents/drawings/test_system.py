@@ -17,7 +17,9 @@ from wizard.documents.drawings.scene import Label, Line, Rect
 from wizard.documents.drawings.system.backup import ADD_COPY_KEY
 from wizard.documents.drawings.system.picture import View, site_number, small_picture
 from wizard.documents.formatting import Formatter
+from wizard.documents.switch_names import named_switches
 from wizard.flow.results.drill import build_drill, can_drill, normal_operation
+from wizard.model.inputs.project import Project
 from wizard.model.results.pools import stated_pools
 from wizard.model.values.text import Text
 from wizard.persistence.languages import language
@@ -153,3 +155,29 @@ def test_the_small_picture_does_not_add_flash_and_hard_disks():
     scene = small_picture(design, Formatter(english, "EUR"), fonts.measure_label, 240, 10).scene
     flash, disks = (english.capacity(pool.usable_bytes) for pool in design.storage.pools)
     assert f"{flash} + {disks}" in " ".join(labels_of(scene))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("guests", "answers"), [(8, {"availability__rpo_minutes": 15}), (200, {})])
+def test_only_the_names_of_sites_are_shortened(guests, answers):
+    name = "Serverraum im Verwaltungsgebäude der Beispielwerke"
+    stored = deal_of(guests, "standby", **answers).project.model_dump_json().replace("Depot", name)
+    design = size(Project.model_validate_json(stored)).chosen
+    labels = labels_of(picture_of(design, View(), Formatter(language("de"), "EUR")).scene)
+    (shortened,) = [text for text in labels if "…" in text]
+    kept, _, own_words = shortened.partition("…")
+    assert name.startswith(kept)
+    assert own_words == " (Standby)"
+
+
+@pytest.mark.slow
+def test_each_switch_has_its_own_name_in_picture_drill_and_cabling():
+    project = plain_project(60, topology="hci-ceph", storage_gbps=100, vm_gbps=10, new_switches=True)
+    design = size(project).chosen
+    in_cabling = {switch.key: switch.title for switch in named_switches(design, Formatter(language("en"), "EUR"))}
+    drawn = {device.key: device.name for device in picture_of(design).devices if device.key in in_cabling}
+    assert len({key.rpartition("-")[0] for key in drawn}) == 2, "two models"
+    assert len(set(drawn.values())) == 4
+    in_drill = build_drill(project, design).devices
+    for key, name in drawn.items():
+        assert name == in_cabling[key] == str(in_drill[key].title).partition(" (")[0]

@@ -12,6 +12,7 @@ from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import CableRun
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.results.failures import Failure
+from wizard.model.results.switch_numbers import switch_numbers
 
 _STORAGE_NETWORKS = ("ceph", "replication", "storage")
 _MAX_MESH_NODES = 5
@@ -43,8 +44,10 @@ class SwitchSide:
     """One switch of a pair. In a large cluster, it stands for that side of several pairs."""
 
     keys: tuple[str, ...]
+    numbers: tuple[int, ...]
     ports: int
     used_ports: int
+    is_standby: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,19 +174,25 @@ def _read_rooms(source: ClusterDesign, prefix: str, nodes: Sequence[Node], runs:
         switched = [run for run in runs if run.start.device in devices and _is_switch(run.end.device)]
         for_vms = list(dict.fromkeys(run.end.device for run in switched if run.network == "production"))
         for_storage = dict.fromkeys(run.end.device for run in switched if run.network in _STORAGE_NETWORKS)
-        vm_switches = _switch_sides(for_vms, source.design, prefix)
-        storage_switches = _switch_sides([key for key in for_storage if key not in for_vms], source.design, prefix)
+        vm_switches = _switch_sides(for_vms, source, prefix)
+        storage_switches = _switch_sides([key for key in for_storage if key not in for_vms], source, prefix)
         yield Room(f"{prefix}site-{number}", name, in_room, vm_switches, storage_switches)
 
 
-def _switch_sides(devices: Sequence[str], design: Design, prefix: str) -> tuple[SwitchSide, ...]:
+def _switch_sides(devices: Sequence[str], cluster: ClusterDesign, prefix: str) -> tuple[SwitchSide, ...]:
     if not devices:
         return ()
+    design = cluster.design
     cables = Counter(end.device for run in design.cabling for end in (run.start, run.end))
     model = design.configuration.parts().get(devices[0].rpartition("-")[0])
     ports = sum(ports.count for ports in model.ports) if isinstance(model, Switch) else 0
-    sides = (devices[0::2], devices[1::2])
-    return tuple(SwitchSide(tuple(prefix + key for key in side), ports, cables[side[0]]) for side in sides if side)
+    number_of = switch_numbers(design)
+    sides = []
+    for side in filter(None, (devices[0::2], devices[1::2])):
+        keys = tuple(prefix + key for key in side)
+        numbers = tuple(number_of[key] for key in side)
+        sides.append(SwitchSide(keys, numbers, ports, cables[side[0]], cluster.role == "standby"))
+    return tuple(sides)
 
 
 def _is_switch(device: str) -> bool:

@@ -80,7 +80,7 @@ def draw_nodes(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, storage_he
     tiles = [_tiles(_vm_counts(canvas, node, cluster), unit) for node, _ in placed]
     for (node, box), roles in zip(placed, tiles, strict=True):
         area = tile_area._replace(x=box.centre - tile_area.width / 2, y=box.y + 45)
-        _draw_node(canvas, node, box, cluster)
+        _draw_node(canvas, node, box, cluster, storage_height)
         if canvas.is_down(node.key):
             draw_cross(canvas, area, "red" if canvas.has_failed(node.key) else "quiet")
         else:
@@ -108,7 +108,7 @@ def _tiles(counts: dict[ColourRole, int], unit: int) -> list[ColourRole]:
     return tiles
 
 
-def _draw_node(canvas: Canvas, node: Node, box: Box, cluster: Cluster) -> None:
+def _draw_node(canvas: Canvas, node: Node, box: Box, cluster: Cluster, storage_height: float) -> None:
     draw_frame(canvas, box, (node.key,), "slate")
     name = Text("Node {n}", n=node.number) if len(cluster.nodes) > 1 else Text("Node")
     is_failed = canvas.has_failed(node.key)
@@ -117,7 +117,9 @@ def _draw_node(canvas: Canvas, node: Node, box: Box, cluster: Cluster) -> None:
     texts, role = _describe_node(canvas, node, cluster)
     if texts:
         canvas.text((box.centre, box.y + 37), texts, Style(role), box.width - 4)
-    canvas.add_device(node.key, box, name, texts[:1])
+    # A focus frame around the whole node would cross the text of Ceph's band.
+    covered = storage_height if cluster.design.storage.is_ceph else 0
+    canvas.add_device(node.key, box._replace(height=box.height - covered), name, texts[:1])
     draw_cable_ends(canvas, cluster, f"node-{node.number}", node.key, box)
 
 
@@ -134,9 +136,7 @@ def _describe_node(canvas: Canvas, node: Node, cluster: Cluster) -> tuple[list[T
     if guests is not None and guests.taken:
         counts = {"own": guests.own.run, "taken": guests.taken}
         return [Text("{own} + {taken:VM|VMs}", **counts), Text("{own}+{taken}", **counts)], "blue"
-    if cluster.source.role == "standby":
-        return [Text("on standby")], "quiet"
-    if node.vms is None:
+    if node.vms is None or cluster.source.role == "standby":
         return [], "blue"
     return [Text("{n:VM|VMs}", n=node.vms), Text("{n}", n=node.vms)], "blue"
 
@@ -216,9 +216,21 @@ def draw_switches(canvas: Canvas, sides: Sequence[SwitchSide], area: Box, gap: f
     return boxes
 
 
+def _switch_titles(side: SwitchSide) -> list[Text]:
+    """Return the name of a switch, or of the several that it stands for, from the longest wording."""
+    first = side.numbers[0]
+    if len(side.numbers) > 1:
+        numbers = ", ".join(map(str, side.numbers))
+        return [Text("Switches {numbers}", numbers=numbers), Text("{text}", text=numbers), Text("Switch {n}", n=first)]
+    if side.is_standby:  # Each cluster counts from 1, and this one is drawn beside another.
+        return [Text("Standby switch {n}", n=first), Text("Switch {n}", n=first)]
+    return [Text("Switch {n}", n=first)]
+
+
 def _draw_switch(canvas: Canvas, side: SwitchSide, box: Box) -> None:
-    name = Text("Switch {n}", n=side.keys[0].rpartition("-")[2])
-    title = name if len(side.keys) == 1 else Text("{n:switch|switches}", n=len(side.keys))
+    titles = _switch_titles(side)
+    title = next((text for text in titles if canvas.width_of(text) <= box.width - 12), titles[-1])
+    name = titles[0] if len(side.keys) == 1 else titles[-1]
     is_off = canvas.is_down(*side.keys) or canvas.has_failed(*side.keys)
     style = Style("on-switch")
     if is_off:
@@ -229,7 +241,7 @@ def _draw_switch(canvas: Canvas, side: SwitchSide, box: Box) -> None:
     canvas.text((box.x + 9, box.middle + 4), [title], style, box.width - 12, "start")
     free = box.width - canvas.width_of(title) - 24
     columns = min(ceil(side.ports / 2), int(free // _PORT_STEP), _SLOTS_PER_ROW)
-    if is_off:
+    if is_off and free > 8:
         draw_cross(canvas, Box(box.right - 20, box.y + 6, 16, 16), style.role)
     elif columns > 1:
         used = ceil(2 * columns * side.used_ports / side.ports)

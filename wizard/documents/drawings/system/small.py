@@ -97,6 +97,10 @@ def draw_further_clusters(canvas: Canvas, clusters: Sequence[Cluster], top: floa
     width = (WIDTH - 4 - _GAP) / _COLUMNS
     height = _HEIGHT + 16
     bottom = top
+
+    def fits_in_two_lines(title: Text) -> bool:
+        return len(canvas.wrap(title, TITLE, width - _SMALL_WIDTH - 26)) <= 2
+
     for index, cluster in enumerate(shown):
         row, column = divmod(index, _COLUMNS)
         left = (WIDTH - width) / 2 if len(shown) == 1 else 2 + column * (width + _GAP)
@@ -104,9 +108,9 @@ def draw_further_clusters(canvas: Canvas, clusters: Sequence[Cluster], top: floa
         canvas.box(frame, "surface", radius=12)
         draw_small_cluster(canvas, cluster, Box(frame.x + 8, frame.y + 8, _SMALL_WIDTH, 0))
         x = frame.x + _SMALL_WIDTH + 20
-        title = words.site_title(cluster.source.site, cluster)
+        title = words.fitting_site_title(cluster.source.site, cluster, fits_in_two_lines)
         y = frame.y + 22
-        for line in canvas.wrap(title, TITLE, frame.right - x - 6)[:2]:
+        for line in canvas.wrap(title, TITLE, frame.right - x - 6):
             canvas.text((x, y), [line], TITLE, frame.right - x - 6, "start")
             y += 16
         canvas.paragraph((x, y), words.summarise_nodes(cluster), QUIET, frame.right - x - 6, "start")

@@ -77,7 +77,7 @@ def _draw_capacities(canvas: Canvas, cluster: Cluster, area: Box, text_width: fl
         if is_beside and fitting:
             canvas.pair((area.centre, y), usable, (fitting[0], detail_style))
         else:
-            canvas.text((area.centre, y), [capacity.usable], usable_style, area.width - 4)
+            canvas.text((area.centre, y), [capacity.usable, capacity.brief], usable_style, area.width - 4)
         if not is_beside:
             y += 14
             canvas.text((area.centre, y + 2), details, detail_style, area.width - 8)
@@ -143,7 +143,7 @@ def _draw_blocks(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, band: Bo
         if _has_text_inside(cluster) and index == 0:
             _draw_capacities(canvas, cluster, texts, width, "on-accent")
         elif _has_text_inside(cluster):
-            canvas.text((texts.centre, texts.y + 16), [Text("the same data")], _DETAIL, texts.width - 4)
+            canvas.text((texts.centre, texts.y + 16), [Text("the same data"), Text("copy")], _DETAIL, texts.width - 4)
     if len(placed) == 2 and placed[1][1].x - placed[0][1].right > 80:
         left = placed[0][1].right + 6
         right = placed[1][1].x - 6

@@ -85,7 +85,7 @@ def _draw_site(canvas: Canvas, site: _Site, sites: Sequence[_Site]) -> PlacedNod
     """Draw the name and the switches of a site, and return the places of its nodes."""
     cluster, room, frame = site
     inner = site.inner
-    title = words.site_title(room.name, cluster)
+    title = words.fitting_site_title(room.name, cluster, lambda text: canvas.width_of(text, TITLE) <= inner.width)
     is_failed = canvas.has_failed(room.key)
     shown = Text("{name} {detail}", name=title, detail=Text("has failed")) if is_failed else title
     style = TITLE._replace(role="red") if is_failed else TITLE

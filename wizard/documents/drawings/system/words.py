@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from wizard.documents.drawings.system.contents import Cluster
@@ -13,7 +13,7 @@ from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.design import Design
-from wizard.model.results.location import MAIN_SITE, location_label
+from wizard.model.results.location import MAIN_SITE, UNNAMED_LOCATIONS, location_label
 from wizard.model.results.pools import Storage, describe_ceph_protection, stated_pools
 from wizard.model.results.ports import node_ports
 from wizard.model.values.text import Text
@@ -22,15 +22,28 @@ _PORT_NAMES = {"production": Text("VMs"), "storage": Text("Storage")}
 _PORT_ORDER = ("production", "ceph", "storage", "replication")
 
 
-def site_title(name: str | None, cluster: Cluster) -> Text:
-    """Return the name of a cluster's site, with the number of equal branches."""
+def site_title(name: str | None, cluster: Cluster, length: int = MAX_NAME_LENGTH) -> Text:
+    """Return the name of a cluster's site, with the number of equal branches. ``length`` limits the user's names."""
     source = cluster.source
     if source.cluster is not None and not source.rooms:
-        name = source.name
+        # The cluster comes first, since it is what tells the clusters of one site apart.
+        name = " · ".join(filter(None, (source.cluster, source.site)))
     if name is None and source.role == "branch":
         return Text("{n} × {site}", n=source.count, site=Text("Branch"))
-    title = location_label(truncate_line(name or MAIN_SITE, MAX_NAME_LENGTH), source.count)
+    name = name or MAIN_SITE
+    if name not in UNNAMED_LOCATIONS:
+        name = truncate_line(name, length)
+    title = location_label(name, source.count)
     return standby_site_label(title) if source.role == "standby" else title
+
+
+def fitting_site_title(name: str | None, cluster: Cluster, fits: Callable[[Text], bool]) -> Text:
+    """Return the title of a site, in which the user's name is shortened until the whole fits."""
+    for length in range(MAX_NAME_LENGTH, 1, -1):
+        title = site_title(name, cluster, length)
+        if fits(title):
+            break
+    return title
 
 
 class Capacity(NamedTuple):
@@ -38,13 +51,15 @@ class Capacity(NamedTuple):
 
     usable: Text
     details: tuple[Text, ...]
+    brief: Text
+    """What stands for ``usable`` in a narrow node."""
 
 
 def capacities(cluster: Cluster) -> list[Capacity]:
     """Return the capacity of each pool."""
     storage = cluster.design.storage
     if not storage.specified:
-        return [Capacity(Text("Storage not specified"), ())]
+        return [Capacity(Text("Storage not specified"), (), Text("Storage"))]
     pools = stated_pools(storage)
     found = []
     for pool in pools:
@@ -59,7 +74,8 @@ def capacities(cluster: Cluster) -> list[Capacity]:
         if pool.raw_bytes and not (pool.existing or is_in_one_node):
             raw = Text("of {size:capacity} raw", size=pool.raw_bytes)
             details = [*(join_texts((raw, detail), " · ") for detail in details), *details[-1:]]
-        found.append(Capacity(Text("{size:capacity} usable", size=pool.usable_bytes), tuple(details)))
+        figure = Text("{size:capacity}", size=pool.usable_bytes)
+        found.append(Capacity(Text("{size:capacity} usable", size=pool.usable_bytes), tuple(details), figure))
     return found
 
 
