@@ -30,6 +30,12 @@ def test_a_row_that_had_to_follow_is_marked_until_minus_takes_it_back(person):  
     person.wait()
     assert [key for key, mark in card.marks.items() if mark.text()] == ["server", "cpu"]
     assert card.message.startswith("Also changed: Server (with the previous part: 8 memory modules for 4 slots)")
+    drives = card.fields["drives_per_node"]
+    person.click(drives.plus_button)
+    person.wait()
+    assert "memory modules" not in card.message
+    person.click(drives.minus_button)
+    person.wait()
     person.click(memory.minus_button)
     person.wait()
     assert person.session.project == before

@@ -77,6 +77,12 @@ class EditState:
     origin: _Origin | None = None
     relaxed: LoweredRules | None = None
 
+    @property
+    def newly_required(self) -> dict[str, Text]:
+        """The values that followed from this change alone."""
+        earlier = self.origin.state.required if self.origin else {}
+        return {name: reason for name, reason in self.required.items() if earlier.get(name) != reason}
+
 
 @dataclass(frozen=True)
 class HardwareEditor:
@@ -253,4 +259,4 @@ def _adjusted_parts(before: Configuration, after: Configuration) -> Iterator[Tex
         if old != new or (kind is Subscriptions and has_other_nodes and new):
             yield label
     if before.quorum_host != after.quorum_host:
-        yield Text("witness")
+        yield Text("the witness")

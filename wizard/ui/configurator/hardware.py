@@ -349,7 +349,7 @@ class HardwareCard(Card):
             )
             for label in (self.labels[row.key], self.marks[row.key]):
                 label.setToolTip(escape_tooltip(reason) if reason else "")
-        consequences = describe_consequences(reasons, last.adjusted if last else ())
+        consequences = describe_consequences(row_reasons(last.newly_required), last.adjusted) if last else None
         self.message = localise(consequences or explain_locked_rows(self.editing.design, self._session.pin_scope))
         self.setAccessibleDescription(localise(limit) or self.message)
         self.last_action.show_state(self.message, localise(limit))
