@@ -51,7 +51,6 @@ class DesignTabs(QWidget):
         """Take the tabs of an assessed project; :meth:`show_prices` words them."""
         self._tabs = design_tabs(project, assessment)
         self._assessment = assessment
-        self._frame.setVisible(bool(self._tabs))
         while len(self.buttons) < len(self._tabs):
             button = create_button("", "segment")
             button.setCheckable(True)
@@ -71,6 +70,8 @@ class DesignTabs(QWidget):
         offered = self._assessment.chosen
         if all(tab.is_offered or tab.key in prices for tab in self._tabs):
             self._repeated = repeated_standards(self._assessment, prices)
+        has_choice = any(not tab.is_offered and tab.key not in self._repeated for tab in self._tabs)
+        self._frame.setVisible(has_choice)
         for button, tab in zip(self.buttons, self._tabs, strict=False):
             priced = None if tab.is_offered else prices.get(tab.key)
             text = _short_title(tab)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
+from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.model.results.change_pricing import PricedChange
@@ -66,13 +67,21 @@ class UpgradesCard(Card):
         self.header.addWidget(self.more_button)
         self.hide()
 
-    def show_upgrades(self, upgrades: Sequence[PricedChange] | None, *, is_cramped: bool = False) -> None:
+    def show_upgrades(self, upgrades: Sequence[PricedChange] | None) -> None:
         """Show priced upgrades. While new prices are calculated, the rows stay in place but cannot be chosen."""
         self._is_priced = upgrades is not None
         if upgrades is not None:
             self._upgrades = upgrades
-        self._first_rows = 1 if is_cramped else _FIRST_ROWS
+        self._first_rows = _FIRST_ROWS
         self._show_rows()
+
+    def fold_to_fit(self, room: QSize) -> None:
+        """Fold the rows that would make the page scroll."""
+        while (
+            self._first_rows and not self.more_button.isChecked() and needed_height(self, room.width()) > room.height()
+        ):
+            self._first_rows -= 1
+            self._show_rows()
 
     def _show_rows(self) -> None:
         is_open = self.more_button.isChecked()
@@ -86,7 +95,13 @@ class UpgradesCard(Card):
         for number, row in enumerate(self.rows):
             row.setVisible(number < len(shown))
         further = len(self._upgrades) - self._first_rows
-        self.more_button.setText(tr("Show fewer") if is_open else tr("{n} more", n=further))
+        unfold = tr("{n} more", n=further) if shown else tr("Show {n}", n=further)
+        self.more_button.setText(tr("Show fewer") if is_open else unfold)
         self.more_button.setAccessibleName(self.more_button.text())
         self.more_button.setVisible(further > 0)
-        self.setVisible(bool(shown))
+        self.setVisible(bool(self._upgrades))
+
+
+def needed_height(card: QWidget, width: int) -> int:
+    """Return the height of a card whose texts wrap at a width."""
+    return card.heightForWidth(width) if card.hasHeightForWidth() else card.sizeHint().height()
