@@ -6,7 +6,7 @@ from decimal import Decimal
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFrame, QGridLayout
+from PySide6.QtWidgets import QFrame, QGridLayout, QSizePolicy
 
 from wizard.flow.configurator.part_summary import describe_hardware_changes
 from wizard.model.inputs.project import Project
@@ -34,6 +34,8 @@ class LastActionLine(QFrame):
         self._session = session
         self.setProperty("role", "notice")
         self.setMinimumHeight(_MIN_HEIGHT)
+        # A long text must not widen the card, which would move the button under the pointer.
+        self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self.setProperty("level", "advice")
         self.text = create_label("", "label", wrap=True)
         self.details = create_label("", "caption", wrap=True)
