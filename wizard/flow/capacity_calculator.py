@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final
 
-from wizard.flow.layout_capacity import layout_capacity, nominal_bytes
+from wizard.flow.layout_capacity import layout_capacity, layout_table, nominal_bytes
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import AnswerChanges, with_answers
 from wizard.model.inputs.project import Project
@@ -18,6 +18,7 @@ from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Finding
 from wizard.model.results.layout import CephCapacity, CephHost, CephLayout, ErasurePool, ReplicatedPool, ZfsLayout
 from wizard.model.results.pools import Storage
+from wizard.model.results.sizing_table import SizingColumn
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB, TB, parse_size_input
@@ -53,6 +54,7 @@ class CapacityResult:
     """The capacity of the hardware, and the answers of a project that comes closest to it."""
 
     storage: Storage
+    steps: SizingColumn
     findings: tuple[Finding, ...]
     answers: AnswerChanges
     project_difference: Text | None
@@ -87,7 +89,8 @@ def calculate_capacity(hardware: StorageHardware, sizer: Sizer, empty: Project, 
         If the layout is impossible.
     """
     drive = _closest_drive(sizer.catalogue.drives, hardware.advertised_bytes)
-    capacity = layout_capacity(hardware_layout(hardware, sizer.catalogue.drives))
+    layout = hardware_layout(hardware, sizer.catalogue.drives)
+    capacity = layout_capacity(layout)
     is_ceph = isinstance(capacity, CephCapacity)
     storage = Storage(
         kind="ceph-replicated" if is_ceph else "zfs",
@@ -102,7 +105,8 @@ def calculate_capacity(hardware: StorageHardware, sizer: Sizer, empty: Project, 
     )
     answers = _project_answers(hardware, drive)
     difference = _describe_difference(storage, with_answers(empty, answers), sizer, on)
-    return CapacityResult(storage, capacity.findings, answers, difference)
+    (steps,) = layout_table(layout, capacity).columns
+    return CapacityResult(storage, steps, capacity.findings, answers, difference)
 
 
 def _closest_drive(drives: Sequence[Drive], size: int) -> Drive | None:

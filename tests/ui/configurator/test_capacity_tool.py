@@ -17,7 +17,7 @@ from wizard.ui.configurator.capacity_calculator import CapacityTool
 
 pytestmark = pytest.mark.slow
 MAX_INPUTS = 6
-EXPECTED = "8.21 TiB usable of 41.91 TiB raw"
+EXPECTED = "Storage: 8.2 TiB usable of 41.9 TiB raw"
 
 
 @pytest.fixture
@@ -61,7 +61,7 @@ def choose_by_mouse(person: Person, combo: QComboBox, text: str) -> None:
 
 def test_keyboard_alone_gives_the_capacity_within_six_inputs(user: Person) -> None:
     assert type_hardware(user, "3", "4", "3.84") <= MAX_INPUTS
-    assert settled_tool(user).summary.text() == EXPECTED
+    assert settled_tool(user).card.heading.text() == EXPECTED
 
 
 def test_mouse_alone_gives_the_capacity_within_six_inputs(user: Person) -> None:
@@ -72,10 +72,11 @@ def test_mouse_alone_gives_the_capacity_within_six_inputs(user: Person) -> None:
         if field.combo.currentText() != text:
             choose_by_mouse(user, field.combo, text)
             clicks += 2
-    assert (tool.summary.text(), clicks <= MAX_INPUTS) == (EXPECTED, True)
-    assert "drive fails" in tool.limit.text()
+    assert (tool.card.heading.text(), clicks <= MAX_INPUTS) == (EXPECTED, True)
+    assert tool.card.rows[3].accessibleName() == "Storage, TiB: One drive of a node fails × 3/4 = 10.37"
+    assert tool.card.rows[-1].name.text() == "Usable"
     choose_by_mouse(user, tool.drive_size.combo, "7.68 TB")
-    assert tool.summary.text().startswith("16.43 TiB usable")
+    assert tool.card.heading.text().startswith("Storage: 16.4 TiB usable")
 
 
 def test_one_click_continues_to_a_project_with_the_same_capacity(user: Person) -> None:
@@ -106,5 +107,5 @@ def test_invalid_input_is_marked_and_leaves_no_figure(user: Person, typed: tuple
     type_hardware(user, *typed)
     tool = settled_tool(user)
     assert sum(bool(field.message) for field in (tool.nodes, tool.drives, tool.drive_size)) == 1
-    assert (tool.summary.text(), tool.continue_button.isEnabled()) == ("No result", False)
+    assert (tool.no_result.isVisible(), tool.card.isVisible(), tool.continue_button.isEnabled()) == (True, False, False)
     assert not user.answers.reports

@@ -112,14 +112,3 @@ def test_the_row_and_bar_of_graphics_cards_appear_only_if_a_vm_needs_one(person)
     page = show(person, project_with("GPUs"))
     assert (page.hardware.fields["gpu"].value(), page.hardware.labels["gpu"].isVisible()) == ("gpu-l4", True)
     assert page.load.buttons["gpu"].isVisible()
-
-
-def test_the_sizing_view_follows_a_change_by_hand(person):  # noqa: F811
-    page = show(person, example())
-    person.click(page.hardware.fields["memory_per_node"].plus_button)
-    person.wait()
-    person.click(page.views.buttons["sizing"])
-    person.wait()
-    words = person.words()
-    assert "Installed\n4 × 64\n256\n4 × 768\n3,072\n20 × 7.68 TB\n139.72" in words
-    assert "Proxmox recommends 25 Gbit/s or more for Ceph" in words

@@ -12,6 +12,7 @@ from wizard.model.results.existing import ExistingAssessment
 from wizard.model.results.loads import Load
 from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, stated_pools
 from wizard.model.results.runway import ResourceRunway
+from wizard.model.results.sizing_table import SizingColumn
 from wizard.model.values.calculation import Calculation, TracedNumber, with_site_prefix
 from wizard.model.values.text import Text
 
@@ -50,6 +51,39 @@ def explain_figure(assessment: Assessment, figure: str) -> FigureExplanation:
         _summary_sentence(design, figure),
         _explanation_steps(assessment, design.calculations, _values_for_figure(design, figure)),
     )
+
+
+def explain_capacity(assessment: Assessment, cluster: Design, column: SizingColumn) -> FigureExplanation:
+    """Return how the available capacity in a column of a cluster's sizing comes about."""
+    if column.resource == "storage":
+        return _explain_pool(assessment, cluster, _pool_of(cluster, column))
+    compute = cluster.compute
+    figures = (compute.memory_available_bytes, compute.memory_after_failure_bytes)
+    if column.resource == "cores":
+        figures = (compute.cores_available, compute.cores_after_failure)
+    return _explain_compute(assessment, cluster, *figures)
+
+
+def explain_need(assessment: Assessment, cluster: Design, column: SizingColumn) -> FigureExplanation:
+    """Return how the need in a column of a cluster's sizing comes about."""
+    if column.resource == "storage":
+        needed = _pool_of(cluster, column).needed_bytes
+        return FigureExplanation(None, _explanation_steps(assessment, cluster.calculations, (needed,)))
+    compute = cluster.compute
+    figures = (compute.memory_needed_bytes, compute.memory_needed_after_failure_bytes)
+    if column.resource == "cores":
+        figures = (compute.cores_needed, compute.cores_needed_after_failure)
+    return _explain_compute(assessment, cluster, *figures)
+
+
+def _pool_of(cluster: Design, column: SizingColumn) -> Storage:
+    # A bar can be clicked after a new result has dropped its pool, and before the bars have followed.
+    return next((pool for pool in stated_pools(cluster.storage) if pool.medium == column.medium), cluster.storage)
+
+
+def _explain_compute(assessment: Assessment, cluster: Design, running: int, after_failure: int) -> FigureExplanation:
+    figures = (after_failure, running) if cluster.compute.plans_failure else (running,)
+    return FigureExplanation(None, _explanation_steps(assessment, cluster.calculations, figures))
 
 
 def explain_runway(assessment: Assessment, servers: ExistingAssessment, runway: ResourceRunway) -> FigureExplanation:

@@ -24,6 +24,8 @@ class BasisFact(NamedTuple):
 
     label: Text
     value: Text
+    path: str
+    """The answer that it follows from."""
     is_assumed: bool = False
 
     @property
@@ -48,20 +50,20 @@ def _workload_facts(assessment: Assessment, design: Design, assumed: set[str]) -
     vms = Text("{n:VM|VMs}, sized as allocated", n=demand.guests)
     if demand.reserve_percent is not None:
         vms = Text("{n:VM|VMs}, sized by usage plus {reserve} %", n=demand.guests, reserve=demand.reserve_percent)
-    yield BasisFact(Text("VMs today"), vms)
+    yield BasisFact(Text("VMs today"), vms, "workload.groups" if demand.reserve_percent is None else "workload.size_by")
     rate, years = growth_parameters(assessment)
     has_data_rate = growth_parameters(assessment, "storage")[0] != rate
     is_assumed = "workload.growth_percent_per_year" in assumed and not has_data_rate
-    yield BasisFact(Text("Growth"), describe_growth_rates(assessment), is_assumed)
+    yield BasisFact(Text("Growth"), describe_growth_rates(assessment), "workload.growth_percent_per_year", is_assumed)
     start = assessment.growth_start
     period = Text("{n:year|years}, to {day:month}", n=years, day=start.replace(year=start.year + years, day=1))
-    yield BasisFact(Text("Planning period"), period, "workload.years" in assumed)
+    yield BasisFact(Text("Planning period"), period, "workload.years", "workload.years" in assumed)
     if ratios := sorted(set(_vcpu_ratios(design))):
         extremes = dict.fromkeys((ratios[0], ratios[-1]))
         ratio = join_texts(Text("{n:vCPU|vCPUs} per core", n=vcpus) for vcpus in extremes)
         if any(calculation.key == "demand.counted_vcpus" for calculation in assessment.calculations):
             ratio = Text("{ratio}; some VMs have their own", ratio=ratio)
-        yield BasisFact(Text("vCPU ratio"), ratio, "workload.vcpus_per_core" in assumed)
+        yield BasisFact(Text("vCPU ratio"), ratio, "workload.vcpus_per_core", "workload.vcpus_per_core" in assumed)
 
 
 def _vcpu_ratios(design: Design) -> Iterator[Fraction]:
@@ -78,12 +80,14 @@ def _failure_facts(design: Design, assumed: set[str]) -> Iterator[BasisFact]:
     if protected:
         failure = Text("{n:node|nodes}", n=min(cluster.compute.failures_tolerated for cluster in protected))
     is_assumed = not assumed.isdisjoint(("availability.ha", "availability.node_failures"))
+    path = "availability.node_failures"
     if protected and all(cluster.recovery.site_loss_survived for cluster in protected):
         failure = Text("a whole site")
+        path = "sites"
         is_assumed = False  # only an answer makes a design survive that
     if 0 < len(protected) < len(active):
         failure = Text("{failure} at sites with HA, none elsewhere", failure=failure)
-    yield BasisFact(Text("Tolerated failure"), failure, is_assumed)
+    yield BasisFact(Text("Tolerated failure"), failure, path, is_assumed)
     yield from data_loss_facts(design, assumed)
 
 
@@ -95,12 +99,14 @@ def data_loss_facts(design: Design, assumed: Container[str] = ()) -> Iterator[Ba
     loss = _describe_loss(active)
     if protected and _describe_loss(protected) != loss:
         loss = Text("{loss}; at sites with HA: {other}", loss=loss, other=_describe_loss(protected))
-    yield BasisFact(Text("Data loss if a node fails"), loss, "availability.rpo_minutes" in assumed)
+    yield BasisFact(
+        Text("Data loss if a node fails"), loss, "availability.rpo_minutes", "availability.rpo_minutes" in assumed
+    )
     if (site_loss := design.recovery.site_rpo_minutes) is not None:
         label = Text("Data loss if a site is lost")
         if design.is_fleet and design.failover_rooms:  # the branches are not part of that cluster
             label = Text("Data loss if a site of the main cluster is lost")
-        yield BasisFact(label, _describe_minutes(site_loss))
+        yield BasisFact(label, _describe_minutes(site_loss), "availability.site_rpo_minutes")
 
 
 def _describe_loss(clusters: list[Design]) -> Text:
@@ -115,22 +121,29 @@ def _describe_minutes(minutes: Fraction | int) -> Text:
 def _backup_facts(project: Project, design: Design, assumed: set[str]) -> Iterator[BasisFact]:
     label = Text("Backup retention")
     if (outside := design.outside_backup) is not None:
-        yield BasisFact(label, outside.retention or Text("none"), "backup.keep" in assumed)
-        yield BasisFact(BACKUP_TARGET_LABELS[outside.target], Text("{size:size} needed", size=outside.capacity_bytes))
+        yield BasisFact(label, outside.retention or Text("none"), "backup.keep", "backup.keep" in assumed)
+        yield BasisFact(
+            BACKUP_TARGET_LABELS[outside.target], Text("{size:size} needed", size=outside.capacity_bytes), "backup"
+        )
         return
     if (backup := design.backup) is None:
         product = design.backup_product
-        yield BasisFact(label, Text("set in {product}", product=product) if product else Text("no backup is included"))
+        yield BasisFact(
+            label, Text("set in {product}", product=product) if product else Text("no backup is included"), "backup"
+        )
         return
     stated = project.backup.keep if project.backup else None
     retention = backup.retention or (stated and describe_retention(stated))
-    yield BasisFact(label, retention or Text("{n:backup|backups}", n=backup.snapshots_kept), "backup.keep" in assumed)
+    yield BasisFact(
+        label, retention or Text("{n:backup|backups}", n=backup.snapshots_kept), "backup.keep", "backup.keep" in assumed
+    )
     text = Text("{size:size}; full restore in {time:minutes}")
     if design.is_fleet:
         text = Text("{size:size}; full restore in {time:minutes}, not counting site links")
     yield BasisFact(
         Text("Backup capacity") if backup.offsite_servers is None else Text("Backup capacity on site"),
         text.filled(size=backup.usable_bytes * backup.side_by_side, time=backup.restore_all_minutes),
+        "backup",
     )
 
 

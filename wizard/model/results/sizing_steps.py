@@ -206,7 +206,7 @@ def _storage_columns(cluster: Design, growth: _Growth) -> Iterator[SizingColumn]
             steps.conclude("required", _REQUIRED, pool.needed_bytes)
             _add_load(steps)
         title = Text("{pool}, TiB", pool=POOL_LABELS[stated.medium]) if stated.medium else STORAGE_TITLE
-        yield SizingColumn("storage", title, tuple(steps.steps))
+        yield SizingColumn("storage", title, tuple(steps.steps), stated.medium, stated.existing)
 
 
 def _drive_sizes(cluster: Design, pool: Storage) -> Iterator[int]:

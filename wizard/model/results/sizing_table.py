@@ -96,6 +96,10 @@ class SizingColumn:
     resource: Resource
     title: Text
     steps: tuple[SizingStep, ...]
+    medium: str = ""
+    """The medium of a pool, if the cluster has several."""
+    is_existing_array: bool = False
+    """Whether the steps start with what the customer's storage system provides, which is no raw capacity."""
 
     @property
     def places(self) -> int:

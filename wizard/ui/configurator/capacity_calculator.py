@@ -8,8 +8,6 @@ from typing import Final
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QComboBox, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.drawings.capacity import capacity_alt_text, capacity_scene
-from wizard.documents.formatting import Formatter
 from wizard.flow.capacity_calculator import (
     DRIVE_SIZE_HINT,
     REDUNDANCIES,
@@ -26,6 +24,7 @@ from wizard.model.results.layout import ReplicatedPool
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB
+from wizard.ui.configurator.capacity_card import CapacityCard
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
 from wizard.ui.state.session import Session
@@ -36,7 +35,6 @@ from wizard.ui.text.screen_reader import announce
 from wizard.ui.tools.tool import ToolDialog
 from wizard.ui.widgets.base import Card, ComboBox, create_button, create_label, not_none
 from wizard.ui.widgets.fields.labelled import LabelledControl
-from wizard.ui.widgets.graphics.drawing import SceneWidget
 from wizard.ui.widgets.results.findings import FindingList
 from wizard.ui.widgets.scroll import ScrollPage
 
@@ -145,20 +143,20 @@ class CapacityTool(ToolDialog):
         return row
 
     def _build_result(self) -> ScrollPage:
-        card = Card()
-        self.summary = create_label("", "price", wrap=True)
-        self.limit = create_label("", wrap=True)
-        self.bar = SceneWidget(tr("From raw to usable"))
+        self.card = CapacityCard(opens_calculations=False)
+        self.no_result = Card(tr("No result"))
+        self.reason = create_label("", wrap=True)
+        self.no_result.add(self.reason)
+        self.no_result.hide()
         self.findings = FindingList()
-        for widget in (self.summary, self.bar, self.limit):
-            card.add(widget)
         content = QWidget()
         page = ScrollPage()
         column = QVBoxLayout(content)
         column.setContentsMargins(0, 0, 0, 0)
-        column.addWidget(card)
+        column.addWidget(self.card, 1)
+        column.addWidget(self.no_result)
         column.addWidget(self.findings)
-        column.addStretch(1)
+        column.addStretch()
         page.setAccessibleName(tr("Capacity"))
         page.setWidget(content)
         return page
@@ -218,27 +216,22 @@ class CapacityTool(ToolDialog):
             self._show_no_result(describe_input_error(result))
             return
         self.capacity = result
-        storage = result.storage
-        formatter = Formatter(i18n.current_language(), "")
-        summary = tr("{usable:size} usable of {raw:size} raw", usable=storage.usable_bytes, raw=storage.raw_bytes)
-        self.summary.setText(summary)
-        self.bar.show_scene(lambda measure, width: capacity_scene(storage, formatter, measure, width))
-        self.bar.setAccessibleDescription(capacity_alt_text(storage, formatter))
-        self.bar.show()
-        self.limit.setText(tr("Limit: {limit}.", limit=storage.limited_by))
+        self.no_result.hide()
+        self.card.show_column(result.steps)
+        self.card.show()
         self._findings_scheduler.run(self.findings.refresh_in_steps(result.findings))
         self.difference.setText(localise(result.project_difference))
         self.continue_button.setAccessibleDescription(self.difference.text())
         self.continue_button.setEnabled(True)
-        announce(summary, "capacity")
+        announce(self.card.heading.text(), "capacity")
         if self._continue_when_calculated:
             self._on_continue()
 
     def _show_no_result(self, reason: str) -> None:
         self.capacity = None
-        self.summary.setText(tr("No result"))
-        self.limit.setText(reason)
-        self.bar.hide()
+        self.card.hide()
+        self.reason.setText(reason)
+        self.no_result.show()
         self._findings_scheduler.run(self.findings.refresh_in_steps(()))
         self.difference.setText("")
         self.continue_button.setEnabled(False)

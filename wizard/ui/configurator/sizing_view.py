@@ -1,81 +1,57 @@
-"""The table from installed to required, beside the ports per node."""
+"""The Sizing view: storage, cores and memory as bars, beside the ports and the sizing basis."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from functools import cached_property
 from typing import Final
 
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QScrollArea, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.rows import shown_site
-from wizard.model.labels.names import NETWORK_LABELS
+from wizard.flow.results.explaining import explain_capacity, explain_need
+from wizard.flow.results.sites import describe_standby
+from wizard.flow.scenarios.main_findings import summarise_deviations
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
-from wizard.model.results.ports import node_ports
-from wizard.model.results.sizing_basis import BASIS_TITLE, BasisFact, sizing_basis
+from wizard.model.results.findings import SITE_LINKS_RULE
+from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
+from wizard.model.results.sizing_basis import sizing_basis
 from wizard.model.results.sizing_steps import sizing_tables
-from wizard.model.results.sizing_table import SIZING_LEGEND, SIZING_TITLE, SizingTable
+from wizard.model.results.sizing_table import SizingColumn
+from wizard.model.values.text import Text
+from wizard.ui.configurator.basis_card import BasisCard
+from wizard.ui.configurator.capacity_card import ROW_PADDING, CapacityCard, SizingCard, StepButton
 from wizard.ui.configurator.details import DetailView
+from wizard.ui.configurator.ports_card import PortsCard
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
-from wizard.ui.widgets.base import clear_layout, create_label, create_separator
+from wizard.ui.widgets.base import Card, clear_layout, create_label, not_none
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+from wizard.ui.widgets.results.explainer import FigureExplainer
+from wizard.ui.widgets.results.explanation import ExplanationPopup
+from wizard.ui.widgets.results.figure_button import FigureButton
 
-_MIN_COLUMN_WIDTH: Final = 420
-_OPERATION_GAP: Final = 14
-_RIGHT: Final = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
+_GAP: Final = 10
+_MIN_SIDE_WIDTH: Final = 330
 
 
-class SizingTableView(QWidget):
-    """Shows tables from installed to required, each operation before its result."""
+class _StepExplainer(FigureExplainer):
+    """Explains a bar of the shown cluster, which need not be the fullest one."""
 
-    def __init__(self) -> None:
-        super().__init__()
-        self._grid = QGridLayout(self)
-        self._grid.setContentsMargins(0, 0, 0, 0)
-        self._grid.setHorizontalSpacing(10)
-        self._grid.setVerticalSpacing(3)
-        self._grid.setColumnStretch(0, 1)
-        self._shown: Sequence[SizingTable] = ()
-
-    def show_tables(self, tables: Sequence[SizingTable]) -> None:
-        """Show the tables below each other."""
-        if tables == self._shown:
+    def _show(self, popup: ExplanationPopup, figure: FigureButton) -> None:
+        assert isinstance(figure, StepButton)
+        assessment = self._session.assessment
+        if assessment is None or assessment.chosen is None or not figure.isVisible():
+            popup.dismiss()
             return
-        self._shown = tables
-        clear_layout(self._grid)
-        line = 0
-        for table in tables:
-            line = self._add_table(table, line)
-
-    def _add_table(self, table: SizingTable, line: int) -> int:
-        """Add a table from a line of the grid on, and return the next free line."""
-        grid = self._grid
-        for number, column in enumerate(table.columns):
-            grid.addWidget(create_label(localise(column.title), "quiet"), line, 2 * number + 1, 1, 2, _RIGHT)
-        line += 1
-        for row in table.rows:
-            if row.is_result or row.key == "today":
-                grid.addWidget(create_separator(), line, 0, 1, 2 * len(table.columns) + 1)
-                line += 1
-            name, *cells = table.format_row(row, current_language())
-            label = create_label(name, "heading" if row.is_result else "")
-            grid.addWidget(label, line, 0)
-            value_role = "amount" if row.is_result else ""
-            for position, text in enumerate(cells, start=1):
-                is_operation = position % 2 == 1
-                cell = create_label(text, "caption" if is_operation else value_role)
-                cell.setContentsMargins(_OPERATION_GAP if is_operation else 0, 0, 0, 0)
-                cell.setBuddy(self)  # Screen readers read the row as the first label's name.
-                grid.addWidget(cell, line, position, _RIGHT)
-            pairs = zip(table.columns, cells[::2], cells[1::2], strict=True)
-            spoken = (f"{localise(column.title)} {operation} = {value}" for column, operation, value in pairs if value)
-            label.setAccessibleName(f"{name}: {'; '.join(spoken)}")
-            line += 1
-        return line
+        _, cluster = shown_site(assessment.chosen, self._session.pin_scope)
+        explain = explain_need if figure.kind == "need" else explain_capacity
+        formatter = Formatter(current_language(), assessment.currency)
+        popup.show_explanation(figure.accessibleName(), explain(assessment, cluster, figure.column), formatter)
+        self._dimmer.refresh()
 
 
 class SizingView(DetailView):
@@ -83,52 +59,94 @@ class SizingView(DetailView):
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)
-        self.title = create_label("", "heading")
-        self.table = SizingTableView()
-        self._facts = QGridLayout()
-        self._facts.setColumnStretch(1, 1)
-        self._facts.setVerticalSpacing(3)
-        self._facts.setHorizontalSpacing(14)
-        columns = ResponsiveColumns(2, _MIN_COLUMN_WIDTH, gaps=(32, 12), weights=(13, 10))
-        left = QWidget()
-        right = QWidget()
-        tables = QVBoxLayout(left)
-        for widget in (self.title, self.table, create_label(localise(SIZING_LEGEND), "caption", wrap=True)):
-            tables.addWidget(widget)
-        facts = QVBoxLayout(right)
-        facts.addLayout(self._facts)
-        for side, layout in ((left, tables), (right, facts)):
-            layout.setContentsMargins(0, 0, 0, 0)
-            layout.addStretch(1)
-            columns.add(side)
-        self.add(columns)
+        self.setProperty("role", "")  # It holds cards, and is none itself.
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.cluster_name = create_label("", "quiet", wrap=True)
+        self.pools = [self._create_card()]
+        self.cores = self._create_card()
+        self.memory = self._create_card()
+        self.notes = SizingCard(tr("Prerequisites and notes"))
+        self.ports = PortsCard()
+        self.basis = BasisCard()
+        self.basis.step_chosen.connect(session.step_requested)
+        self._compute = ResponsiveColumns(2, gaps=(_GAP, _GAP))
+        self._compute.add(self.cores)
+        self._compute.add(self.memory)
+        self._no_pool = Card(tr("Storage"), localise(UNSPECIFIED_STORAGE_NOTICE))
+        self._no_pool.body.addStretch()
+        self._further_pools = ResponsiveColumns(1, gaps=(_GAP, _GAP), fill=True)
+        self._columns = ResponsiveColumns(2, _MIN_SIDE_WIDTH, gaps=(_GAP, _GAP), weights=(2, 1), fill=True)
+        for card in (self.pools[0], self._no_pool, self.ports, self._further_pools, self._compute, self.basis):
+            self._columns.add(card, span=2 if card is self._further_pools else 1)
+        for widget in (self.cluster_name, self._columns, self.notes):
+            self.add(widget)
+            widget.hide()  # until it is filled
+
+    @cached_property
+    def explainer(self) -> FigureExplainer:
+        """Opens the calculations above the page, so that they do not scroll with it."""
+        page: QWidget = self
+        while not isinstance(page, QScrollArea):
+            page = not_none(page.parentWidget())
+        return _StepExplainer(self.session, page)
+
+    def _create_card(self) -> CapacityCard:
+        card = CapacityCard()
+        card.row_added.connect(self._on_row_added)
+        return card
+
+    def _on_row_added(self, row: StepButton) -> None:
+        self.explainer.attach(row)
 
     def refresh_in_steps(self, assessment: Assessment, formatter: Formatter) -> WorkSteps:
         """Show the chosen design."""
         if (design := assessment.chosen) is None:
             return
         name, cluster = shown_site(design, self.session.pin_scope)
-        self.title.setText(" · ".join(filter(None, (localise(SIZING_TITLE), name))))
-        self.table.show_tables(sizing_tables(cluster, assessment))
+        self.cluster_name.setText(tr("Cluster: {name}. Choose another under Overview.", name=name or ""))
+        self.cluster_name.setVisible(bool(name) and len(design.clusters) > 1)
+        columns = [column for table in sizing_tables(cluster, assessment) for column in table.columns]
+        self._show_pools([column for column in columns if column.resource == "storage"])
         yield
+        self._show_compute([column for column in columns if column.resource != "storage"])
+        yield
+        self.ports.show_cluster(cluster)
         project = self.session.assessed_project or self.session.project
-        self._show_facts(cluster, sizing_basis(project, assessment, design))
+        self.basis.show_facts(sizing_basis(project, assessment, design))
+        self._show_notes([note for note in _notes(assessment, design) if note is not None])
+        self._columns.show()
+        for grid in (self._further_pools, self._compute, self._columns):
+            grid.arrange_widgets()
+        self.explainer.refresh()
 
-    def _show_facts(self, cluster: Design, basis: Sequence[BasisFact]) -> None:
-        clear_layout(self._facts)
-        networks = dict.fromkeys(ports for kind in node_ports(cluster) for ports in kind.networks)
-        ports = [
-            (localise(NETWORK_LABELS[link.network]), f"{localise(link.text)}. {localise(link.explanation)}".strip())
-            for link in networks
-        ]
-        facts = [(localise(fact.label), localise(fact.text)) for fact in basis]
-        line = 0
-        for title, rows in ((tr("Ports per node"), ports), (localise(BASIS_TITLE), facts)):
-            heading = create_label(title, "heading")
-            heading.setContentsMargins(0, 10 if line else 0, 0, 0)
-            self._facts.addWidget(heading, line, 0, 1, 2)
-            line += 1
-            for label, text in rows:
-                self._facts.addWidget(create_label(label, "quiet"), line, 0, Qt.AlignmentFlag.AlignTop)
-                self._facts.addWidget(create_label(text, wrap=True), line, 1)
-                line += 1
+    def _show_pools(self, columns: Sequence[SizingColumn]) -> None:
+        while len(self.pools) < len(columns):
+            card = self._create_card()
+            self._further_pools.add(card)
+            self.pools.append(card)
+        for card, column in zip(self.pools, columns, strict=False):
+            card.show_column(column)
+        for number, card in enumerate(self.pools):
+            card.setVisible(number < len(columns))
+        self._no_pool.setVisible(not columns)
+        self._further_pools.setVisible(len(columns) > 1)
+
+    def _show_compute(self, columns: Sequence[SizingColumn]) -> None:
+        for column in columns:
+            card = self.cores if column.resource == "cores" else self.memory
+            card.show_column(column)
+        self._compute.setVisible(bool(columns))
+
+    def _show_notes(self, notes: Sequence[Text]) -> None:
+        clear_layout(self.notes.lines)
+        for note in notes:
+            label = create_label(f"{localise(note).removesuffix('.')}.", "quiet", wrap=True)
+            label.setContentsMargins(ROW_PADDING, 2, ROW_PADDING, 2)
+            self.notes.lines.addWidget(label)
+        self.notes.setVisible(bool(notes))
+
+
+def _notes(assessment: Assessment, design: Design) -> Iterator[Text | None]:
+    yield from (finding.text for finding in design.findings if finding.key == SITE_LINKS_RULE)
+    yield describe_standby(design)
+    yield summarise_deviations(assessment)
