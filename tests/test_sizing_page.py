@@ -4,11 +4,13 @@ import contextlib
 import io
 import json
 import re
+from fractions import Fraction
 from pathlib import Path
 
 import pytest
 
 from wizard.cli import main
+from wizard.model.values.scales import round_down
 from wizard.persistence.rulebook import bundled_rulebook
 
 PAGE = (Path(__file__).parents[1] / "docs" / "sizing.md").read_text(encoding="utf-8")
@@ -32,7 +34,7 @@ def format_value(value, unit="bytes"):
     if unit != "bytes":
         return f"{value:g}"
     name, size = ("TiB", 2**40) if value >= 3 * 2**40 else ("GiB", 2**30) if value >= 2**30 else ("MiB", 2**20)
-    return f"{round(value / size, 2):g} {name}"
+    return f"{float(round_down(Fraction(value) / size, 2)):g} {name}"
 
 
 @pytest.fixture(scope="module")

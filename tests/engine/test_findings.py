@@ -280,7 +280,7 @@ FINDING_PAIRS = [
     # 300 GiB of guests on each of three nodes: two nodes with 384 GiB have less than 900.
     (
         WARNING,
-        "After the planned failure, * of memory remains for VMs that need 902.2 GiB: those without HA may have to be "
+        "After the planned failure, * of memory remains for VMs that need 902.19 GiB: those without HA may have to be "
         "stopped to make room.",
         (
             "hci-ceph",
