@@ -14,6 +14,7 @@ from wizard.model.values.text import Language, Text
 BarKind = Literal["installed", "deduction", "available", "need"]
 _KINDS: Final[dict[RowKey, BarKind]] = {"installed": "installed", "available": "available"}
 _STORAGE_LABELS: Final[dict[RowKey, Text]] = {"installed": Text("Raw"), "available": Text("Usable")}
+_COMPUTE_LABELS: Final[dict[RowKey, Text]] = {"host": Text("Proxmox VE")}
 _NEED_LABELS: Final[dict[RowKey, Text]] = {
     "today": Text("The VMs need"),
     "growth": Text("With growth"),
@@ -52,7 +53,7 @@ def sizing_bars(column: SizingColumn, language: Language) -> list[SizingBar]:
 def _capacity_bars(
     column: SizingColumn, steps: list[SizingStep], longest: Fraction, language: Language
 ) -> Iterator[SizingBar]:
-    labels = _STORAGE_LABELS if column.resource == "storage" else {}
+    labels = _STORAGE_LABELS if column.resource == "storage" else _COMPUTE_LABELS
     if column.is_existing_array:
         labels = {**labels, "installed": POOL_LABELS["existing"]}
     before = Fraction(0)

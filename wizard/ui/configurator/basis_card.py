@@ -20,14 +20,14 @@ class BasisButton(FigureButton):
 
     def __init__(self, fact: BasisFact) -> None:
         super().__init__(fact.path, localise(fact.label), "label")
-        value = localise(fact.value)
+        value = localise(fact.value).replace("; ", ";\n")  # A long value wraps between its parts.
         self.value.setText(f"{value}\u00a0*" if fact.is_assumed else value)
         row = QHBoxLayout(self)
         row.setContentsMargins(ROW_PADDING, 2, ROW_PADDING, 2)
         for label in (self.name, self.value):
             label.setWordWrap(True)
             # Each gets its share of the width, so that neither wraps while both fit on one line.
-            row.addWidget(label, label.fontMetrics().horizontalAdvance(label.text()))
+            row.addWidget(label, label.fontMetrics().size(0, label.text()).width())
         self.setAccessibleName(f"{localise(fact.label)}: {localise(fact.text)}")
         self.setAccessibleDescription(tr("Opens the step that asks for it"))
         self.setToolTip(self.accessibleDescription())

@@ -31,6 +31,7 @@ _MIN_ROW_HEIGHT: Final = 24
 _MAX_ROW_HEIGHT: Final = 46
 _ROWS_PER_WINDOW: Final = 29
 """Rows grow with the window. At this share, two cards fit between its header and its footer."""
+_VALUE_GAP: Final = 5
 _MIN_BAR_WIDTH: Final = 40
 _COLOURS: Final[dict[BarKind, str]] = {
     "installed": "reserve",
@@ -197,4 +198,4 @@ def _align_bars(rows: list[StepButton]) -> None:
         name_width = row.name.sizeHint().width()
         row.name.setFixedWidth(name_width)
         row.remark.setFixedWidth(text_width - name_width)
-        row.value.setFixedWidth(value_width)
+        row.value.setFixedWidth(value_width + _VALUE_GAP)

@@ -12,6 +12,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.rows import shown_site
 from wizard.flow.results.explaining import explain_capacity, explain_need
 from wizard.flow.results.sites import describe_standby
+from wizard.flow.results.sizing_bars import column_heading
 from wizard.flow.scenarios.main_findings import summarise_deviations
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
@@ -50,7 +51,8 @@ class _StepExplainer(FigureExplainer):
         _, cluster = shown_site(assessment.chosen, self._session.pin_scope)
         explain = explain_need if figure.kind == "need" else explain_capacity
         formatter = Formatter(current_language(), assessment.currency)
-        popup.show_explanation(figure.accessibleName(), explain(assessment, cluster, figure.column), formatter)
+        title = localise(column_heading(figure.column))
+        popup.show_explanation(title, explain(assessment, cluster, figure.column), formatter)
         self._dimmer.refresh()
 
 

@@ -175,7 +175,7 @@ class ExplanationPopup(QFrame):
                 self.setUpdatesEnabled(True)
 
     def open_beside(self, widget: QWidget) -> None:
-        """Open to the left of ``widget`` and take the focus."""
+        """Open beside ``widget`` and take the focus."""
         self._anchor = widget
         self._position_popup()
         self.show()
@@ -224,7 +224,7 @@ class ExplanationPopup(QFrame):
         self.closed.emit()
 
     def _position_popup(self) -> None:
-        """Place the popup left of its anchor, as tall as its content but within the window."""
+        """Place the popup beside its anchor, as tall as its content but within the window."""
         parent = self._host
         if self._anchor is None:
             return
@@ -238,6 +238,8 @@ class ExplanationPopup(QFrame):
             inner.heightForWidth(available_width) if inner.hasHeightForWidth() else inner.sizeHint().height()
         )
         height = min(max(content_height + 62, _MIN_HEIGHT), parent.height() - 2 * _WINDOW_MARGIN)
-        x = max(_WINDOW_MARGIN, anchor_position.x() - width - 6)
+        x = anchor_position.x() - width - 6
+        if x < _WINDOW_MARGIN:  # There is no room on the left, where it would cover the figure's name.
+            x = min(anchor_position.x() + self._anchor.width() + 6, parent.width() - width - _WINDOW_MARGIN)
         y = min(max(_WINDOW_MARGIN, anchor_position.y() - 20), parent.height() - height - _WINDOW_MARGIN)
         self.setGeometry(x, y, width, height)
