@@ -104,9 +104,10 @@ class SizingView(DetailView):
         """Show the chosen design."""
         if (design := assessment.chosen) is None:
             return
-        name, cluster = shown_site(design, self.session.pin_scope)
-        self.cluster_name.setText(tr("Cluster: {name}. Choose another under Overview.", name=name or ""))
-        self.cluster_name.setVisible(bool(name) and len(design.clusters) > 1)
+        _, cluster = shown_site(design, self.session.pin_scope)
+        if (site := self.session.pin_scope.cluster_of(design)) is not None:
+            self.cluster_name.setText(tr("Cluster: {name}. Choose another under Overview.", name=site.name))
+        self.cluster_name.setVisible(site is not None and len(design.clusters) > 1)
         columns = [column for table in sizing_tables(cluster, assessment) for column in table.columns]
         self._show_pools([column for column in columns if column.resource == "storage"])
         yield
