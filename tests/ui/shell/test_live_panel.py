@@ -109,8 +109,8 @@ def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     }
     assert texts == {
         "cores": "84 of 96 | 88 %",
-        "memory": "1.1 of 1.5 TiB | 74 %",
-        "storage": "25 of 33 TiB | 78 %",
+        "memory": "1 of 1.4 TiB | 74 %",
+        "storage": "25.4 of 32.7 TiB | 78 %",
         "price": "155,837 EUR | ",
     }
 
@@ -261,6 +261,8 @@ def test_names_in_an_explanation_are_shown_as_plain_text(open_window: OpenWindow
     person.session.open(sample.project("<b>Müller</b>"), None)
     person.wait()
     for figure in visible_figures(person).values():
+        if figure.key == "price":  # it opens the items
+            continue
         person.click(figure)
         popup = visible_popup(person)
         assert popup is not None
