@@ -234,7 +234,7 @@ def _draw_array(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, area: Box
     has_own_switches = top > area.bottom
     system = cluster.design.storage_system
     count = sum(drives.count for drives in system.drives) if system else 0
-    width = min(max(area.width, 240), 380)
+    width = min(max(area.width, 240), 440)
     text_top = _DRIVES_HEIGHT if count else 6
     height = text_top + _text_height(canvas, words.capacities(cluster), width) + 8
     box = Box(area.centre - width / 2, top + (22 if has_own_switches else 50), width, height)
