@@ -64,7 +64,7 @@ class LoadCard(Card):
 
     def __init__(self) -> None:
         super().__init__()
-        self.heading = create_label("", "heading")
+        self.heading = create_label("", "heading", wrap=True)
         self.caption = create_label("", "caption", wrap=True)
         self.body.setSpacing(2)
         self.add(self.heading)
@@ -107,11 +107,12 @@ class LoadCard(Card):
         first = first_limit(
             pool for runway in design.runway if runway.resource != "backup" for pool in runway.stated_pools
         )
-        self.heading.setText(tr("Load"))
+        self.heading.setText(localise(caption))
         self.heading.setToolTip("")
         if first is not None and first.until is not None and design.storage.specified and not whole.blockers:
             self.heading.setText(tr("Enough until {day:month}", day=first.until))
             self.heading.setToolTip(tr("First to run out: {what}.", what=runway_label(first)))
+        self.caption.setVisible(self.caption.text() != self.heading.text())
 
 
 def _align(labels: Sequence[QLabel]) -> None:
