@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date
 from functools import partial
@@ -10,7 +10,6 @@ from typing import Final, NamedTuple
 
 from wizard.flow.offers import make_offer
 from wizard.flow.results.comparison_rows import comparison_rows
-from wizard.flow.results.option_answers import has_other_sites
 from wizard.flow.results.options import keep_option, select_design, selected_option, unused_option_name
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
@@ -18,6 +17,7 @@ from wizard.model.inputs.standard import DEFAULT_STANDARD, DESIGN_STANDARDS, STA
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, SizeFunction, price_change
+from wizard.model.results.design import Design
 from wizard.model.results.scenario import design_sizer
 from wizard.model.sales.offer import Offer, default_solution
 from wizard.model.sales.option_comparison import ComparisonColumn, OptionComparison
@@ -31,7 +31,6 @@ MAX_TITLE_LENGTH: Final = 40
 class _Candidate(NamedTuple):
     design: ComparedDesign | None
     offer: Offer | None
-    title: Text | None = None
 
 
 def has_comparison(project: Project) -> bool:
@@ -39,21 +38,14 @@ def has_comparison(project: Project) -> bool:
     return bool(project.options if project.comparison is None else project.comparison)
 
 
-def compare_options(
-    project: Project, size: SizeFunction, on: date, offered: Offer | None = None, *, unedited: Project | None = None
-) -> OptionComparison:
+def compare_options(project: Project, size: SizeFunction, on: date, offered: Offer | None = None) -> OptionComparison:
     """Return the comparison of a project's designs; this runs one assessment for each.
 
     ``project`` must include the vendor's pricing terms. ``offered`` is its offer, if that is already built.
-    ``unedited`` is the project before the user's edits. It gets a column if there is room, and no other has its design.
     """
-    offered = offered or _try_offer(project, size, on)
-    first = _Candidate(_identify_offered(project, offered), offered)
+    offered = offered or try_offer(project, size, on)
+    first = _Candidate(identify_offered(project, offered), offered)
     candidates = [first, *_other_candidates(project, first, size, on if offered is None else offered.date)]
-    if unedited is not None and len(candidates) < MAX_COMPARED:
-        earlier = _try_offer(unedited, size, on)
-        if earlier is not None and not any(_is_same(earlier, candidate.offer) for candidate in candidates):
-            candidates.insert(1, _Candidate(None, earlier, Text("Before your edits")))
     offers = [candidate.offer for candidate in candidates]
     return OptionComparison(
         tuple(_build_column(project, candidate) for candidate in candidates),
@@ -62,7 +54,8 @@ def compare_options(
     )
 
 
-def _is_same(offer: Offer, other: Offer | None) -> bool:
+def is_same_offer(offer: Offer, other: Offer | None) -> bool:
+    """Return whether two offers have the same machines at the same total."""
     return other is not None and (offer.total_net, offer.sized.nodes) == (other.total_net, other.sized.nodes)
 
 
@@ -76,40 +69,40 @@ def design_title(design: ComparedDesign | None) -> Text:
     return Text("{name}", name=name if len(name) <= MAX_TITLE_LENGTH else name[: MAX_TITLE_LENGTH - 1] + "…")
 
 
-def with_compared(project: Project, comparison: OptionComparison) -> Project:
-    """Return the project with the columns of a comparison stored as the user's choice."""
-    return with_answer(project, "comparison", tuple(filter(None, (column.design for column in comparison.columns))))
+def printed_designs(
+    project: Project, size: SizeFunction, on: date, offered: Offer | None
+) -> tuple[ComparedDesign, ...]:
+    """Return the designs that the documents compare with the offered one."""
+    if not has_comparison(project):
+        return ()
+    first = _Candidate(identify_offered(project, offered), offered)
+    return tuple(other.design for other in _other_candidates(project, first, size, on) if other.design is not None)
 
 
-def offer_column(project: Project, comparison: OptionComparison, design: ComparedDesign, language: Language) -> Project:
-    """Return the project that offers another column, with the same designs in its comparison.
-
-    If the design offered so far has no name, it is kept as an option.
-    """
-    project = with_compared(project, comparison)
-    offered = comparison.columns[0]
-    # No standard's column would lead back to today's sites.
-    changes_sites = any(has_other_sites(project, option) for option in project.options if option.name == design.option)
-    if offered.design is None or changes_sites:
-        project = keep_offered(project, comparison, language)
-    return select_design(project, design)
-
-
-def keep_offered(project: Project, comparison: OptionComparison, language: Language) -> Project:
-    """Return the project with the offered design as an option, unless it is one or there is no room."""
-    design = comparison.columns[0].evaluation
-    if design is None or selected_option(project, design) is not None or len(project.options) >= MAX_OPTIONS:
+def with_printed(project: Project, printed: Sequence[ComparedDesign]) -> Project:
+    """Return the project that names its printed designs. Without that, the documents would print every option."""
+    if project.comparison is not None or not project.options:
         return project
-    return keep_option(project, design, unused_option_name(project, language))
+    return with_answer(project, "comparison", tuple(printed))
 
 
-def _try_offer(project: Project, size: SizeFunction, on: date, assessment: Assessment | None = None) -> Offer | None:
+def keep_offered(project: Project, design: Design, printed: Sequence[ComparedDesign], language: Language) -> Project:
+    """Return the project with the offered design as an option, unless it is one or there is no room."""
+    if selected_option(project, design) is not None or len(project.options) >= MAX_OPTIONS:
+        return project
+    kept = keep_option(project, design, unused_option_name(project, language))
+    return with_answer(kept, "comparison", tuple(printed))
+
+
+def try_offer(project: Project, size: SizeFunction, on: date, assessment: Assessment | None = None) -> Offer | None:
+    """Return the offer of a project, or None if it has no design."""
     with suppress(InputFault):
         return make_offer(project, assessment or size(project, on, design_only=True), on=on, size=size)
     return None
 
 
-def _identify_offered(project: Project, offer: Offer | None) -> ComparedDesign | None:
+def identify_offered(project: Project, offer: Offer | None) -> ComparedDesign | None:
+    """Return the option or standard that is offered; None for other hardware."""
     if offer is not None and offer.topology != default_solution(offer.assessment):
         return None
     if (option := selected_option(project, None if offer is None else offer.sized)) is not None:
@@ -128,7 +121,7 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
         priced = price_change(project, change, design_sizer(size, on))
         if priced.assessment is None:
             return _Candidate(design, None)
-        return _Candidate(design, _try_offer(priced.project, size, on, priced.assessment))
+        return _Candidate(design, try_offer(priced.project, size, on, priced.assessment))
 
     options = [ComparedDesign(option=option.name) for option in project.options]
     chosen = options if project.comparison is None else project.comparison
@@ -149,13 +142,18 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
 
 
 def _build_column(project: Project, candidate: _Candidate) -> ComparisonColumn:
-    design, offer, title = candidate
+    design, offer = candidate
     if offer is not None:
-        problem = next((blocker.text for blocker in offer.sized.blockers), None)
-        return ComparisonColumn(title or design_title(design), design, offer.sized, problem)
+        return ComparisonColumn(design_title(design), design, offer.sized, describe_problem(project, offer))
+    selected = project if design is None else select_design(project, design)
+    return ComparisonColumn(design_title(design), design, None, describe_problem(selected, None))
+
+
+def describe_problem(project: Project, offer: Offer | None) -> Text | None:
+    """Return why a project has no offer, or else the first blocker of its design."""
+    if offer is not None:
+        return next((blocker.text for blocker in offer.sized.blockers), None)
     # The fault itself is not quoted, because it may mention the budget.
-    hardware = (project if design is None else select_design(project, design)).configuration
-    problem = Text("No design can be offered for the current answers.")
-    if hardware is not None and hardware.topology is Topology.FLEET:
-        problem = Text("It was planned for other sites.")
-    return ComparisonColumn(design_title(design), design, None, problem)
+    if project.configuration is not None and project.configuration.topology is Topology.FLEET:
+        return Text("It was planned for other sites.")
+    return Text("No design can be offered for the current answers.")

@@ -14,7 +14,7 @@ from wizard.flow.results.pins import clear_pins
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.design_parts import BACKUP_PART, parts_of
 from wizard.model.inputs.pins import BACKUP_PINS, CLUSTER_PINS, NO_PINS
-from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, DesignOption, Project, UnnamedDesign
+from wizard.model.inputs.project import MAX_OPTIONS, ComparedDesign, DesignOption, Project, UnnamedDesign
 from wizard.model.inputs.revisions import revision_to_start_from
 from wizard.model.inputs.standard import DesignStandard
 from wizard.model.results.design import Design
@@ -93,10 +93,7 @@ def keep_option(project: Project, design: Design, name: str) -> Project:
     option = DesignOption(
         name=name, automatic=marked.automatic, kept_for=marked.kept_for, **_stored_fields(project, design)
     )
-    project = with_answer(project, "options", (*(other for other in project.options if other.name != name), option))
-    if not project.comparison or (column := ComparedDesign(option=name)) in project.comparison:
-        return project
-    return with_answer(project, "comparison", (*project.comparison, column)[-MAX_COMPARED:])
+    return with_answer(project, "options", (*(other for other in project.options if other.name != name), option))
 
 
 def rename_option(project: Project, name: str, new_name: str) -> Project:
@@ -118,7 +115,7 @@ def rename_option(project: Project, name: str, new_name: str) -> Project:
 def remove_option(project: Project, name: str) -> Project:
     """Return the project without an option. If it is offered, its hardware stays in the offer."""
     options = tuple(option for option in project.options if option.name != name)
-    comparison = project.comparison and (tuple(item for item in project.comparison if item.option != name) or None)
+    comparison = project.comparison and tuple(item for item in project.comparison if item.option != name)
     return with_answers(project, {"options": options or None, "comparison": comparison})
 
 

@@ -119,12 +119,13 @@ def _describe_ceph_tradeoffs(new: Design, old: Design) -> Iterator[Text]:
         yield Text("Ceph needs no switches, but a further node needs new cabling.")
     elif old.topology is Topology.HCI_CEPH_MESH and new.topology is not Topology.HCI_CEPH_MESH:
         yield Text("More nodes can join without recabling.")
-    if _rebuilds(new) != _rebuilds(old):
+    if rebuilds_copies(new) != rebuilds_copies(old):
         lost = Text("Ceph does not rebuild a failed node’s copies until it is repaired.")
-        yield Text("Ceph rebuilds a failed node’s copies by itself.") if _rebuilds(new) else lost
+        yield Text("Ceph rebuilds a failed node’s copies by itself.") if rebuilds_copies(new) else lost
 
 
-def _rebuilds(design: Design) -> bool:
+def rebuilds_copies(design: Design) -> bool:
+    """Return whether a Ceph cluster restores a failed node's copies on the others."""
     return not any(finding.rule in NO_REBUILD_RULES for finding in design.findings)
 
 

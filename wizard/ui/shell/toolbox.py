@@ -40,7 +40,6 @@ class ToolLauncher(QObject):
     """The active branding changed."""
     project_chosen = Signal(object)
     """The capacity calculator continues as a project; carries its answers."""
-    export_requested = Signal()
 
     def __init__(self, session: Session, dialogs: Dialogs, actions: WindowActions, window: QWidget) -> None:
         super().__init__(window)
@@ -52,7 +51,6 @@ class ToolLauncher(QObject):
         self._import_worker = Worker((), session)
         session.drill_requested.connect(self.open_drill)
         session.rules_requested.connect(self.open_rules)
-        session.comparison_requested.connect(self.open_comparison)
         session.prices_requested.connect(self.open_prices)
         session.price_list_requested.connect(self._ask_for_prices)
 
@@ -112,14 +110,6 @@ class ToolLauncher(QObject):
         tool = DrillTool(self._session, self.dialogs, self._window)
         self.open_tool(tool)
         tool.setGeometry(self._window.geometry())
-
-    def open_comparison(self) -> None:
-        """Open the comparison of designs, almost as wide as the window."""
-        from wizard.ui.configurator.compare import ComparisonTool
-
-        tool = ComparisonTool(self._session, self.dialogs, self._window)
-        tool.export_requested.connect(self.export_requested)
-        self.open_tool(tool)
 
     def open_capacity(self) -> None:
         """Open the capacity calculator."""

@@ -77,7 +77,6 @@ class Workbench(QObject):
         self.drop_overlay = DropOverlay(window)
         self._import_worker = Worker((), self)
         self._import_worker.result_ready.connect(self._build_first_page)
-        self.tools.export_requested.connect(self.exports.export)
         self.session.bug_found.connect(self._on_bug)
         self.files.cancelled.connect(self._on_cancelled)
         self.files.saver.notice.connect(self._show_status)

@@ -9,6 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLayout, QScrollArea, QWidget
 
 from wizard.ui.widgets.base import not_none
+from wizard.ui.widgets.wrapping_row import WrappingRow
 
 _DIRECT_CHILDREN = Qt.FindChildOption.FindDirectChildrenOnly
 
@@ -26,6 +27,9 @@ def _tab_stops(widget: QWidget) -> Iterator[QWidget]:
     layout = widget.layout()
     if isinstance(widget, QScrollArea) and widget.widget() is not None:
         yield from _tab_stops(not_none(widget.widget()))
+    elif isinstance(widget, WrappingRow):
+        for child in widget.widgets:
+            yield from _tab_stops(child)
     elif layout is not None:
         children = list(widget.findChildren(QWidget, options=_DIRECT_CHILDREN))
         stops = list(_layout_tab_stops(layout, children))

@@ -97,9 +97,11 @@ def shows_all_clusters(design: Design) -> bool:
     return len(_large_clusters(clusters, 0)) == len(clusters)
 
 
-def small_picture(design: Design, formatter: Formatter, measure: TextMeasurer, width: float, vms: int) -> SystemPicture:
+def small_picture(
+    design: Design, formatter: Formatter, measure: TextMeasurer, width: float, vms: int, *, has_captions: bool = True
+) -> SystemPicture:
     """Return the first cluster without cables and names, and say what else there is."""
-    canvas = Canvas(formatter, measure)
+    canvas = Canvas(formatter, measure, has_captions=has_captions)
     bottom = draw_small_design(canvas, design, Box(0, _TOP, width, 0), vms)
     scene = Scene(width, bottom + _TOP, tuple(canvas.shapes))
     return SystemPicture(scene, (), describe_design(design, formatter, read_clusters(design, {})))
@@ -114,7 +116,10 @@ def draw_small_design(canvas: Canvas, design: Design, area: Box, vms: int) -> fl
     clusters = read_clusters(design, spread)
     if not clusters:
         return area.y
-    y = small.draw_small_cluster(canvas, clusters[0], area, has_backup=design.backup is not None) + 19
+    bottom = small.draw_small_cluster(canvas, clusters[0], area, has_backup=design.backup is not None)
+    if not canvas.has_captions:
+        return bottom
+    y = bottom + 19
     for text in filter(None, (words.summarise_nodes(clusters[0]), _describe_others(clusters[1:]))):
         y = canvas.paragraph((area.centre, y), text, QUIET, area.width)
     return y - 11

@@ -9,7 +9,7 @@ from typing import Final
 
 from wizard.documents.drawings.scene import ColourRole
 from wizard.documents.drawings.system import shapes, words
-from wizard.documents.drawings.system.canvas import QUIET, TITLE, WIDTH, Box, Canvas, Style
+from wizard.documents.drawings.system.canvas import LINE_HEIGHT, QUIET, TITLE, WIDTH, Box, Canvas, Style
 from wizard.documents.drawings.system.contents import Cluster, Drives
 from wizard.model.labels.names import join_texts
 from wizard.model.results.pools import stated_pools
@@ -23,6 +23,12 @@ _COLUMNS: Final = 2
 _MOST_CLUSTERS: Final = 4
 _SMALL_WIDTH: Final = 176
 _GAP: Final = 12
+_NODE_GAP: Final = 4
+_PAIR_GAP: Final = 22
+"""Room for the arrow between two nodes that replicate."""
+_DISKLESS_HEIGHT: Final = 42
+_STORAGE_HEIGHT: Final = 25
+_ON_STORAGE: Final = Style("on-accent", "semibold")
 
 
 def draw_small_cluster(canvas: Canvas, cluster: Cluster, area: Box, *, has_backup: bool = False) -> float:
@@ -38,9 +44,23 @@ def draw_small_cluster(canvas: Canvas, cluster: Cluster, area: Box, *, has_backu
     )
     width = room_width * len(rooms) + room_gap * (len(rooms) - 1)
     left = area.centre - (width + beside) / 2
+    storage = cluster.design.storage
+    is_band = storage.is_ceph or not storage.specified
+    is_external = not is_band and storage.kind == "external"
+    is_local = not (is_band or is_external)
+    is_pair = len(cluster.nodes) == 2 and storage.copies > 1 and len(stated_pools(storage)) == 1
+    has_text_inside = is_pair or len(cluster.nodes) == 1
+    gap = _PAIR_GAP if is_local and is_pair else _NODE_GAP
+    height = _HEIGHT
+    if is_external:
+        height = _DISKLESS_HEIGHT
+    elif is_local and not has_text_inside:
+        height = _HEIGHT - LINE_HEIGHT
+    boxes = []
     for index, room in enumerate(rooms):
-        row = Box(left + index * (room_width + room_gap), area.y, room_width, _HEIGHT)
-        for node, box in shapes.place_nodes(canvas, room.nodes, row, most, 4):
+        row = Box(left + index * (room_width + room_gap), area.y, room_width, height)
+        for node, box in shapes.place_nodes(canvas, room.nodes, row, most, gap):
+            boxes.append(box)
             shapes.draw_frame(canvas, box, (node.key,), "slate", 5)
             tiles = Box(box.x + 4, box.y + 5, box.width - 8, 32)
             name = Text(
@@ -52,16 +72,62 @@ def draw_small_cluster(canvas: Canvas, cluster: Cluster, area: Box, *, has_backu
             else:
                 roles = _tiles(cluster, node.vms)
                 shapes.draw_tiles(canvas, roles, max(len(roles), 4), tiles)
-    band = Box(left - 3, area.y + 42, width + 6, 25)
-    canvas.box(band, "accent", radius=6)
-    canvas.text(
-        (band.centre, band.middle + 4), _describe_storage(cluster), Style("on-accent", "semibold"), band.width - 4
-    )
+    whole = Box(left - 3, area.y, width + 6, _HEIGHT)
+    if is_band:
+        band = whole._replace(y=area.y + _DISKLESS_HEIGHT, height=_STORAGE_HEIGHT)
+        _draw_storage(canvas, band, _describe_storage(cluster))
+    elif is_external:
+        _draw_array(canvas, cluster, boxes, whole)
+    elif not has_text_inside:
+        _draw_many_pools(canvas, cluster, boxes, whole)
+    else:
+        _draw_local_pools(canvas, cluster, boxes)
     if has_backup:
         box = Box(left + width + 12, area.y, 28, 34)
         canvas.box(box, "paper", "line", 5)
         shapes.draw_drives(canvas, Drives((True,) * 3, 3), Box(box.x + 5, box.y + 9, 20, 16), on_accent=False)
     return area.y + _HEIGHT
+
+
+def _draw_storage(canvas: Canvas, box: Box, texts: Sequence[Text]) -> None:
+    canvas.box(box, "accent", radius=6)
+    canvas.text((box.centre, box.middle + 4), texts, _ON_STORAGE, box.width - 2)
+
+
+def _draw_array(canvas: Canvas, cluster: Cluster, nodes: Sequence[Box], area: Box) -> None:
+    """Draw a box of its own below the nodes, with a cable to each."""
+    texts = _describe_storage(cluster)[1:]
+    width = min(area.width, canvas.width_of(texts[0], _ON_STORAGE) + 20)
+    array = Box(area.centre - width / 2, area.bottom - 21, width, 21)
+    for node in nodes:
+        canvas.line((node.centre, node.bottom), ((node.centre + array.centre) / 2, array.y), role="accent", width=1.2)
+    _draw_storage(canvas, array, texts)
+
+
+def _draw_local_pools(canvas: Canvas, cluster: Cluster, nodes: Sequence[Box]) -> None:
+    """Draw the pool inside a single node, or inside each of two with an arrow to the copy."""
+    texts = _describe_storage(cluster)
+    pools = [Box(node.x + 3, node.y + _DISKLESS_HEIGHT + 3, node.width - 6, _STORAGE_HEIGHT) for node in nodes]
+    first = pools[0]
+    last = pools[-1]
+    _draw_storage(canvas, first, texts)
+    if len(pools) == 1:
+        return
+    _draw_storage(canvas, last, [Text("copy")])
+    start = (first.right + 6, first.middle)
+    end = (last.x - 6, first.middle)
+    canvas.arrow(start, end, "accent")
+    canvas.arrow(end, start, "accent")
+
+
+def _draw_many_pools(canvas: Canvas, cluster: Cluster, nodes: Sequence[Box], area: Box) -> None:
+    """Draw a pool inside each node. They are too narrow for the capacity, which stands below them."""
+    pools = [Box(node.x + 4, node.bottom - 16, node.width - 8, 12) for node in nodes]
+    if cluster.design.storage.copies > 1:
+        canvas.line((pools[0].centre, pools[0].middle), (pools[-1].centre, pools[0].middle), role="accent")
+    for pool in pools:
+        canvas.box(pool, "accent", radius=3)
+    canvas.text((area.centre, area.bottom - 2), _describe_storage(cluster), Style("accent", "semibold"), area.width)
 
 
 def _tiles(cluster: Cluster, vms: int | None) -> list[ColourRole]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from wizard.documents.drawings.system.contents import Cluster
@@ -11,7 +11,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.model.labels.names import BRIEF_DRIVE_KINDS, NETWORK_LABELS, POOL_LABELS, join_texts, join_with_and
 from wizard.model.parts.catalogue import Drive
 from wizard.model.parts.standby import standby_site_label
-from wizard.model.results.bill import NodeSet
+from wizard.model.results.bill import DriveSet, NodeSet
 from wizard.model.results.design import Design
 from wizard.model.results.location import MAIN_SITE, UNNAMED_LOCATIONS, location_label
 from wizard.model.results.pools import Storage, describe_ceph_protection, stated_pools
@@ -100,18 +100,22 @@ def _describe_protection(pool: Storage, cluster: Cluster) -> Text | None:
 
 def describe_hardware(nodes: NodeSet, design: Design) -> Text:
     """Return the cores, the memory and the drives of one machine."""
-    parts = design.configuration.parts()
     texts = [Text("{n:core|cores}", n=nodes.cores), Text("{size:size}", size=nodes.memory_bytes)]
+    return join_texts((*texts, *describe_drives(nodes.drives, design)), " · ")
+
+
+def describe_drives(drive_sets: Iterable[DriveSet], design: Design) -> Iterator[Text]:
+    """Yield the number, size and kind of the data drives."""
+    parts = design.configuration.parts()
     counts = Counter[tuple[int, str]]()
-    for drives in nodes.drives:
+    for drives in drive_sets:
         if drives.use != "boot":
             part = parts.get(drives.part)
             kind = BRIEF_DRIVE_KINDS[part.kind] if isinstance(part, Drive) else ""
             counts[drives.bytes, kind] += drives.count
     for (size, kind), count in counts.items():
         drive = Text("{n} × {size:label}", n=count, size=size)
-        texts.append(Text("{name} {detail}", name=drive, detail=kind) if kind else drive)
-    return join_texts(texts, " · ")
+        yield Text("{name} {detail}", name=drive, detail=kind) if kind else drive
 
 
 def node_kinds(cluster: Cluster) -> Iterator[tuple[Text, Text]]:

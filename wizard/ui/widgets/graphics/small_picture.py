@@ -13,12 +13,15 @@ from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, SceneWidget
 class SmallPicture(SceneWidget):
     """Takes the height that its design needs."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, has_captions: bool = True) -> None:
         super().__init__(tr("Picture of the design"))
+        self._has_captions = has_captions
 
     def show_design(self, design: Design, vms: int) -> None:
         def draw(measure: TextMeasurer, width: float) -> Scene:
-            picture = small_picture(design, Formatter(current_language(), ""), measure, width * PIXELS_PER_POINT, vms)
+            formatter = Formatter(current_language(), "")
+            pixels = width * PIXELS_PER_POINT
+            picture = small_picture(design, formatter, measure, pixels, vms, has_captions=self._has_captions)
             self.setAccessibleDescription(picture.description)
             return scaled_scene(picture.scene, 1 / PIXELS_PER_POINT)
 

@@ -1,0 +1,224 @@
+"""What a column says of a design beside the offered one: its nodes, its load, a failure, and its drawback."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from math import ceil
+from typing import NamedTuple
+
+from wizard.documents.drawings.system.words import describe_drives
+from wizard.engine.search.recommendation import describe_drawback
+from wizard.flow.results.comparison_rows import comparison_rows
+from wizard.flow.results.outcome import budget_shortfall
+from wizard.flow.scenarios.alternatives import Alternative
+from wizard.flow.scenarios.failure_levels import main_site_design
+from wizard.flow.scenarios.topology_prices import describe_tradeoffs, rebuilds_copies
+from wizard.model.inputs.standard import DEFAULT_STANDARD
+from wizard.model.labels.names import join_texts
+from wizard.model.parts.topology import Topology
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.concessions import describe_concessions
+from wizard.model.results.design import Design
+from wizard.model.results.loads import resource_loads, used_share
+from wizard.model.results.runway import RESOURCE_LABELS
+from wizard.model.sales.offer import Offer
+from wizard.model.sales.option_comparison import ComparisonCell, ComparisonRow
+from wizard.model.values.text import Text
+
+
+class LoadShare(NamedTuple):
+    """The share of a resource in use, and the limit that the offered design's standard sets."""
+
+    label: Text
+    share: Fraction
+    limit: Fraction
+
+
+@dataclass(frozen=True, slots=True)
+class SummaryRow:
+    """One property of the designs. Each column has some lines of text, or bars."""
+
+    key: str
+    label: Text
+    cells: Sequence[Sequence[ComparisonCell | LoadShare]]
+
+
+def describe_origin(design: Alternative) -> Text:
+    """Return the line below a design's headline."""
+    if design.origin in ("topology", "servers") and design.name == design.headline:
+        return Text("Another topology") if design.origin == "topology" else Text("Other servers")
+    is_default = design.compared is not None and design.compared.standard == DEFAULT_STANDARD
+    if is_default and describe_caveat(design) is None:
+        return Text("{name}, recommended", name=design.name)
+    return design.name
+
+
+def describe_caveat(design: Alternative) -> Text | None:
+    """Return, in a word or two, why a design is no answer to the requirements."""
+    if design.offer is None or design.problem is not None:
+        return Text("does not fit")
+    if design.offer.sized.missed_requirements:
+        return Text("closest match")
+    assessment = design.change.assessment
+    if assessment is not None and budget_shortfall(assessment) is not None:
+        return Text("over budget")
+    return None
+
+
+def summary_rows(columns: Sequence[Alternative]) -> list[SummaryRow]:
+    """Return the rows that are always shown. The first column is the offered design."""
+    offered = columns[0]
+    nodes: list[list[Text]] = []
+    loads: list[list[LoadShare]] = []
+    failures: list[list[Text]] = []
+    plans_failure = []
+    for column in columns:
+        if column.offer is None or not column.offer.sized.has_nodes:
+            nodes.append([])
+            loads.append([])
+            failures.append([])
+            continue
+        design = column.offer.sized
+        nodes.append(list(_describe_nodes(design)))
+        loads.append(list(_load_shares(design, (offered.offer or column.offer).assessment)))
+        failures.append([] if design.blockers else [_describe_failure(design)])
+        plans_failure.append(main_site_design(design).compute.plans_failure)
+    drawbacks = [_plain_lines(_drawbacks(column, offered.offer)) for column in columns]
+    has_clusters = any(column.offer is not None and column.offer.sized.per_site for column in columns)
+    load_label = Text("Load after a failure") if all(plans_failure) else Text("Load")
+    rows = (
+        SummaryRow("node", Text("Node of the main cluster") if has_clusters else Text("Each node"), _marked(nodes)),
+        SummaryRow("load", Text("Highest load of a cluster") if has_clusters else load_label, loads),
+        SummaryRow("failure", Text("A node fails"), _marked(failures)),
+        SummaryRow("drawback", Text("Drawback"), drawbacks),
+    )
+    return [row for row in rows if any(row.cells)]
+
+
+def detail_rows(columns: Sequence[Alternative]) -> list[ComparisonRow]:
+    """Return the rows of the documents' comparison, after all that each design gains and loses."""
+    rows = list(comparison_rows([column.offer for column in columns]))
+    changes = [_describe_changes(column, columns[0].offer) for column in columns]
+    if any(changes):
+        cells = tuple(ComparisonCell(text, differs=False) for text in changes)
+        rows.insert(0, ComparisonRow("changes", Text("What changes"), cells))
+    return rows
+
+
+def _describe_changes(column: Alternative, offered: Offer | None) -> Text | None:
+    if column.change.details is not None or column.offer is None or offered is None:
+        return column.change.details
+    texts = list(describe_tradeoffs(column.offer.sized, offered.sized))
+    return join_texts(texts, " ") if texts else None
+
+
+def _marked(columns: Sequence[Sequence[Text]]) -> list[list[ComparisonCell]]:
+    offered = {str(line) for line in columns[0]}
+    return [[ComparisonCell(line, bool(offered) and str(line) not in offered) for line in lines] for lines in columns]
+
+
+def _plain_lines(sentences: Sequence[Text]) -> list[ComparisonCell]:
+    return [ComparisonCell(join_texts(sentences, " "), differs=False)] if sentences else []
+
+
+def _describe_nodes(design: Design) -> Iterator[Text]:
+    main = main_site_design(design)
+    counts: dict[tuple[Text, ...], int] = {}
+    for nodes in main.nodes:
+        if nodes.role == "compute":
+            cores = Text("{n:core|cores}", n=nodes.cores)
+            size = join_texts((cores, Text("{size:size}", size=nodes.memory_bytes)), " · ")
+            lines = (size, *describe_drives(nodes.drives, main))
+            counts[lines] = counts.get(lines, 0) + nodes.count
+    for (size, *drives), count in counts.items():
+        yield size if len(counts) == 1 else join_texts((Text("{n:node|nodes}", n=count), size), ": ")
+        yield from drives
+    if main.storage_system is not None:
+        for shared in describe_drives(main.storage_system.drives, main):
+            yield Text("shared: {drives}", drives=shared)
+    elif main.storage.kind == "external" and main.storage.existing:
+        yield Text("shared: {drives}", drives=Text("your storage system"))
+
+
+def _load_shares(design: Design, offered: Assessment) -> Iterator[LoadShare]:
+    limits = {"cores": offered.max_core_fill, "memory": offered.max_memory_fill, "storage": offered.max_storage_fill}
+    for resource, load in resource_loads(design).items():
+        if share := used_share(load.needed, load.there):
+            yield LoadShare(RESOURCE_LABELS[resource], share, limits[resource])
+
+
+def _describe_failure(design: Design) -> Text:
+    recovery = main_site_design(design).recovery
+    outage = Text("Outage until restored")
+    if recovery.rto_minutes is not None:
+        outage = Text("{time:minutes} outage", time=max(1, round(recovery.rto_minutes)))
+    if recovery.rpo_minutes == 0:
+        loss = Text("nothing lost")
+    elif recovery.rpo_minutes is not None:
+        loss = Text("up to {time:minutes} lost", time=ceil(recovery.rpo_minutes))
+    elif design.includes_backup or design.relies_on_existing_backup:
+        loss = Text("work since the last backup lost")
+    else:
+        loss = Text("all data can be lost")
+    return join_texts((outage, loss))
+
+
+def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
+    """Return what speaks against a design. A limit that the offered one shares is named only if nothing else is."""
+    if column.problem is not None:
+        return [column.problem]
+    assert column.offer is not None
+    design = column.offer.sized
+    assessment = column.change.assessment or column.offer.assessment
+    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    limit = _describe_limit(design)
+    texts = [*design.missed_requirements, describe_concessions(design, relaxation)]
+    if offered is None or column.offer is offered or limit != _describe_limit(offered.sized):
+        texts.append(limit)
+    is_economy_offered = offered is not None and offered.assessment.standard == "economy"
+    if assessment.standard == "economy" and (column.offer is offered or not is_economy_offered):
+        texts.append(Text("Entry-level parts, and little room to grow."))
+    if offered is not None:
+        texts += _losses(design, offered.sized)
+    if not any(texts):
+        texts.append(limit)
+    if not any(texts) and (column.change.difference_net or 0) > 0:
+        texts.append(Text("The higher price."))
+    return list(dict.fromkeys(filter(None, texts)))
+
+
+def _losses(design: Design, offered: Design) -> Iterator[Text | None]:
+    if design.has_nodes and offered.has_nodes:
+        if offered.recovery.site_loss_survived and not design.recovery.site_loss_survived:
+            yield Text("No site takes over automatically.")
+        yield describe_drawback(design, offered)
+    # They are not part of the price above, and can outweigh its saving.
+    more = design.licences_to_buy_net - offered.licences_to_buy_net
+    if more > 0:
+        yield Text("Microsoft licences: about {amount:estimate} more.", amount=more)
+
+
+def _describe_limit(design: Design) -> Text | None:
+    """Return the main limit of a design's topology."""
+    if not design.has_nodes:
+        return None
+    main = main_site_design(design)
+    storage = main.storage
+    limits = (
+        (storage.is_single_drive, Text("If its only drive fails, everything must be restored.")),
+        (
+            main.topology is Topology.SINGLE_RAID,
+            Text("It has no checksums, and cannot replicate to a later second node."),
+        ),
+        (storage.kind == "external" and storage.specified, Text("All VMs depend on one storage system.")),
+        (main.node_count == 1, Text("No other node can take over.")),
+        (bool(main.recovery.rpo_minutes), Text("The latest work can be lost.")),
+        (main.topology is Topology.HCI_CEPH_MESH, Text("A further node needs new cabling.")),
+        (
+            storage.is_ceph and not rebuilds_copies(main),
+            Text("Ceph does not rebuild a failed node’s copies until it is repaired."),
+        ),
+    )
+    return next((text for applies, text in limits if applies), None)
