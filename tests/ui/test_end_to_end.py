@@ -126,11 +126,13 @@ def check_configurator(person: Person, assessment: dict[str, Any], design: dict[
     usable = ENGLISH.capacity(design["storage"]["usable_bytes"])
     assert f"{usable} usable" in page.picture.board.accessibleDescription()
     assert person.price() == f"{Decimal(design['price']['total_net']):,.0f}\xa0EUR"
-    open_detail(person, "topologies").comparison.fold.button.setChecked(True)
+    view = open_detail(person, "alternatives")
+    possible = {column.offer.sized.topology: str(column.name) for column in view.shown.designs}
+    view.others.impossible_button.setChecked(True)
     person.rest()
     text = person.words()
     for topology in assessment["topologies"]:
-        assert str(TOPOLOGY_LABELS[topology["id"]]) in text
+        assert possible.get(topology["id"], str(TOPOLOGY_LABELS[topology["id"]])) in text
         assert "replicated" in topology["id"] or all(reason["text"] in text for reason in topology["reasons"])
 
 

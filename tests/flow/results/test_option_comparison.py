@@ -22,7 +22,7 @@ from wizard.flow.prices.price_list_import import with_prices
 from wizard.flow.project.answers import remove_sites, rename_site
 from wizard.flow.project.pseudonyms import pseudonymise_project, restore_names
 from wizard.flow.quoting import Paper, file_content
-from wizard.flow.results.comparison import compare_options, offer_column
+from wizard.flow.results.comparison import compare_options
 from wizard.flow.results.options import remove_option, rename_option, select_design, select_option
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import with_answer, with_answers
@@ -121,13 +121,6 @@ def test_options_can_be_offered_when_the_fixed_hardware_has_lost_a_site():
     assert [column.is_available for column in compare(project).columns] == [True, True]
     edited = project.model_copy(update={"configuration": selected.configuration})
     assert [column.is_available for column in compare(edited).columns] == [False, True]
-
-
-def test_offering_a_column_keeps_the_unnamed_design_in_the_table():
-    project = with_answer(with_three_options(), "preferences.nodes_per_site", 7)
-    assert titles(project)[0] == "Current design"
-    switched = offer_column(project, compare(project), ComparedDesign(option="Fast"), ENGLISH)
-    assert titles(switched) == ["Fast", "Ceph", "More RAM", "Option 1"]
 
 
 def test_names_are_unique_and_the_choice_follows_them():

@@ -2,11 +2,11 @@
 
 from decimal import Decimal
 
-from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.part_words import part_words
-from wizard.flow.results.comparison import compare_options
+from wizard.flow.scenarios.alternative_rows import detail_rows
+from wizard.flow.scenarios.alternatives import find_alternatives
 from wizard.flow.scenarios.topology_prices import price_topology
 from wizard.model.parts.topology import Topology
 from wizard.model.sales.priced_servers import describe_changed_price
@@ -25,9 +25,9 @@ def test_the_comparison_has_the_design_before_the_edits_in_the_words_of_the_bill
     deal = deal_of(30)
     unedited = deal.project
     deal.answer({"preferences.subscription": "premium"})
-    comparison = compare_options(deal.project, SIZER.size, DAY, unedited=unedited)
-    cells = {row.key: [str(cell.value) for cell in row.cells] for row in comparison.rows}
-    assert str(comparison.columns[1].title) == "Before your edits"
+    *_, found = find_alternatives(deal.pricer, SIZER, ENGLISH, unedited=unedited)
+    cells = {row.key: [str(cell.value) for cell in row.cells] for row in detail_rows(found.designs)}
+    assert str(found.designs[1].name) == "Before your edits"
     assert cells["subscription"][:2] == ["Premium", "Basic"]
     words = part_words(deal.line("nodes", "drives"), (), deal.hardware.parts(), Formatter(ENGLISH, "EUR"))
     assert cells["drives"][0].split()[2:] == words.description.split()

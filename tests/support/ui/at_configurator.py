@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.support.ui.person import Person
+from tests.support.ui.person import Person, has_pending_steps
 from tests.support.ui.waiting import wait_while
 from wizard.ui.configurator.views import ALTERNATIVES, OVERVIEW
 from wizard.ui.pages.design import RecommendationPage
 
 _TIMEOUT_MS = 120_000
-_VIEWS_OF_CARDS = {"servers": ALTERNATIVES, "topologies": ALTERNATIVES}
+_VIEWS_OF_CARDS = {"servers": ALTERNATIVES}
 
 
 def configurator(person: Person) -> RecommendationPage:
@@ -28,9 +28,9 @@ def open_detail(person: Person, key: str) -> Any:
         person.click(views.buttons[view])
     card = views.cards[key]
     assert card.isVisible()
-    if key == "topologies":  # they are sized when the view is opened
+    if key == ALTERNATIVES:  # they are sized when the view is opened
         person.wait()
-        assert wait_while(lambda: card.pricer.busy, _TIMEOUT_MS)
+        assert wait_while(lambda: card.pricer.busy or has_pending_steps(person.window), _TIMEOUT_MS)
         person.rest()
     return card
 

@@ -92,6 +92,9 @@ def _configurator_views(window: MainWindow, page: RecommendationPage) -> Iterato
         page.hardware.more_button.setChecked(False)
     for key in ("sizing", "alternatives"):
         page.views.open_view(key)
+        if key in page.views.cards and key == "alternatives":
+            settle()
+            wait_while(lambda: page.views.cards["alternatives"].pricer.busy)
         settle()
         if not page.views.isVisible():
             continue

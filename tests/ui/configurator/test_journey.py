@@ -4,16 +4,15 @@ import openpyxl
 import pytest
 from PySide6.QtCore import QRect
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton, QStyleOptionComboBox
+from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QStyleOptionComboBox
 
 from tests.support.flow.configurator import example
-from tests.support.ui.at_configurator import blocker_texts, wait_for_prices
+from tests.support.ui.at_configurator import blocker_texts, open_detail, wait_for_prices
 from tests.support.ui.inventory_file import inventory  # noqa: F401 - a fixture
 from tests.support.ui.journey import (
     person,  # noqa: F401 - a fixture
     show,
 )
-from tests.support.ui.waiting import wait_while
 from wizard.flow.configurator.rows import design_values
 from wizard.flow.guided.steps import StepId
 from wizard.model.parts.topology import Topology
@@ -33,13 +32,6 @@ def imported(person, inventory):  # noqa: F811
 
 def shown(person, pin):  # noqa: F811
     return design_values(person.session.assessment.chosen)[pin]
-
-
-def wait_for_comparison(person):  # noqa: F811
-    tool = person.window.tools.current
-    assert wait_while(lambda: tool.busy)
-    tool.activateWindow()
-    person.rest()
 
 
 def assert_exported(person, folder, memory):  # noqa: F811
@@ -75,12 +67,13 @@ def test_the_journey_takes_at_most_13_clicks(imported, tmp_path):
     while (nodes := shown(person, "nodes_per_site")) != 5:
         click(person.found(QPushButton, "plus-nodes_per_site" if nodes < 5 else "minus-nodes_per_site"))
     memory = shown(person, "memory_per_node")
-    for name in ("plus-memory_per_node", "compare-edits"):
+    for name in ("plus-memory_per_node", "view-alternatives"):
         click(person.found(QPushButton, name))
-    wait_for_comparison(person)
+    open_detail(person, "alternatives")
     click(person.found(QPushButton, "keep-option"))
-    wait_for_comparison(person)
-    click(person.found(QPushButton, "export-comparison"))
+    open_detail(person, "alternatives")
+    click(person.found(QCheckBox, "print-standard"))
+    click(person.found(QPushButton, "export"))
     assert_exported(person, tmp_path / "offer", memory)
     assert len(clicks) <= 12, "choosing the folder is one more"
 
@@ -106,11 +99,13 @@ def test_the_journey_takes_at_most_30_keys(imported, tmp_path):
     while person.focus() is not person.line("preferences.memory_per_node") and len(keys) < 30:
         press("Tab")
     press("Up", "Ctrl+Shift+C")
-    assert wait_while(lambda: person.window.tools.current is None)
-    wait_for_comparison(person)
+    assert person.found(QPushButton, "view-alternatives").isChecked()
+    open_detail(person, "alternatives")
     press("Ctrl+Shift+K")
-    wait_for_comparison(person)
-    press("Ctrl+E")
+    open_detail(person, "alternatives")
+    while person.focus().objectName() != "print-standard" and len(keys) < 30:
+        press("Tab")
+    press("Space", "Ctrl+E")
     assert_exported(person, tmp_path / "offer", memory)
     assert len(keys) <= 29, "choosing the folder is one more"
 
@@ -164,7 +159,7 @@ def test_keeping_an_option_during_sizing_keeps_the_new_design(person):  # noqa: 
     nodes = shown(person, "nodes_per_site")
     page.hardware.fields["nodes_per_site"].plus_button.click()
     person.session.comparison_requested.emit()
-    wait_for_comparison(person)
+    open_detail(person, "alternatives")
     person.click(person.found(QPushButton, "keep-option"))
     person.wait()
     (option,) = person.session.project.options

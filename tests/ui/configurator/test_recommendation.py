@@ -135,7 +135,7 @@ def test_offered_topology_has_the_price_of_the_discounted_offer(open_window: Ope
     session = person.session
     session.apply_change(with_answer(session.project, "offer.discount_percent", Decimal(8)), Text("Discount"))
     person.wait()
-    labels = open_detail(person, "topologies").findChildren(QLabel)
+    labels = open_detail(person, "alternatives").findChildren(QLabel)
     amounts = [label.text().split()[0] for label in labels if label.isVisible() and label.text().endswith("EUR")]
     total = session.make_offer().total_net
     assert total == session.assessment.chosen.price.total_net * Decimal("0.92")

@@ -262,7 +262,7 @@ def _leaf_field_paths(model: Any, path: str = "") -> list[str]:
             ),
             None,
         )
-        if name in ("options", "unnamed_designs", "comparison"):  # edited in the comparison dialog
+        if name in ("options", "unnamed_designs", "comparison"):  # edited under Alternatives
             continue
         # The offer, sent revisions and tender answers are not sizing parameters.
         if name not in (

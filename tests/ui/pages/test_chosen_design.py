@@ -78,7 +78,7 @@ def test_blockers_come_first_until_they_are_resolved(show: Show) -> None:
         first = configurator(person).notices.rows[0]
         assert (first.isVisible() and first.property("level") == "blocker") == is_blocked
         assert configurator(person).lead.text() == str(person.session.assessment.chosen.explanation)
-        open_detail(person, "topologies")
+        open_detail(person, "alternatives")
         assert len(blocker_texts(person)) == len(blockers)
         assert "price" in visible_figures(person)
         panel = person.window.view.panel

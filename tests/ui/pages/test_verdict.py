@@ -52,7 +52,7 @@ def test_the_earliest_date_is_marked_and_opens_its_calculation(owner: Person) ->
     assert marked.objectName() == "until-memory-1"
     assert marked.text() in str(owner.session.assessment.existing.answer)
     owner.click(marked)
-    open_detail(owner, "topologies")  # its result arrives later, and refreshes the view
+    open_detail(owner, "alternatives")  # its result arrives later, and refreshes the view
     configurator(owner).views.outdated.emit()
     owner.rest()
     assert owner.found(ExplanationPopup, "why").findChildren(CalculationView)

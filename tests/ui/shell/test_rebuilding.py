@@ -9,7 +9,7 @@ from tests.support.ui.person import Person
 from wizard.flow.guided.steps import WIZARD_STEPS
 
 pytestmark = pytest.mark.slow
-TOOLS = ("prices", "quote", "drill", "comparison", "capacity", "rules", "branding", "tender", "handover")
+TOOLS = ("prices", "quote", "drill", "capacity", "rules", "branding", "tender", "handover")
 
 
 def count_receivers(person: Person) -> dict[tuple[int, str], int]:

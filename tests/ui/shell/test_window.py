@@ -305,8 +305,8 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     person.go(StepId.DESIGN)
     person.wait()
     assert "4 nodes with Ceph" in person.words()
-    fold = open_detail(person, "topologies").comparison.fold
-    assert (fold.button.accessibleName().split()[0], fold.is_open) == ("10", False)
+    fold = open_detail(person, "alternatives").others.impossible_button
+    assert (fold.accessibleName().split()[0], fold.isChecked()) == ("10", False)
     select_button = person.found(QPushButton, "take-hci-ceph-mesh")
     configurator(person).ensureWidgetVisible(select_button)
     person.click(select_button)

@@ -76,6 +76,8 @@ def printed_designs(
     if not has_comparison(project):
         return ()
     first = _Candidate(identify_offered(project, offered), offered)
+    if chosen := _chosen_designs(project, first.design):
+        return chosen
     return tuple(other.design for other in _other_candidates(project, first, size, on) if other.design is not None)
 
 
@@ -113,6 +115,16 @@ def identify_offered(project: Project, offer: Offer | None) -> ComparedDesign | 
     return ComparedDesign(standard=project.preferences.standard or DEFAULT_STANDARD)
 
 
+def _chosen_designs(project: Project, offered: ComparedDesign | None) -> tuple[ComparedDesign, ...]:
+    options = [ComparedDesign(option=option.name) for option in project.options]
+    chosen = options if project.comparison is None else project.comparison
+    if options and project.comparison is None and offered is None:
+        # Hardware that was changed by hand stands beside the design before these changes.
+        chosen = [*options, ComparedDesign(standard=project.preferences.standard or DEFAULT_STANDARD)]
+    others = [design for design in chosen if design != offered and (design.standard or design in options)]
+    return tuple(dict.fromkeys(others))[: MAX_COMPARED - 1]
+
+
 def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, on: date) -> Iterator[_Candidate]:
     """Yield the stored choice, else the other options, else the first standard that has other hardware."""
 
@@ -123,14 +135,9 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
             return _Candidate(design, None)
         return _Candidate(design, try_offer(priced.project, size, on, priced.assessment))
 
-    options = [ComparedDesign(option=option.name) for option in project.options]
-    chosen = options if project.comparison is None else project.comparison
-    if options and project.comparison is None and first.design is None:
-        # Hardware that was changed by hand stands beside the design before these changes.
-        chosen = [*options, ComparedDesign(standard=project.preferences.standard or DEFAULT_STANDARD)]
-    others = [design for design in chosen if design != first.design and (design.standard or design in options)]
+    others = _chosen_designs(project, first.design)
     if others or project.comparison is not None:
-        yield from map(build, list(dict.fromkeys(others))[: MAX_COMPARED - 1])
+        yield from map(build, others)
         return
     hardware = first.offer and first.offer.sized.configuration
     for standard in dict.fromkeys((project.preferences.standard or DEFAULT_STANDARD, *DESIGN_STANDARDS)):

@@ -26,6 +26,7 @@ from wizard.model.results.runway import RESOURCE_LABELS
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.option_comparison import ComparisonCell, ComparisonRow
 from wizard.model.values.text import Text
+from wizard.model.values.units import MINUTES_PER_HOUR
 
 
 class LoadShare(NamedTuple):
@@ -153,7 +154,10 @@ def _describe_failure(design: Design) -> Text:
     recovery = main_site_design(design).recovery
     outage = Text("Outage until restored")
     if recovery.rto_minutes is not None:
-        outage = Text("{time:minutes} outage", time=max(1, round(recovery.rto_minutes)))
+        minutes = max(1, round(recovery.rto_minutes))
+        if minutes > 2 * MINUTES_PER_HOUR:  # A repair cannot be timed to the minute.
+            minutes = round(minutes / MINUTES_PER_HOUR) * MINUTES_PER_HOUR
+        outage = Text("{time:minutes} outage", time=minutes)
     if recovery.rpo_minutes == 0:
         loss = Text("nothing lost")
     elif recovery.rpo_minutes is not None:
@@ -170,8 +174,9 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     if column.problem is not None:
         return [column.problem]
     assert column.offer is not None
-    design = column.offer.sized
+    # The offer's own assessment is the customer's, which says nothing of the budget.
     assessment = column.change.assessment or column.offer.assessment
+    design = assessment.chosen or column.offer.sized
     relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
     limit = _describe_limit(design)
     texts = [*design.missed_requirements, describe_concessions(design, relaxation)]
@@ -180,6 +185,9 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     is_economy_offered = offered is not None and offered.assessment.standard == "economy"
     if assessment.standard == "economy" and (column.offer is offered or not is_economy_offered):
         texts.append(Text("Entry-level parts, and little room to grow."))
+    # Another standard has other rules, so it would find fault with what the offered design has too.
+    if offered is not None and column.offer is not offered and assessment.standard == offered.assessment.standard:
+        texts.append(describe_drawback(design, offered.sized))
     if offered is not None:
         texts += _losses(design, offered.sized)
     if not any(texts):
@@ -189,11 +197,9 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     return list(dict.fromkeys(filter(None, texts)))
 
 
-def _losses(design: Design, offered: Design) -> Iterator[Text | None]:
-    if design.has_nodes and offered.has_nodes:
-        if offered.recovery.site_loss_survived and not design.recovery.site_loss_survived:
-            yield Text("No site takes over automatically.")
-        yield describe_drawback(design, offered)
+def _losses(design: Design, offered: Design) -> Iterator[Text]:
+    if offered.recovery.site_loss_survived and not design.recovery.site_loss_survived:
+        yield Text("No site takes over automatically.")
     # They are not part of the price above, and can outweigh its saving.
     more = design.licences_to_buy_net - offered.licences_to_buy_net
     if more > 0:

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import partial
-from typing import Final, Literal
+from typing import Any, Final, Literal
 
 from wizard.flow.configurator.tabs import OWN_DESIGN, keeping_own_design
 from wizard.flow.results.comparison import (
@@ -25,7 +26,7 @@ from wizard.flow.results.outcome import offered_headline, topology_verdict
 from wizard.flow.scenarios.failure_levels import main_site_design
 from wizard.flow.scenarios.topology_prices import server_alternatives, topology_prices
 from wizard.flow.sizing import Sizer
-from wizard.model.inputs.answers import validated_copy, with_answer
+from wizard.model.inputs.answers import validated_copy, with_answer, with_answers
 from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
 from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
@@ -56,6 +57,8 @@ _DESIGN_FIELDS: Final = (
     "existing",
 )
 """What going back to the design before the edits restores. Options, terms and revisions stay as they are."""
+_STORED_DESIGN_FIELDS: Final = ("options", "unnamed_designs", "comparison")
+"""No sizing depends on them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +111,8 @@ class Alternatives:
     impossible: tuple[tuple[Text, Text], ...] = ()
     """The name of each impossible topology, with the reasons."""
     is_complete: bool = False
+    sized: tuple[Alternative, ...] = ()
+    """Once complete: every design that was sized, also those that repeat another."""
 
     def columns(self, count: int, chosen: Sequence[str] = ()) -> list[Alternative]:
         """Return the offered design, those with the chosen keys, and then others."""
@@ -122,9 +127,27 @@ def column_key(design: ComparedDesign) -> str:
 
 
 def find_alternatives(
-    pricer: ChangePricer, sizer: Sizer, language: Language, unedited: Project | None = None
+    pricer: ChangePricer,
+    sizer: Sizer,
+    language: Language,
+    *,
+    unedited: Project | None = None,
+    known: Sequence[PricedChange] = (),
+    last: Alternatives | None = None,
 ) -> Iterator[Alternatives]:
-    """Yield ever more designs. ``language`` is the customer's; ``unedited`` is the project before the user's edits."""
+    """Yield ever more designs.
+
+    Parameters
+    ----------
+    language
+        The customer's, for the name of a new option.
+    unedited
+        The project before the user's edits.
+    known
+        Changes that another view has priced, and which are not sized again.
+    last
+        The previous result, if only the options or the printed designs have changed since.
+    """
     offer = try_offer(pricer.project, pricer.size, pricer.on, pricer.assessment)
     identity = identify_offered(pricer.project, offer)
     title = OWN_DESIGN if identity is None else design_title(identity)
@@ -132,25 +155,42 @@ def find_alternatives(
     printed = printed_designs(pricer.project, pricer.size, pricer.on, offer)
     yield Alternatives((offered,), printed)
 
+    last = last or Alternatives()
+    pricer = _reusing(pricer, [offered.change, *known, *(design.change for design in last.sized)])
+    start = with_printed(_leaving_offered(pricer), printed)
     designs = [offered]
-    for named in _named_designs(pricer, offered, printed, language):
+    sized = []
+    for named in _named_designs(pricer, start, offered, printed, language):
+        sized.append(named)
         # Without its column, an option could not be removed, nor a design be taken out of the offer.
         if named.option is not None or named.compared in printed or _is_new(named, designs):
             designs.append(named)
+        if unedited is None:
+            yield Alternatives(tuple(_leading_designs(designs, None, printed)), printed)
     before = None
     if unedited is not None:
-        before = _earlier_design(pricer, "unedited", Text("Before your edits"), partial(_with_design_of, unedited))
-    yield Alternatives(tuple(_leading_designs(designs, before, printed)), printed)
+        before = _earlier_design(
+            pricer, start, "unedited", Text("Before your edits"), partial(_with_design_of, unedited)
+        )
+        sized.append(before)
+        yield Alternatives(tuple(_leading_designs(designs, before, printed)), printed)
 
-    complete = pricer.completed()
-    topologies = list(topology_prices(complete, sizer))
-    for other in _other_designs(pricer, topologies):
+    if last.is_complete:
+        others = [design for design in last.sized if design.origin in ("servers", "topology")]
+        impossible = last.impossible
+    else:
+        complete = pricer.completed()
+        topologies = list(topology_prices(complete, sizer))
+        others = list(_other_designs(pricer, topologies))
+        impossible = tuple(_impossible_topologies(complete.assessment, topologies))
+    others = [_with_stored_designs(start, other, pricer) for other in others]
+    others += _unnamed_designs(pricer, start)
+    for other in others:
         if _is_new(other, designs):
             designs.append(_with_distinct_name(other, designs))
     leading = _leading_designs(designs, before, printed)
     ordered = {design.key: design for design in (*leading, *_cheapest_of_other_storage(designs), *designs)}
-    impossible = tuple(_impossible_topologies(complete.assessment, topologies))
-    yield Alternatives(tuple(ordered.values()), printed, impossible, is_complete=True)
+    yield Alternatives(tuple(ordered.values()), printed, impossible, is_complete=True, sized=(*sized, *others))
 
 
 def with_shown_in_offer(
@@ -186,11 +226,26 @@ def without_shown_in_offer(project: Project, printed: Sequence[ComparedDesign], 
     return with_answer(project, "comparison", tuple(other for other in printed if other != design.compared))
 
 
+def _reusing(pricer: ChangePricer, known: Sequence[PricedChange]) -> ChangePricer:
+    """Return a pricer that looks among known results first. With a tight budget, one sizing takes seconds."""
+    fields = [name for name in Project.model_fields if name not in _STORED_DESIGN_FIELDS]
+
+    def size(project: Project, on: date, /, **options: Any) -> Assessment:
+        if on == pricer.on and options == {"design_only": True}:
+            for change in known:
+                is_same = all(getattr(project, name) == getattr(change.project, name) for name in fields)
+                if is_same and change.assessment is not None:
+                    return change.assessment
+        return pricer.size(project, on, **options)
+
+    return replace(pricer, size=size)
+
+
 def _with_offer(origin: Origin, change: PricedChange, pricer: ChangePricer) -> Alternative:
     offer = None
     if change.assessment is not None:
         offer = try_offer(change.project, pricer.size, pricer.on, change.assessment)
-    return Alternative(origin, replace(change, basis=pricer), offer)
+    return Alternative(origin, change, offer)
 
 
 def _is_new(design: Alternative, others: Sequence[Alternative]) -> bool:
@@ -207,7 +262,7 @@ def _leaving_offered(pricer: ChangePricer) -> Project:
 
 
 def _named_designs(
-    pricer: ChangePricer, offered: Alternative, printed: Sequence[ComparedDesign], language: Language
+    pricer: ChangePricer, start: Project, offered: Alternative, printed: Sequence[ComparedDesign], language: Language
 ) -> Iterator[Alternative]:
     """Yield the options and the standards."""
 
@@ -216,7 +271,7 @@ def _named_designs(
         if offered.offer is not None and any(has_other_sites(project, option) for option in options):
             # No standard's column would lead back to today's sites.
             return select_design(keep_offered(project, offered.offer.sized, printed, language), design)
-        return select_design(with_printed(_leaving_offered(pricer), printed), design)
+        return select_design(start, design)
 
     designs = [ComparedDesign(option=option.name) for option in pricer.project.options]
     if pricer.project.workload.groups:
@@ -231,21 +286,32 @@ def _with_design_of(earlier: Project, project: Project) -> Project:
     return validated_copy(project, **{name: getattr(earlier, name) for name in _DESIGN_FIELDS})
 
 
-def _earlier_design(pricer: ChangePricer, key: str, title: Text, select: ProjectChange) -> Alternative:
-    priced = pricer.price(Change(key, title, lambda _project: select(_leaving_offered(pricer))))
+def _earlier_design(pricer: ChangePricer, start: Project, key: str, title: Text, select: ProjectChange) -> Alternative:
+    priced = pricer.price(Change(key, title, lambda _project: select(start)))
     return _with_offer("earlier", priced, pricer)
 
 
 def _other_designs(pricer: ChangePricer, topologies: Sequence[PricedChange]) -> Iterator[Alternative]:
-    """Yield the designs with other servers or another topology, and those that the user has left."""
+    """Yield the designs with other servers or another topology."""
     for change in server_alternatives(pricer):
         yield _with_offer("servers", change, pricer)
     for change in topologies:
         if change.design is not None and change.project is not pricer.project:
             yield _with_offer("topology", change, pricer)
+
+
+def _with_stored_designs(start: Project, design: Alternative, pricer: ChangePricer) -> Alternative:
+    """Return a design whose selection leaves the options, earlier designs and ticks as they are in ``start``."""
+    stored = {name: getattr(start, name) for name in _STORED_DESIGN_FIELDS}
+    changes = {name: value for name, value in stored.items() if value != getattr(design.change.project, name)}
+    selected = with_answers(design.change.project, changes)
+    return replace(design, change=replace(design.change, project=selected, basis=pricer))
+
+
+def _unnamed_designs(pricer: ChangePricer, start: Project) -> Iterator[Alternative]:
     for number, design in enumerate(pricer.project.unnamed_designs, start=1):
         title = Text("Earlier design {n}", n=number)
-        yield _earlier_design(pricer, f"unnamed-{number}", title, partial(select_unnamed, design=design))
+        yield _earlier_design(pricer, start, f"unnamed-{number}", title, partial(select_unnamed, design=design))
 
 
 def _with_distinct_name(design: Alternative, others: Sequence[Alternative]) -> Alternative:
@@ -255,7 +321,11 @@ def _with_distinct_name(design: Alternative, others: Sequence[Alternative]) -> A
     name = design.headline
     rivals = (other for other in others if other.origin not in ("standard", "option"))
     if any(str(other.headline) == str(name) for other in rivals):
-        name = Text("{name} and switches", name=name) if design.key == Topology.HCI_CEPH else design.name
+        cablings: dict[str, Text] = {
+            Topology.HCI_CEPH: Text("{name} and switches", name=name),
+            Topology.HCI_CEPH_MESH: Text("{name}, full mesh", name=name),
+        }
+        name = cablings.get(design.key, design.name)
     return replace(design, change=replace(design.change, title=name))
 
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from operator import is_
 from typing import Final, NamedTuple
 
 from PySide6.QtGui import QResizeEvent, QShortcut
@@ -19,9 +20,9 @@ from wizard.flow.scenarios.alternatives import (
     with_shown_in_offer,
     without_shown_in_offer,
 )
-from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign
+from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import ChangePricer
+from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.ui.configurator.design_columns import DesignColumns, column_count
@@ -29,7 +30,7 @@ from wizard.ui.configurator.details import DetailView
 from wizard.ui.configurator.option_name import OptionName
 from wizard.ui.configurator.other_designs import OtherDesigns
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.runtime.scheduler import WorkSteps, discard_widget
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -59,7 +60,9 @@ class AlternativesView(DetailView):
         self.shown = Alternatives()
         self.table: DesignColumns | None = None
         self.shows_details = False
-        self._unfinished: DesignColumns | None = None
+        self.known_prices: Sequence[PricedChange] = ()
+        self._still_valid: Alternatives | None = None
+        """The last result, while only the options or the ticks have changed."""
         self._arrangement = _Arrangement()
         self._chosen: list[str] = []
         """The keys of the columns, once the user has worked with them."""
@@ -90,7 +93,14 @@ class AlternativesView(DetailView):
     def _find(self, pricer: ChangePricer) -> Iterator[Alternatives]:
         session = self.session
         sizer = session.services.sizer()
-        return find_alternatives(pricer, sizer, self._customer_language, session.project_before_edits)
+        return find_alternatives(
+            pricer,
+            sizer,
+            self._customer_language,
+            unedited=session.project_before_edits,
+            known=self.known_prices,
+            last=self._still_valid,
+        )
 
     # --- display ------------------------------------------------------------------------------------------------------
 
@@ -119,21 +129,23 @@ class AlternativesView(DetailView):
             return  # After a tick or a new name, the columns must not vanish and come back.
         columns = found.columns(self._slots, self._chosen)
         arrangement = _Arrangement(tuple(column.key for column in columns), self._slots, self.shows_details)
-        if found is self.shown and arrangement == self._arrangement:
+        is_in_table = self.table is not None and all(map(is_, columns, self.table.columns))
+        is_unchanged = is_in_table and arrangement == self._arrangement
+        if is_unchanged and found.is_complete == self.shown.is_complete:
             return
-        if self._unfinished is not None:
-            self._unfinished.deleteLater()
         slots = min(self._slots, max(len(columns), MAX_COMPARED - 1)) if found.is_complete else self._slots
         table = DesignColumns(columns, slots, self._card)
         table.hide()
-        self._unfinished = table
-        yield from table.add_summary(self._create_name, self._create_actions)
-        if arrangement.has_details:
-            yield from table.add_details(formatter)
-        if found is self.pricer.prices:
-            self._unfinished = None
-            self._arrangement = arrangement
-            self._show_table(table, found)
+        try:
+            yield from table.add_summary(self._create_name, self._create_actions)
+            if arrangement.has_details:
+                yield from table.add_details(formatter)
+            if found is self.pricer.prices:
+                self._arrangement = arrangement
+                self._show_table(table, found)
+        finally:
+            if table is not self.table:
+                discard_widget(table)
 
     def _show_table(self, table: DesignColumns, found: Alternatives) -> None:
         self._hold_focus()
@@ -163,6 +175,8 @@ class AlternativesView(DetailView):
 
     def _on_project_changed(self) -> None:
         self._fault.hide()
+        self._still_valid = None
+        self.known_prices = ()
         if self.table is None:
             return
         if not self.isVisible():
@@ -227,6 +241,11 @@ class AlternativesView(DetailView):
 
     # --- changes of the project ---------------------------------------------------------------------------------------
 
+    def _store(self, project: Project, name: Text) -> None:
+        """Apply a change of the options or ticks, after which no design needs to be sized again."""
+        self.session.apply_change(project, name)
+        self._still_valid = self.shown
+
     def _design_of_sender(self) -> Alternative:
         key = self.sender().property("design")
         return next(design for design in self.shown.designs if design.key == key)
@@ -250,7 +269,7 @@ class AlternativesView(DetailView):
             key = column_key(compared)
         else:
             project = without_shown_in_offer(project, self.shown.printed, design)
-        self.session.apply_change(project, Text("Choose the compared designs"))
+        self._store(project, Text("Choose the compared designs"))
         self._keep_in_place(design.key, key)
 
     def _keep_in_place(self, key: str, new_key: str) -> None:
@@ -263,7 +282,7 @@ class AlternativesView(DetailView):
             return
         if (offer := self.shown.designs[0].offer) is not None:
             project = keep_offered(self.session.project, offer.sized, self.shown.printed, self._customer_language)
-            self.session.apply_change(project, Text("Keep as option"))
+            self._store(project, Text("Keep as option"))
 
     def _rename(self, name: str, new_name: str) -> None:
         try:
@@ -273,12 +292,12 @@ class AlternativesView(DetailView):
             return
         position = [option.name for option in self.session.project.options].index(name)
         renamed = ComparedDesign(option=project.options[position].name)
-        self.session.apply_change(project, Text("Rename option “{name}”", name=name))
+        self._store(project, Text("Rename option “{name}”", name=name))
         self._keep_in_place(column_key(ComparedDesign(option=name)), column_key(renamed))
 
     def _remove(self, name: str) -> None:
         project = remove_option(with_printed(self.session.project, self.shown.printed), name)
-        self.session.apply_change(project, Text("Remove option “{name}”", name=name))
+        self._store(project, Text("Remove option “{name}”", name=name))
 
     def _show_fault(self, fault: InputFault) -> None:
         self._fault.setText(localise(fault.fault))

@@ -57,7 +57,8 @@ class DesignColumns(QWidget):
         self.columns = columns
         self.details: list[list[QLabel]] = []
         """The label and the cells of each row of the details."""
-        self._ruled_rows: list[int] = []
+        self._labels: list[QLabel] = []
+        self._heads: list[QWidget] = []
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 0, 0, 0)
         self._grid.setSpacing(0)
@@ -73,7 +74,7 @@ class DesignColumns(QWidget):
         for position, row in enumerate(rows, start=_HEAD_ROWS):
             self._add_label(position, row.label)
         for number, design in enumerate(self.columns):
-            self._add_cell(0, number, _create_head(design, create_name), top=10, bottom=2)
+            self._add_cell(0, number, _create_head(design, create_name), top=10, bottom=4)
             self._add_cell(1, number, _create_price_and_picture(design), top=0)
             for position, row in enumerate(rows, start=_HEAD_ROWS):
                 self._add_cell(position, number, _create_lines(row.label, row.cells[number], design))
@@ -94,11 +95,11 @@ class DesignColumns(QWidget):
     def _add_label(self, row: int, text: Text) -> QLabel:
         label = create_label(localise(text), "caption", wrap=True)
         label.setAlignment(Qt.AlignmentFlag.AlignTop)
-        label.setContentsMargins(_LABEL_PADDING, 7, 2, 6)
+        label.setContentsMargins(_LABEL_PADDING, 7, _LABEL_PADDING, 6)
         self._grid.addWidget(label, row, 0)
         label.ensurePolished()
         label.setFixedWidth(max(LABEL_WIDTH, label.minimumSizeHint().width()))
-        self._ruled_rows.append(row)
+        self._labels.append(label)
         return label
 
     def _add_cell(self, row: int, column: int, widgets: Sequence[QWidget], top: int = 6, bottom: int = 6) -> None:
@@ -112,21 +113,22 @@ class DesignColumns(QWidget):
         lines.addStretch(1)
         self._grid.addWidget(cell, row, column + 1)
         cell.ensurePolished()
+        if row == 0:
+            self._heads.append(cell)
 
     @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:
         """Draw the lines between rows and columns, and the frame of the offered design."""
         painter = QPainter(self)
         painter.setPen(theme.colour("hairline"))
-        for column in range(len(self.columns) + 1):
-            padding = _PADDING if column else _LABEL_PADDING
-            for row in self._ruled_rows:
-                cell = self._grid.cellRect(row, column)
-                painter.drawLine(cell.left() + padding, cell.top(), cell.right() - padding, cell.top())
-        for column in range(2, len(self.columns)):
-            right = self._grid.cellRect(0, column).right()
-            painter.drawLine(right, _PADDING, right, self.height() - _PADDING)
-        offered = self._grid.cellRect(0, 1)
+        columns = [head.geometry() for head in self._heads]
+        offered = columns[0]
+        for label in self._labels:
+            painter.drawLine(_LABEL_PADDING, label.y(), offered.left() - _LABEL_PADDING, label.y())
+            for column in columns:
+                painter.drawLine(column.left() + _PADDING, label.y(), column.right() - _PADDING, label.y())
+        for column in columns[2:]:
+            painter.drawLine(column.left(), _PADDING, column.left(), self.height() - _PADDING)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(QPen(theme.colour("accent"), 2))
         painter.drawRoundedRect(QRectF(offered.left() + 1, 1, offered.width() - 2, self.height() - 2), 8, 8)
