@@ -4,7 +4,7 @@ import openpyxl
 import pytest
 from PySide6.QtCore import QRect
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QStyleOptionComboBox
+from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QStyleOptionComboBox, QToolButton
 
 from tests.support.flow.configurator import example
 from tests.support.ui.at_configurator import blocker_texts, open_detail, wait_for_prices
@@ -73,7 +73,7 @@ def test_the_journey_takes_at_most_13_clicks(imported, tmp_path):
     click(person.found(QPushButton, "keep-option"))
     open_detail(person, "alternatives")
     click(person.found(QCheckBox, "print-standard"))
-    click(person.found(QPushButton, "export"))
+    click(person.found(QToolButton, "do-Export"))
     assert_exported(person, tmp_path / "offer", memory)
     assert len(clicks) <= 12, "choosing the folder is one more"
 

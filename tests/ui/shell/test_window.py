@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
-from tests.support.ui.at_configurator import configurator, open_detail
+from tests.support.ui.at_configurator import open_detail
 from tests.support.ui.at_offer import open_review
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
@@ -307,10 +307,9 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     assert "4 nodes with Ceph" in person.words()
     fold = open_detail(person, "alternatives").others.impossible_button
     assert (fold.accessibleName().split()[0], fold.isChecked()) == ("10", False)
-    select_button = person.found(QPushButton, "take-hci-ceph-mesh")
-    configurator(person).ensureWidgetVisible(select_button)
-    person.click(select_button)
-    assert person.session.project.preferences.topology == "hci-ceph-mesh"
+    assert "Single node, ZFS" not in person.words()
+    person.click(fold)
+    assert "Single node, ZFS" in person.words()
 
 
 def test_without_failure_tolerance_the_panel_shows_normal_operation(open_window: OpenWindow) -> None:

@@ -25,7 +25,7 @@ from wizard.model.results.loads import resource_loads, used_share
 from wizard.model.results.runway import RESOURCE_LABELS
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.option_comparison import ComparisonCell, ComparisonRow
-from wizard.model.values.text import Text
+from wizard.model.values.text import Language, Text
 from wizard.model.values.units import MINUTES_PER_HOUR
 
 
@@ -46,10 +46,17 @@ class SummaryRow:
     cells: Sequence[Sequence[ComparisonCell | LoadShare]]
 
 
-def describe_origin(design: Alternative) -> Text:
-    """Return the line below a design's headline."""
-    if design.origin in ("topology", "servers") and design.name == design.headline:
+def column_title(design: Alternative) -> Text:
+    """Return a design's nodes and storage."""
+    return design.name if design.origin in ("topology", "servers") else design.headline
+
+
+def describe_origin(design: Alternative, language: Language) -> Text:
+    """Return the line below a column's title."""
+    if design.origin in ("topology", "servers"):
         return Text("Another topology") if design.origin == "topology" else Text("Other servers")
+    if design.option == design.headline.render(language):
+        return Text("Option")
     is_default = design.compared is not None and design.compared.standard == DEFAULT_STANDARD
     if is_default and describe_caveat(design) is None:
         return Text("{name}, recommended", name=design.name)
@@ -178,10 +185,10 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     assessment = column.change.assessment or column.offer.assessment
     design = assessment.chosen or column.offer.sized
     relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
-    limit = _describe_limit(design)
-    texts = [*design.missed_requirements, describe_concessions(design, relaxation)]
-    if offered is None or column.offer is offered or limit != _describe_limit(offered.sized):
-        texts.append(limit)
+    limits = _describe_limits(design)
+    shared = [] if offered is None or column.offer is offered else _describe_limits(offered.sized)
+    own_limit = next((limit for limit in limits if limit not in shared), None)
+    texts = [*design.missed_requirements, describe_concessions(design, relaxation), own_limit]
     is_economy_offered = offered is not None and offered.assessment.standard == "economy"
     if assessment.standard == "economy" and (column.offer is offered or not is_economy_offered):
         texts.append(Text("Entry-level parts, and little room to grow."))
@@ -190,8 +197,8 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
         texts.append(describe_drawback(design, offered.sized))
     if offered is not None:
         texts += _losses(design, offered.sized)
-    if not any(texts):
-        texts.append(limit)
+    if not any(texts) and shared and shared[0] in limits:
+        texts.append(shared[0])
     if not any(texts) and (column.change.difference_net or 0) > 0:
         texts.append(Text("The higher price."))
     return list(dict.fromkeys(filter(None, texts)))
@@ -206,10 +213,10 @@ def _losses(design: Design, offered: Design) -> Iterator[Text]:
         yield Text("Microsoft licences: about {amount:estimate} more.", amount=more)
 
 
-def _describe_limit(design: Design) -> Text | None:
-    """Return the main limit of a design's topology."""
+def _describe_limits(design: Design) -> list[Text]:
+    """Return the limits of a design's topology, the gravest first."""
     if not design.has_nodes:
-        return None
+        return []
     main = main_site_design(design)
     storage = main.storage
     limits = (
@@ -227,4 +234,4 @@ def _describe_limit(design: Design) -> Text | None:
             Text("Ceph does not rebuild a failed node’s copies until it is repaired."),
         ),
     )
-    return next((text for applies, text in limits if applies), None)
+    return [text for applies, text in limits if applies]

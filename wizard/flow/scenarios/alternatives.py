@@ -295,6 +295,10 @@ def _other_designs(pricer: ChangePricer, topologies: Sequence[PricedChange]) -> 
     """Yield the designs with other servers or another topology."""
     for change in server_alternatives(pricer):
         yield _with_offer("servers", change, pricer)
+    offered = pricer.assessment.chosen
+    if offered is not None and offered.topology is Topology.HCI_CEPH_MESH:
+        # The same servers with switches are an upgrade on the overview, so they are the last to get a column.
+        topologies = sorted(topologies, key=lambda change: change.key == Topology.HCI_CEPH)
     for change in topologies:
         if change.design is not None and change.project is not pricer.project:
             yield _with_offer("topology", change, pricer)

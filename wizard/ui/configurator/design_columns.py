@@ -16,6 +16,7 @@ from wizard.documents.offer.option_comparison import format_value
 from wizard.flow.results.changes import signed_number
 from wizard.flow.scenarios.alternative_rows import (
     LoadShare,
+    column_title,
     describe_caveat,
     describe_origin,
     detail_rows,
@@ -27,7 +28,7 @@ from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.graphics.small_picture import SmallPicture
 from wizard.ui.widgets.results.load_bar import LoadBar
@@ -136,10 +137,10 @@ class DesignColumns(QWidget):
 
 
 def _create_head(design: Alternative, create_name: Callable[[Alternative, QLabel], QWidget]) -> list[QWidget]:
-    origin = create_label(localise(describe_origin(design)), "caption", wrap=True)
+    origin = create_label(localise(describe_origin(design, current_language())), "caption", wrap=True)
     if design.origin == "offered":
         origin.setProperty("level", "good")
-    widgets = [create_label(localise(design.headline), "heading", wrap=True), create_name(design, origin)]
+    widgets = [create_label(localise(column_title(design)), "heading", wrap=True), create_name(design, origin)]
     if (caveat := describe_caveat(design)) is not None:
         label = create_label(localise(caveat), "caption", wrap=True)
         label.setProperty("level", "warning" if design.problem is None else "blocker")
