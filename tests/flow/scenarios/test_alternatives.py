@@ -102,3 +102,9 @@ def test_a_column_says_what_the_budget_takes_away(found):
     reduced = offered_column(with_answer(offered.change.project, "budget.net", offered.offer.total_net - 1000))
     assert str(summary_rows([reduced])[-1].cells[0][0].value).startswith("To meet the budget:")
     assert describe_caveat(reduced) is None
+
+
+def test_a_sent_revision_still_has_every_topology(found):
+    sent = deal_of(30)
+    sent.send()
+    assert {design.key for design in alternatives(sent.project).designs} == {design.key for design in found.designs}

@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any, Final, Literal
 
 from wizard.flow.configurator.tabs import OWN_DESIGN, keeping_own_design
+from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.results.comparison import (
     describe_problem,
     design_title,
@@ -28,6 +29,7 @@ from wizard.flow.scenarios.topology_prices import server_alternatives, topology_
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import validated_copy, with_answer, with_answers
 from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
+from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts
 from wizard.model.parts.topology import Topology
@@ -179,7 +181,7 @@ def find_alternatives(
         others = [design for design in last.sized if design.origin in ("servers", "topology")]
         impossible = last.impossible
     else:
-        complete = pricer.completed()
+        complete = _with_all_topologies(pricer)
         topologies = list(topology_prices(complete, sizer))
         others = list(_other_designs(pricer, topologies))
         impossible = tuple(_impossible_topologies(complete.assessment, topologies))
@@ -206,7 +208,9 @@ def with_shown_in_offer(
         If the comparison or the list of options is full.
     """
     if len(printed) >= MAX_COMPARED - 1:
-        raise InputFault(Text("The offer has room for {n} other designs. Take one out first.", n=MAX_COMPARED - 1))
+        raise InputFault(
+            Text("The printed comparison has room for {n} other designs. Take one out first.", n=MAX_COMPARED - 1)
+        )
     compared = design.compared
     if compared is None:
         assert design.offer is not None
@@ -291,6 +295,13 @@ def _earlier_design(pricer: ChangePricer, start: Project, key: str, title: Text,
     return _with_offer("earlier", priced, pricer)
 
 
+def _with_all_topologies(pricer: ChangePricer) -> ChangePricer:
+    # A sent revision stores only its own design. Another topology would be part of the next one.
+    if is_unchanged_since_sent(pricer.project):
+        pricer = replace(pricer, project=with_next_revision(pricer.project, "same-hardware"))
+    return pricer.completed()
+
+
 def _other_designs(pricer: ChangePricer, topologies: Sequence[PricedChange]) -> Iterator[Alternative]:
     """Yield the designs with other servers or another topology."""
     for change in server_alternatives(pricer):
@@ -300,8 +311,8 @@ def _other_designs(pricer: ChangePricer, topologies: Sequence[PricedChange]) -> 
         # The same servers with switches are an upgrade on the overview, so they are the last to get a column.
         topologies = sorted(topologies, key=lambda change: change.key == Topology.HCI_CEPH)
     for change in topologies:
-        if change.design is not None and change.project is not pricer.project:
-            yield _with_offer("topology", change, pricer)
+        if change.design is not None and (offered is None or change.key != offered.topology):
+            yield _with_offer("topology", replace(change, total_before=pricer.assessment.offer_total_net), pricer)
 
 
 def _with_stored_designs(start: Project, design: Alternative, pricer: ChangePricer) -> Alternative:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 from math import ceil
 from typing import Final
 
@@ -124,7 +125,8 @@ def _draw_many_pools(canvas: Canvas, cluster: Cluster, nodes: Sequence[Box], are
     """Draw a pool inside each node. They are too narrow for the capacity, which stands below them."""
     pools = [Box(node.x + 4, node.bottom - 16, node.width - 8, 12) for node in nodes]
     if cluster.design.storage.copies > 1:
-        canvas.line((pools[0].centre, pools[0].middle), (pools[-1].centre, pools[0].middle), role="accent")
+        for pool, following in pairwise(pools):
+            canvas.line((pool.right, pool.middle), (following.x, pool.middle), role="accent")
     for pool in pools:
         canvas.box(pool, "accent", radius=3)
     canvas.text((area.centre, area.bottom - 2), _describe_storage(cluster), Style("accent", "semibold"), area.width)
