@@ -98,7 +98,8 @@ def test_fingerprint_equals_hash_of_the_whole_project(names, title, customer, gr
         ),
         True,
     ) | {"workload": {"as_of": True, "groups": {"__all__": {"members"}}}}
-    project_json = project.model_dump_json(exclude=excluded)
+    # The digest has always had the off-site copy written out.
+    project_json = with_answer(project, "backup.offsite", "none").model_dump_json(exclude=excluded)
     parts = canonical_json(catalogue.model_dump(mode="json"))
     values = catalogue_cache_for(catalogue, rules).rules_text
     document = f'{{"catalogue":{parts},"project":{project_json},"rules":{values}}}'
