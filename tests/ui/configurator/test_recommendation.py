@@ -54,11 +54,13 @@ def grab_image(person: Person, view: QWidget) -> QImage:
 
 
 def test_the_standards_are_priced_in_the_background_and_shown_side_by_side(open_window: OpenWindow) -> None:
-    person = open_recommendation(open_window)
+    person = open_recommendation(open_window, "vmware-replacement")
+    person.session.apply_change(with_answer(person.session.project, "budget.net", None), Text("Budget"))
     wait_for_prices(person)
     tabs = {standard: person.found(QPushButton, f"design-{standard}") for standard in DESIGN_STANDARDS}
     assert [standard for standard, tab in tabs.items() if tab.isChecked()] == ["standard"]
     assert (tabs["standard"].text(), tabs["performance"].text()[:13]) == ("Standard", "Performance +")
+    assert tabs["economy"].text().startswith("Economy: storage system \N{MINUS SIGN}")
     assert len({tab.y() for tab in tabs.values()}) == 1
     assert all(str(STANDARD_SUMMARIES[standard]) in tab.toolTip() for standard, tab in tabs.items())
 
@@ -70,7 +72,7 @@ def test_a_standard_is_applied_at_its_stated_price_and_undone(open_window: OpenW
     wait_for_prices(person)
     before = person.price()
     tab = person.found(QPushButton, f"design-{kind}")
-    stated = tab.accessibleName().split()[1] + "\xa0EUR"
+    stated = tab.accessibleName().split()[-1] + "\xa0EUR"
     assert stated != before
     person.click(tab)
     person.wait()

@@ -75,13 +75,15 @@ def _in_turn(first: ProjectChange, second: ProjectChange, project: Project) -> P
 
 def _other_tabs(project: Project, assessment: Assessment) -> Iterator[DesignTab]:
     option = selected_option(project, assessment.chosen)
-    yield from _standard_tabs(project, assessment, option is None)
+    standards = list(_standard_tabs(project, assessment, option is None))
+    yield from standards
     if option is not None:
         yield DesignTab("option", Text("{name}", name=option.name), None, lambda unchanged: unchanged, True)
-    is_alone = len(project.unnamed_designs) == 1 and (option is not None or not is_own_design(project))
-    for n, design in enumerate(project.unnamed_designs):
-        title = OWN_DESIGN if is_alone else Text("Earlier design {n}", n=n + 1)
-        yield DesignTab(f"unnamed-{n}", title, None, partial(select_unnamed, design=design), False)
+    # There is one button beside the standards. Alternatives has all earlier designs.
+    if project.unnamed_designs and any(tab.is_offered for tab in standards):
+        last = len(project.unnamed_designs) - 1
+        select = partial(select_unnamed, design=project.unnamed_designs[last])
+        yield DesignTab(f"unnamed-{last}", OWN_DESIGN, None, select, False)
 
 
 def _standard_tabs(project: Project, assessment: Assessment, can_be_offered: bool) -> Iterator[DesignTab]:

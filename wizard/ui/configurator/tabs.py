@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QFrame, QGridLayout, QHBoxLayout, QPushButton, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QPushButton, QWidget
 
-from wizard.flow.configurator.tabs import DesignTab, design_tabs, name_other_topology, repeated_standards
+from wizard.flow.configurator.tabs import OWN_DESIGN, DesignTab, design_tabs, name_other_topology, repeated_standards
 from wizard.flow.results.changes import signed_number
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.model.inputs.project import Project
@@ -21,7 +21,6 @@ from wizard.ui.widgets.base import create_button, set_checked_silently
 
 COMPARE_KEYS: Final = "Ctrl+Shift+C"
 _MAX_TITLE_LENGTH: Final = 22
-_MAX_TABS_PER_ROW: Final = 4
 
 
 class DesignTabs(QWidget):
@@ -40,9 +39,9 @@ class DesignTabs(QWidget):
         """The tabs whose hardware another has. They stay hidden while new prices are calculated."""
         self._frame = QFrame()
         self._frame.setProperty("role", "segments")
-        self._grid = QGridLayout(self._frame)
-        self._grid.setContentsMargins(0, 0, 0, 0)
-        self._grid.setSpacing(0)
+        self._segments = QHBoxLayout(self._frame)
+        self._segments.setContentsMargins(0, 0, 0, 0)
+        self._segments.setSpacing(0)
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
         row.addWidget(self._frame, 0, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
@@ -55,7 +54,7 @@ class DesignTabs(QWidget):
             button = create_button("", "segment")
             button.setCheckable(True)
             button.toggled.connect(self._on_toggled)
-            self._grid.addWidget(button, *divmod(len(self.buttons), _MAX_TABS_PER_ROW))
+            self._segments.addWidget(button)
             self.buttons.append(button)
         for button in self.buttons[len(self._tabs) :]:
             button.hide()
@@ -112,7 +111,7 @@ class DesignTabs(QWidget):
 
 def _short_title(tab: DesignTab) -> str:
     title = localise(tab.title)
-    return title if len(title) <= _MAX_TITLE_LENGTH else f"{title[: _MAX_TITLE_LENGTH - 1]}…"
+    return title if len(title) <= _MAX_TITLE_LENGTH else localise(OWN_DESIGN)
 
 
 def _format_difference(priced: PricedChange) -> str:
