@@ -109,7 +109,7 @@ def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     }
     assert texts == {
         "cores": "84 of 96 | 88 %",
-        "memory": "1 of 1.4 TiB | 74 %",
+        "memory": "1,100 of 1,488 GiB | 74 %",
         "storage": "25.4 of 32.7 TiB | 78 %",
         "price": "155,837 EUR | ",
     }
@@ -278,7 +278,7 @@ def test_a_fleet_shows_and_explains_the_fullest_site_instead_of_the_sum(open_win
     figure = person.window.view.panel.figures["memory"]
     memory = resource_loads(design)["memory"]
     assert memory.there < design.compute.memory_available_bytes
-    assert format_load(Load(memory.needed, memory.there), ENGLISH.capacity) in " ".join(person.words(figure).split())
+    assert f"{memory.needed // 2**30:,} of {memory.there // 2**30:,} GiB" in " ".join(person.words(figure).split())
     person.click(figure)
     text = " ".join(popup_text(person).split())
     assert ENGLISH.size(memory.there) in text

@@ -22,7 +22,7 @@ from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
 from wizard.ui.widgets.results.figure_button import FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar, format_load
+from wizard.ui.widgets.results.load_bar import LoadBar, format_load, load_unit
 
 _VALUE_MARGIN: Final = 6
 
@@ -96,7 +96,7 @@ class LoadCard(Card):
         for key, button in self.buttons.items():
             button.setVisible(key in shown)
             if key in shown:
-                format_value = formatter.number if key == "cores" else formatter.language.capacity
+                format_value = load_unit(key, formatter.language)
                 rate, _ = growth_parameters(assessment, "storage" if key in pools else "memory")
                 button.show_load(
                     shown[key], (1 + rate) ** years, limits.get(key, assessment.max_storage_fill), format_value

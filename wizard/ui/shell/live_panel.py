@@ -48,7 +48,7 @@ from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.results.dimmer import UPDATING, Dimmer
 from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar, format_load
+from wizard.ui.widgets.results.load_bar import LoadBar, format_load, load_unit
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
 from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 from wizard.ui.widgets.scroll import ScrollArea
@@ -266,7 +266,7 @@ class SizingPanel(ScrollArea):
             if key not in ("cores", "memory") and not design.storage.specified:
                 self.figures[key].show_figure(tr("not specified"))
                 continue
-            format_value = formatter.number if key == "cores" else formatter.language.capacity
+            format_value = load_unit(key, formatter.language)
             value = format_load(load, format_value)
             self.figures[key].show_figure(value, "" if share is None else _whole_percent(share))
 

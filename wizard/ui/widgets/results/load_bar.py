@@ -10,6 +10,8 @@ from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
 from wizard.model.results.loads import Load
+from wizard.model.values.text import Language
+from wizard.model.values.units import GIB
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import tr
@@ -58,3 +60,12 @@ def format_load(load: Load, format_value: Callable[[int], str]) -> str:
     available = format_value(load.there)
     unit = available.lstrip("0123456789.,’'")
     return tr("{needed} of {available}", needed=format_value(load.needed).removesuffix(unit), available=available)
+
+
+def load_unit(key: str, language: Language) -> Callable[[int], str]:
+    """Return the format of a resource's figures. Memory is in GiB, as in the sizing; a tenth of a TiB is too coarse."""
+    if key == "cores":
+        return language.number
+    if key == "memory":
+        return lambda size: f"{language.number(size // GIB)} GiB"
+    return language.capacity
