@@ -74,6 +74,8 @@ def _floor(network: NetworkNeed, limits: Limits, rules: Rulebook) -> SpeedNeed:
     if network.name == CEPH_NETWORK:
         gbps = limits.ceph_gbps or rules.whole("network.ceph_gbps")
         return SpeedNeed("floor", gbps, limits.ceph_gbps_reason or ceph_floor_reason(gbps, rules))
+    if network.name == "storage" and network.connector == "SAS":
+        return SpeedNeed("floor", network.gbps, Text("The storage system’s SAS ports, with all their lanes."))
     if network.name == "storage" and network.connector is not None:
         return SpeedNeed("floor", network.gbps, Text("The speed of the storage system’s ports."))
     return SpeedNeed("floor", network.gbps, _FLOOR_REASONS[network.name])

@@ -151,5 +151,8 @@ class SizingView(DetailView):
 
 def _notes(assessment: Assessment, design: Design) -> Iterator[Text | None]:
     yield from (finding.text for finding in design.findings if finding.key == SITE_LINKS_RULE)
+    arrays = filter(None, (cluster.array for cluster in design.configuration.clusters))
+    if any(pool.spares for array in arrays for pool in array.pools):
+        yield Text("The storage system’s hot spares are not part of its raw capacity.")
     yield describe_standby(design)
     yield summarise_deviations(assessment)
