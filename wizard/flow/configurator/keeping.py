@@ -105,9 +105,13 @@ def searched_again(project: Project, size: SizeFunction, on: date) -> Project:
 
     A budget applies to the whole total, with discounts and further items.
     """
+    return keeping_design(project, size_again(project, size, on))
+
+
+def size_again(project: Project, size: SizeFunction, on: date) -> Assessment:
+    """Size every part that is not fixed, whatever is kept or sent, with the budget for the whole total."""
     draft = project.model_copy(update={"revisions": (), "next_revision": None})
-    found = size(draft.with_workload_date(project.workload_date), on, design_only=True, fit_budget=True)
-    return keeping_design(project, found)
+    return size(draft.with_workload_date(project.workload_date), on, design_only=True, fit_budget=True)
 
 
 def changed_parts(before: Configuration, after: Configuration) -> list[DesignPart]:

@@ -68,9 +68,9 @@ def describe_budget_effect(assessment: Assessment) -> Text | None:
     if not assessment.offers_recommendation:
         return describe_concessions(assessment.chosen, None)
     relaxation = assessment.budget_relaxation
-    lowest = None if relaxation is None else relaxation.lowest_total_net
+    lowest = lowest_total(assessment)
     if lowest is not None and lowest < (assessment.offer_total_net or 0):
-        text = Text("The simplest design for these answers needs a budget of {total:number} {currency}.")
+        text = Text("The cheapest design for these answers needs a budget of {total:number} {currency}.")
         return text.filled(total=ceil(lowest), currency=assessment.currency)
     concessions = describe_concessions(assessment.chosen, relaxation)
     sentences = list(filter(None, (concessions, _describe_price_without_budget(assessment))))
@@ -94,6 +94,35 @@ def budget_shortfall(assessment: Assessment) -> Decimal | None:
     if total is None or budget is None or total <= budget:
         return None
     return total - budget
+
+
+def lowest_total(assessment: Assessment) -> Decimal | None:
+    """Return the total of the cheapest design for the answers, if the budget has lowered the design in vain."""
+    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    if relaxation is None or relaxation.lowest_total_net is None or assessment.offer_total_net is None:
+        return None
+    return min(relaxation.lowest_total_net, assessment.offer_total_net)
+
+
+def budget_gap(assessment: Assessment, cheapest_net: Decimal | None = None) -> Decimal | None:
+    """Return what the budget lacks for the cheapest design; None if that fits, or is not known."""
+    lowest = lowest_total(assessment) if cheapest_net is None else cheapest_net
+    budget = assessment.budget_net
+    if lowest is None or budget is None or lowest <= budget:
+        return None
+    return Decimal(ceil(lowest - budget))
+
+
+def describe_gap(assessment: Assessment, cheapest_net: Decimal | None = None) -> Text | None:
+    """Say what a budget lacks: for the cheapest design, or else for the offer itself."""
+    excess = budget_shortfall(assessment)
+    if excess is None:
+        return None
+    gap = budget_gap(assessment, cheapest_net)
+    if gap is None:
+        text = Text("The offer costs {excess:estimate} {currency} more than the budget")
+        return text.filled(excess=excess, currency=assessment.currency)
+    return Text("Your answers need at least {gap:number} {currency} more", gap=gap, currency=assessment.currency)
 
 
 def estimate_price(assessment: Assessment) -> PriceEstimate | None:

@@ -1,0 +1,69 @@
+"""The two ends of what a budget can buy for the answers: the recommended design and the cheapest one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+from math import ceil
+from typing import Final, NamedTuple
+
+from wizard.flow.configurator.keeping import searched_again, size_again
+from wizard.flow.results.outcome import lowest_total
+from wizard.flow.scenarios.redesign import meets_budget, needs_new_search
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import Project
+from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+
+RECOMMENDED: Final = Text("Recommended")
+CHEAPEST: Final = Text("Cheapest for your answers")
+
+
+class BudgetRange(NamedTuple):
+    """The offer's totals with every rule of the standard, and with all of them lowered."""
+
+    recommended_net: Decimal
+    cheapest_net: Decimal
+
+
+def find_range(pricer: ChangePricer) -> BudgetRange | None:
+    """Return the range of the project; None if no budget steers its servers."""
+    assessment = pricer.assessment
+    lowest = lowest_total(assessment)
+    if lowest is not None and assessment.offer_total_net is not None:
+        return BudgetRange(assessment.offer_total_net, lowest)
+    if assessment.extension is not None:
+        return None
+    return range_of(pricer.project, pricer)
+
+
+def range_of(project: Project, pricer: ChangePricer) -> BudgetRange | None:
+    """Return the range of a changed project. With a budget that nothing fits, the search states both ends."""
+    if project.has_fixed_servers or not project.workload.groups:
+        return None
+    hopeless = with_answers(project, {"budget.net": 1, "budget.currency": pricer.assessment.currency})
+    try:
+        relaxation = size_again(hopeless, pricer.size, pricer.on).budget_relaxation
+    except InputFault:
+        return None
+    if relaxation is None or relaxation.standard_total_net is None or relaxation.lowest_total_net is None:
+        return None
+    return BudgetRange(relaxation.standard_total_net, min(relaxation.standard_total_net, relaxation.lowest_total_net))
+
+
+def cheapest_design(pricer: ChangePricer) -> PricedChange | None:
+    """Return the cheapest design for the answers, with the budget set to its total."""
+    totals = find_range(pricer)
+    return None if totals is None else price_with_budget(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
+
+
+def price_with_budget(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> PricedChange | None:
+    """Set the budget to a design's total. Where discounts or kept parts hide that design, fit the whole total too."""
+    answers = {"budget.net": ceil(total), "budget.currency": pricer.assessment.currency}
+    change = Change.of_answers(key, title, answers)
+    priced = pricer.price(change)
+    if priced.total_net != total and priced.assessment is not None and needs_new_search(priced.assessment):
+        budgeted = priced.project
+        priced = pricer.price(replace(change, apply=lambda _: searched_again(budgeted, pricer.size, pricer.on)))
+    return priced if meets_budget(priced) else None
