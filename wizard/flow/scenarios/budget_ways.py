@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 from itertools import islice
-from typing import Final
+from typing import Final, NamedTuple
 
 from wizard.engine.explore.baseline import Baseline, build_baseline
 from wizard.engine.explore.relaxation import add_witness_site, describe_side_effects, relaxation_steps
@@ -14,11 +16,12 @@ from wizard.flow.project.site_layout import SITE_LOSS_PATH, main_layout, site_na
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, is_fully_included
+from wizard.flow.scenarios.budget_range import range_of
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, describe_outage
 from wizard.flow.scenarios.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.flow.scenarios.site_choices import layout_change
 from wizard.flow.today.hardware_ways import reusable_clusters, with_way
-from wizard.model.inputs.answers import AnswerChanges, with_answers
+from wizard.model.inputs.answers import AnswerChanges, get_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_texts
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
@@ -27,6 +30,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.design_names import design_headline
 from wizard.model.results.scenario import Scenario, ScenarioRunner, design_sizer
 from wizard.model.sales.priced_servers import describe_changed_price
+from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.persistence.rulebook import bundled_rulebook
 
@@ -34,7 +38,10 @@ NO_WAY: Final = Text("We found no design within this budget.")
 _MAX_WAYS: Final = 3
 _RESET: Final = Text("Reset your choice of hardware")
 _KEEP_KEY: Final = "existing.keep_nodes"
+_GREAT_LOSSES: Final = (SITE_LOSS_PATH, "availability.ha")
+"""All smaller losses are combined before one of these is proposed."""
 _WAY_TITLES: Final = {
+    "release": _RESET,
     "preferences": _RESET,
     _KEEP_KEY: Text("Keep your servers"),
     "availability.rto_minutes": Text("Accept a longer outage"),
@@ -64,36 +71,73 @@ def find_ways_out(pricer: ChangePricer, language: Language = ENGLISH) -> Iterato
         yield from ways_to_budget(pricer)
 
 
+class BudgetWay(NamedTuple):
+    """A change with which the offer meets the budget, and a phrase for each answer that it changes."""
+
+    change: PricedChange
+    answers: tuple[Text, ...] = ()
+
+
 def ways_to_budget(pricer: ChangePricer) -> Iterator[PricedChange]:
+    """Yield the ways to meet the budget, each with its consequences as sentences."""
+    before = pricer.assessment.chosen
+    for way in find_budget_ways(pricer):
+        assert before is not None
+        yield replace(way.change, details=join_texts(_consequences(way, before), " "))
+
+
+def find_budget_ways(pricer: ChangePricer) -> Iterator[BudgetWay]:
     """Yield up to three changes with which the offer meets the budget, the smallest loss first."""
     design = feasible_design(pricer.assessment)
-    if design is None or not pricer.project.workload.groups or budget_shortfall(pricer.assessment) is None:
-        return
-    for way in islice(_fitting_changes(pricer), _MAX_WAYS):
-        assert way.design is not None
-        yield replace(way, details=join_texts(_consequences(way, design), " "))
+    if design is not None and pricer.project.workload.groups and budget_shortfall(pricer.assessment) is not None:
+        yield from islice(_fitting_changes(pricer), _MAX_WAYS)
 
 
-def _fitting_changes(pricer: ChangePricer) -> Iterator[PricedChange]:
-    if (fitted := find_redesign(pricer)) is not None:
-        yield replace(fitted, details=None)
-    if pricer.project.fixed_parts:
-        release = Change("release", _RESET, _released)
-        if _fits(released := _price_fitted(release, pricer), pricer):
-            yield released
-    step_lists = [
+def _fitting_changes(pricer: ChangePricer) -> Iterator[BudgetWay]:
+    fitted = find_redesign(pricer)
+    if fitted is not None:
+        yield BudgetWay(fitted)
+    search = _WaySearch(pricer)
+    releasing = list(_releasing_hardware(pricer.project))
+    keeping = list(_keeping_servers(pricer.project))
+    has_way = fitted is not None
+    for way in search.single_ways(releasing):
+        has_way = True
+        yield way
+    # Old servers are no answer for a customer who wants new ones, so the search goes on as if they did not fit.
+    kept_ways = list(search.single_ways(keeping))
+    yield from kept_ways
+    requirements = [
         [_as_on_its_card(step, pricer.project) for step in steps]
         for steps in relaxation_steps(_baseline(pricer))
         if steps[0].key in _WAY_TITLES
     ]
-    step_lists[:0] = _keeping_servers(pricer.project)
-    has_way = False
-    for steps in step_lists:
-        if (way := _smallest_fitting_step(steps, pricer)) is not None:
+    small = [steps for steps in requirements if steps[0].key not in _GREAT_LOSSES]
+    great = [[steps] for steps in requirements if steps[0].key in _GREAT_LOSSES]
+    so_far = releasing
+    for tier in (small, *great):
+        so_far = [*so_far, *tier]
+        if not has_way and search.is_too_dear([steps[-1] for steps in so_far]):
+            continue
+        for way in search.single_ways(tier):
             has_way = True
             yield way
-    if not has_way and fitted is None:
-        yield from _combined_steps([steps[-1] for steps in step_lists], pricer)
+        if not has_way and (combined := search.combined_way(so_far)) is not None:
+            has_way = True
+            yield combined
+    if keeping and not (has_way or kept_ways):
+        yield from filter(None, [search.combined_way([*keeping, *requirements])])
+
+
+def _releasing_hardware(project: Project) -> Iterator[list[Scenario]]:
+    """Yield the step that lets the hardware which the user chose follow the answers again."""
+    if project.fixed_parts:
+        changes = _changed_sections(project, release_parts(project, project.fixed_parts))
+        yield [Scenario("release", Text("the hardware that you chose is sized again"), changes)]
+
+
+def _changed_sections(before: Project, after: Project) -> AnswerChanges:
+    return {name: value for name, value in after if value != getattr(before, name)}
 
 
 def _keeping_servers(project: Project) -> Iterator[list[Scenario]]:
@@ -103,30 +147,35 @@ def _keeping_servers(project: Project) -> Iterator[list[Scenario]]:
         if "keep" in cluster.ways and cluster.way != "keep":
             kept = with_way(kept, cluster.place, "keep")
     if kept is not project:
-        changes = {name: getattr(kept, name) for name in ("existing", "configuration", "automatic", "kept_for")}
-        yield [Scenario(_KEEP_KEY, Text("today’s servers stay"), changes)]
+        yield [Scenario(_KEEP_KEY, Text("today’s servers stay"), _changed_sections(project, kept))]
 
 
 def _as_on_its_card(step: Scenario, project: Project) -> Scenario:
     """Return a step; doing without HA also drops the answers that were meant for a restart, as its card does."""
     if step.key != "availability.ha":
         return step
-    return replace(step, changes={**step.changes, **LEVEL_ANSWERS["basic"](project, None)})
+    changes = {**step.changes, **LEVEL_ANSWERS["basic"](project, None)}
+    title = Text("no automatic restart")
+    if any(value is None and get_answer(project, path) is not None for path, value in changes.items()):
+        title = Text("no automatic restart, and none of your limits for outage, data loss and failed servers")
+    return replace(step, title=title, changes=changes)
 
 
-def _change_of(key: str, title: Text, answers: AnswerChanges, details: Text) -> Change:
-    """Return the change that sets some answers. Without a takeover, a cluster needs no second site."""
+def _change_of(steps: Sequence[Scenario]) -> Change:
+    """Return the change that takes some steps. Without a takeover, a cluster needs no second site."""
 
     def apply(project: Project) -> Project:
-        if answers.get(SITE_LOSS_PATH) is False and main_layout(project) == "rooms":
-            project = with_main_layout(project, "single", ENGLISH)
-        return with_answers(project, answers)
+        has_rooms = main_layout(project) == "rooms"
+        for step in steps:
+            project = step.change.apply(project)
+        # This comes last, because a step may set VM groups that still name the second site.
+        if has_rooms and any(step.key == SITE_LOSS_PATH for step in steps):
+            project = with_answers(with_main_layout(project, "single", ENGLISH), {SITE_LOSS_PATH: False})
+        return project
 
-    return Change(key, title, apply, details)
-
-
-def _released(project: Project) -> Project:
-    return release_parts(project, project.fixed_parts)
+    if len(steps) == 1:
+        return Change(steps[0].key, _WAY_TITLES[steps[0].key], apply)
+    return Change("several", Text("Several changes"), apply)
 
 
 def _baseline(pricer: ChangePricer) -> Baseline:
@@ -134,35 +183,54 @@ def _baseline(pricer: ChangePricer) -> Baseline:
     return build_baseline(runner, bundled_rulebook(), pricer.assessment)
 
 
-def _smallest_fitting_step(steps: Sequence[Scenario], pricer: ChangePricer) -> PricedChange | None:
-    """Return the first step of one requirement that fits. The last one is tried first, as most do not fit at all."""
+class _WaySearch:
+    """Tries steps against the budget. A requirement is the list of its steps, from the smallest loss."""
 
-    def price(step: Scenario) -> PricedChange:
-        return _price_fitted(_change_of(step.key, _WAY_TITLES[step.key], step.changes, step.title), pricer)
+    def __init__(self, pricer: ChangePricer) -> None:
+        self._pricer = pricer
+        self._cheapest: dict[tuple[Text, ...], Decimal | None] = {}
 
-    largest = price(steps[-1])
-    if not _fits(largest, pricer):
-        return None
-    smaller = (price(step) for step in steps[:-1])
-    return next((way for way in smaller if _fits(way, pricer)), largest)
+    def single_ways(self, requirements: Sequence[Sequence[Scenario]]) -> Iterator[BudgetWay]:
+        """Yield the first step of each requirement that fits. The last is tried first, as most do not fit at all."""
+        for steps in requirements:
+            if len(steps) == 1 or self._may_fit([steps[-1]]):
+                fitting = filter(None, (self._way([step]) for step in steps))
+                yield from islice(fitting, 1)
 
+    def combined_way(self, requirements: Sequence[Sequence[Scenario]]) -> BudgetWay | None:
+        """Return steps that fit together. The greatest losses are taken back first, wholly or in part."""
+        chosen = [steps[-1] for steps in requirements]
+        if len(chosen) < 2 or not self._may_fit(chosen):
+            return None
+        for index, steps in reversed(list(enumerate(requirements))):
+            milder: list[list[Scenario]] = [[], *([step] for step in steps[:-1])]
+            trials = ([*chosen[:index], *instead, *chosen[index + 1 :]] for instead in milder)
+            chosen = next((trial for trial in trials if trial and self._may_fit(trial)), chosen)
+        return self._way(chosen)
 
-def _combined_steps(steps: Sequence[Scenario], pricer: ChangePricer) -> Iterator[PricedChange]:
-    """Yield the steps that fit together, if any do. The greatest losses are taken back first."""
+    def is_too_dear(self, steps: Sequence[Scenario]) -> bool:
+        """Return whether the cheapest design after some steps is known to exceed the budget."""
+        cheapest = self._cheapest_total(steps)
+        return cheapest is not None and cheapest > (self._pricer.assessment.budget_net or 0)
 
-    def price(chosen: Sequence[Scenario]) -> PricedChange:
-        answers = {path: value for step in chosen for path, value in step.changes.items()}
-        details = join_texts((step.title for step in chosen), "; ")
-        return _price_fitted(_change_of("several", Text("Several changes"), answers, details), pricer)
+    def _may_fit(self, steps: Sequence[Scenario]) -> bool:
+        # The cheapest design takes three searches, the best one within a budget up to thirty.
+        if self._cheapest_total(steps) is None:
+            return self._way(steps) is not None
+        return not self.is_too_dear(steps)
 
-    if len(steps) < 2 or not _fits(best := price(steps), pricer):
-        return
-    for step in reversed(steps):
-        fewer = [other for other in steps if other is not step]
-        if fewer and _fits(way := price(fewer), pricer):
-            steps = fewer
-            best = way
-    yield best
+    def _cheapest_total(self, steps: Sequence[Scenario]) -> Decimal | None:
+        key = tuple(step.title for step in steps)
+        if key not in self._cheapest:
+            totals = None
+            with suppress(InputFault):
+                totals = range_of(_change_of(steps).apply(self._pricer.project), self._pricer)
+            self._cheapest[key] = None if totals is None else totals.cheapest_net
+        return self._cheapest[key]
+
+    def _way(self, steps: Sequence[Scenario]) -> BudgetWay | None:
+        priced = _price_fitted(_change_of(steps), self._pricer)
+        return BudgetWay(priced, tuple(step.title for step in steps)) if _fits(priced, self._pricer) else None
 
 
 def _price_fitted(change: Change, pricer: ChangePricer) -> PricedChange:
@@ -181,24 +249,35 @@ def _fits(way: PricedChange, pricer: ChangePricer) -> bool:
     return len(way.design.missed_requirements) <= len(before.missed_requirements)
 
 
-def _consequences(way: PricedChange, before: Design) -> Iterator[Text]:
+def _consequences(way: BudgetWay, before: Design) -> Iterator[Text]:
     """Yield what a way asks for, its design, and what else gets worse."""
-    design = way.design
+    design = way.change.design
     assert design is not None
     yield Text("{design}.", design=design_headline(design))
-    if before.failover_rooms and not design.failover_rooms:
-        yield Text("The cluster then stands at one site.")
-    if way.key == "several":
-        yield Text("You accept: {losses}.", losses=way.details)
-    if way.key in ("availability.ha", "several"):
-        yield Text("If a server fails: {effect}", effect=describe_outage(design))
-    elif losses := [*filter(None, [way.details]), *describe_side_effects(way.key, before, design)]:
+    key = way.change.key
+    states_outage = key in ("availability.ha", "several")
+    losses = list(way.answers)
+    if not states_outage:
+        losses += describe_side_effects(key, before, design)
+    if losses:
         yield Text("You accept: {losses}.", losses=join_texts(losses, "; "))
-    if design.keeps_servers and not before.keeps_servers and not design.storage.specified:
-        yield Text("The price has no storage: today’s must suffice.")
-    yield from describe_lost_price(way, before)
+    if states_outage:
+        yield Text("If a server fails: {effect}", effect=describe_outage(design))
+    yield from describe_conditions(way.change, before)
     if concessions := describe_concessions(design, None):
         yield concessions
+
+
+def describe_conditions(change: PricedChange, before: Design) -> Iterator[Text]:
+    """Yield what a cheaper design loses, although no answer and no rule says so."""
+    design = change.design
+    if design is None:
+        return
+    if before.failover_rooms and not design.failover_rooms:
+        yield Text("The cluster then stands at one site.")
+    if design.keeps_servers and not before.keeps_servers and not design.storage.specified:
+        yield Text("The price has no storage: today’s must suffice.")
+    yield from describe_lost_price(change, before)
 
 
 def _way_to_requirement(pricer: ChangePricer, language: Language) -> Iterator[PricedChange]:
