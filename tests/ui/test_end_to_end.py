@@ -186,7 +186,7 @@ def test_exceeded_budget_is_reported(person: Person) -> None:
     person.go(StepId.BUDGET)
     person.fill("budget.net", "1000")
     person.wait()
-    step = person.step(StepId.DESIGN)
+    step = person.step(StepId.BUDGET)
     assert step.state == "question"
-    assert step.note.endswith("EUR over budget")
+    assert step.note.endswith("EUR too low")
     assert "over the budget of 1,000\xa0EUR" in person.window.view.panel.price_remark.text()

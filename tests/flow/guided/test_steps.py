@@ -125,11 +125,12 @@ def test_surviving_site_loss_needs_rooms_or_a_standby_site() -> None:
     assert single_site.site_links == ()
 
 
-def test_recommendation_step_reports_the_budget_shortfall() -> None:
+def test_the_steps_report_a_short_budget_and_a_missing_design() -> None:
     assessment = sample.assessment(sample.design())
     over_budget = replace(assessment, budget_net=assessment.offer_total_net - Decimal("5837.04"))
-    step = _STEPS_BY_ID[StepId.DESIGN]
+    step = _STEPS_BY_ID[StepId.BUDGET]
     assert [str(problem.text) for problem in step.problems(sample.project(), over_budget)] == ["5,837 EUR over budget"]
+    step = _STEPS_BY_ID[StepId.DESIGN]
     no_recommendation = replace(assessment, recommended=None)
     assert [str(problem.text) for problem in step.problems(sample.project(), no_recommendation)] == [
         "No design meets every requirement"

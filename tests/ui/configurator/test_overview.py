@@ -98,7 +98,7 @@ def test_notices_neither_cut_the_picture_nor_hide_the_budget(person):  # noqa: F
     assert sum(row.isVisible() for row in page.notices.rows) <= 1
     excess = person.session.offer_total() - person.session.project.budget.net
     assert page.price_head.budget.accessibleName() == f"{excess:,.0f} over the budget"
-    assert "budget" not in person.step(StepId.DESIGN).note
+    assert "budget" not in person.step(StepId.BUDGET).note
     person.click(page.price_head.budget)
     assert person.window.view.step is StepId.BUDGET
 

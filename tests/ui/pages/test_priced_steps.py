@@ -64,13 +64,15 @@ def test_a_tick_before_its_price_is_applied_too_and_copies_need_a_backup(open_wi
 def test_a_way_to_the_budget_is_applied_at_its_total(open_window):
     fields = {"budget": {"net": "30000"}, "availability": {"rpo_minutes": 0}}
     person, page = open_project(open_window, StepId.BUDGET, **fields)
-    wait_for(person, page.ways.pricer)
-    assert "more than the budget" in page.ways.gap.text()
-    way = page.ways.pricer.prices.found[0]
+    wait_for(person, page.answer.pricer)
+    cheapest, way, *_ = (card.change for card in page.answer.pricer.prices.cards)
+    gap = f"{cheapest.total_net - 30_000:,.0f} EUR"
+    assert page.answer.verdict.text() == f"Your answers need at least {gap} more"
+    assert person.step(StepId.BUDGET).note == f"{gap} too low"
     person.click(person.found(QAbstractButton, f"way-{way.key}"))
     person.wait()
     assert person.session.offer_total() == way.total_net <= 30_000
-    assert not page.ways.card.isVisible()
+    assert page.answer.verdict.text().startswith("The budget is enough")
 
 
 def test_a_branch_that_gets_ha_starts_with_a_visible_rpo_unless_the_project_states_one():

@@ -103,13 +103,13 @@ def _describe_step(step: Scenario, design: Design, baseline: Baseline) -> Text:
     if (
         step.key == "availability.rpo_minutes"
         and achieved.rpo_minutes
-        and _is_worse(achieved.rpo_minutes, answers.rpo_minutes)
+        and is_worse(achieved.rpo_minutes, answers.rpo_minutes)
     ):
         return _describe_rpo(achieved.rpo_minutes, answers.rpo_minutes or 0)
     if (
         step.key == "availability.rto_minutes"
         and achieved.rto_minutes
-        and _is_worse(achieved.rto_minutes, answers.rto_minutes)
+        and is_worse(achieved.rto_minutes, answers.rto_minutes)
     ):
         return _describe_rto(achieved.rto_minutes)
     return step.title
@@ -133,7 +133,7 @@ def describe_side_effects(relaxed: str, baseline: Design | None, design: Design)
         return
     after = design.recovery
     before = baseline.recovery
-    if relaxed != "availability.rpo_minutes" and _is_worse(after.rpo_minutes, before.rpo_minutes):
+    if relaxed != "availability.rpo_minutes" and is_worse(after.rpo_minutes, before.rpo_minutes):
         if after.rpo_minutes is None:
             yield Text("no limit on the possible data loss")
         else:
@@ -142,7 +142,7 @@ def describe_side_effects(relaxed: str, baseline: Design | None, design: Design)
                 minutes=ceil(after.rpo_minutes),
                 before=ceil(before.rpo_minutes or 0),
             )
-    if relaxed != "availability.rto_minutes" and _is_worse(after.rto_minutes, before.rto_minutes):
+    if relaxed != "availability.rto_minutes" and is_worse(after.rto_minutes, before.rto_minutes):
         if after.rto_minutes is None:
             yield Text("no recovery time limit instead of {asked:minutes}", asked=before.rto_minutes)
         else:
@@ -151,7 +151,8 @@ def describe_side_effects(relaxed: str, baseline: Design | None, design: Design)
         yield Text("no takeover if a site is lost")
 
 
-def _is_worse(after: Fraction | int | None, before: Fraction | int | None) -> bool:
+def is_worse(after: Fraction | int | None, before: Fraction | int | None) -> bool:
+    """Return whether a time has grown. None stands for no limit."""
     return before is not None and (after is None or after > before)
 
 

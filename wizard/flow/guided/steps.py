@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 from pydantic import BaseModel
 
@@ -20,7 +20,7 @@ from wizard.flow.project.site_layout import (
     site_layout,
     site_names,
 )
-from wizard.flow.results.outcome import budget_shortfall, estimate_price, offered_headline, offered_solution
+from wizard.flow.results.outcome import budget_gap, budget_shortfall, estimate_price, offered_headline, offered_solution
 from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.project import Availability, Keep, Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
@@ -34,6 +34,10 @@ if TYPE_CHECKING:
 
 _Model = TypeVar("_Model", bound=BaseModel)
 _USAGE_PATHS = ("workload.size_by", "workload.reserve_percent", "workload.shrink_memory")
+
+
+BUDGET_VERDICT: Final = "budget-verdict"
+"""Stands for the field of a budget that is too low. The amount itself is valid."""
 
 
 class StepId(StrEnum):
@@ -247,10 +251,18 @@ def _design_problems(project: Project, assessment: Assessment | None) -> list[St
         return [StepProblem("recommendation", Text("No design meets every requirement"))]
     if design.missed_requirements:
         return [StepProblem("recommendation", Text("Site failure: requirement not met"))]
-    if (missing := budget_shortfall(assessment)) is not None:
-        text = Text("{missing:estimate} {currency} over budget", missing=missing, currency=assessment.currency)
-        return [StepProblem("budget.net", text)]
     return []
+
+
+def _budget_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
+    excess = None if assessment is None else budget_shortfall(assessment)
+    if assessment is None or excess is None:
+        return []
+    gap = budget_gap(assessment)
+    text = Text("{missing:estimate} {currency} over budget", missing=excess, currency=assessment.currency)
+    if gap is not None:
+        text = Text("{gap:number} {currency} too low", gap=gap, currency=assessment.currency)
+    return [StepProblem(BUDGET_VERDICT, text)]
 
 
 def _offer_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
@@ -292,7 +304,7 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
         Text("Budget"),
         ("budget", "preferences", "rules"),
         _budget_summary,
-        _no_problems,
+        _budget_problems,
     ),
     WizardStep(
         StepId.DESIGN,
@@ -336,14 +348,14 @@ def _question_problems(project: Project, assessment: Assessment | None) -> list[
     return [
         replace(problem, text=problem.plain_text or problem.text)
         for problem in problems
-        if not problem.field.startswith("inventory")
+        if not problem.field.startswith(("inventory", BUDGET_VERDICT))
     ]
 
 
 def _result_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if assessment is None:
         return []
-    if any(problem.field != "budget.net" for problem in _design_problems(project, assessment)):
+    if _design_problems(project, assessment):
         return [StepProblem("recommendation", Text("Some requirements not met"))]
     estimate = estimate_price(assessment)
     return [] if estimate is None or estimate.fits else [StepProblem("budget.net", Text("Budget: not enough"))]

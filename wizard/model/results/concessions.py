@@ -33,7 +33,7 @@ def describe_concessions(design: Design, relaxation: BudgetRelaxation | None) ->
     return Text("To meet the budget: {what}.", what=join_with_and(concessions)) if concessions else None
 
 
-def list_concessions(design: Design, relaxation: BudgetRelaxation | None) -> list[Text]:
+def list_concessions(design: Design, relaxation: BudgetRelaxation | None, *, gravest_first: bool = False) -> list[Text]:
     """Return each thing that the budget takes from a design, as a phrase."""
     rules = {deviation.rule for deviation in design.deviations if deviation.cause == "budget"}
     given_up = {rule: text for rule, text in _CONCESSIONS.items() if rule in rules}
@@ -50,6 +50,10 @@ def list_concessions(design: Design, relaxation: BudgetRelaxation | None) -> lis
             given_up["nodes"] = Text("{n:node|nodes} instead of {before}", n=design.node_count, before=full.node_count)
         if relaxation.allows_data_loss:
             losses.append(Text("the loss of the last minutes of work if a node fails"))
+    if gravest_first:
+        # The rules are listed in the order in which they yield. A single array also changes what a failure costs.
+        array = [given_up.pop("array")] if "array" in given_up else []
+        return [*array, *losses, *reversed(given_up.values())]
     return [*given_up.values(), *losses]
 
 

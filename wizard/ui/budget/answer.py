@@ -1,114 +1,110 @@
-"""The amount by which the offer exceeds the budget, and the ways to meet it."""
+"""The budget against the recommended and the cheapest design, and a card for each design to choose from."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import NamedTuple
+from typing import Final
 
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
-from wizard.flow.results.outcome import budget_shortfall, describe_budget_effect
-from wizard.flow.scenarios.budget_ways import NO_WAY, ways_to_budget
+from wizard.flow.results.outcome import budget_shortfall, lowest_total
+from wizard.flow.scenarios.budget_answer import BudgetAnswer, answer_budget, describe_verdict
+from wizard.flow.scenarios.budget_range import CHEAPEST, RECOMMENDED
+from wizard.flow.scenarios.budget_ways import NO_WAY
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.change_pricing import ChangePricer, PricedChange
-from wizard.model.values.money import ZERO
+from wizard.model.results.change_pricing import feasible_design
+from wizard.ui.budget.bars import BudgetBars, PriceBar
+from wizard.ui.budget.card import BudgetCardView
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, not_none
-from wizard.ui.widgets.redesign_notice import RedesignNotice
+from wizard.ui.widgets.base import Card, create_label, set_style_property
+from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.results.price import format_amount
 
+_GAP: Final = 10
+_COLUMNS: Final = 3
+_MIN_CARD_WIDTH: Final = 220
 
-class _Ways(NamedTuple):
-    found: tuple[PricedChange, ...] = ()
-    is_complete: bool = False
 
+class BudgetAnswerView(QWidget):
+    """It stays visible while it is empty, so that its pricer notices when the page is shown."""
 
-class BudgetWays(QWidget):
-    """Says what the budget has lowered, or lists the ways to meet it, each with its consequence, total and button."""
+    cards_changed = Signal()
 
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        self._shown: tuple[PricedChange, ...] = ()
-        self.pricer = BackgroundPricer(session, session.ways_worker, _price_ways, _Ways(), self)
+        self.pricer = BackgroundPricer(session, session.ways_worker, answer_budget, BudgetAnswer(), self)
         self.pricer.priced.connect(self.refresh)
-        self.gap = create_label("", "heading", wrap=True)
-        self.gap.setProperty("level", "warning")
+        self.pricer.priced.connect(self.cards_changed)
+        self.verdict = create_label("", "name", wrap=True)
+        self.bars = BudgetBars()
+        self.licences = create_label("", "caption", wrap=True)
+        self.summary = Card()
+        self.summary.body.setSpacing(4)
+        for part in (self.verdict, self.bars, self.licences):
+            self.summary.add(part)
+        self.cards: list[BudgetCardView] = []
+        self._columns = ResponsiveColumns(_COLUMNS, _MIN_CARD_WIDTH, gaps=(_GAP, _GAP))
         self.status = create_label("", "quiet", wrap=True)
-        self._grid = QGridLayout()
-        self._grid.setHorizontalSpacing(16)
-        self._grid.setVerticalSpacing(4)
-        self._grid.setColumnStretch(0, 1)
-        self.card = Card()
-        self.card.add(self.gap)
-        self.card.body.addLayout(self._grid)
-        self.card.add(self.status)
-        # The outer widget stays visible, so that the pricer notices when its page is shown.
         outer = QVBoxLayout(self)
         outer.setContentsMargins(0, 0, 0, 0)
-        self.effect = create_label("", wrap=True)
-        self.effect.setProperty("role", "notice")
-        self.effect.setProperty("level", "advice")
-        self.effect.setMargin(10)
-        self.effect.hide()
-        self.redesign = RedesignNotice(session, shows_gap=False)
-        outer.setSpacing(0)
-        for widget in (self.card, self.effect, self.redesign):
+        outer.setSpacing(_GAP)
+        for widget in (self.summary, self._columns, self.status):
             outer.addWidget(widget)
-        self.card.hide()
+            widget.hide()
         session.assessed.connect(self.refresh)
 
     def refresh(self) -> None:
-        """Show the gap of the last result, and the ways that are known for it."""
+        """Show the verdict of the last result at once, and the cards that are priced so far."""
         assessment = self._session.assessment
-        gap = None if assessment is None else budget_shortfall(assessment)
-        self.card.setVisible(gap is not None)
-        self.redesign.refresh()
-        effect = None if assessment is None else describe_budget_effect(assessment)
-        self.effect.setText(localise(effect))
-        self.effect.setVisible(effect is not None)
-        if assessment is None or gap is None:
+        design = None if assessment is None else assessment.chosen
+        answer = self.pricer.prices
+        self.summary.setVisible(design is not None)
+        self._show_cards(answer)
+        if assessment is None or design is None:
+            self.status.hide()
             return
-        ways = self.pricer.prices
-        total = assessment.offer_total_net or gap
-        amounts = {"total": format_amount(total, assessment), "gap": format_amount(gap, assessment)}
-        self.gap.setText(tr("The offer costs {total}: {gap} more than the budget", **amounts))
-        if not ways.is_complete:
-            self.status.setText(tr("Looking for ways to meet the budget …"))
-        elif not ways.found:
-            self.status.setText(localise(NO_WAY))
-        self.status.setVisible(not (ways.is_complete and ways.found))
-        if ways.found != self._shown:
-            self._list_ways(ways.found, assessment)
+        self.verdict.setText(localise(describe_verdict(assessment, answer.totals)))
+        set_style_property(self.verdict, "level", "" if budget_shortfall(assessment) is None else "warning")
+        self.bars.show_bars(_price_bars(assessment, answer), assessment.budget_net)
+        amount = format_amount(design.licences_to_buy_net, assessment)
+        self.licences.setText(tr("The budget leaves out about {amount} for Microsoft licences.", amount=amount))
+        self.licences.setVisible(bool(design.licences_to_buy))
+        self.status.setText(_describe_status(assessment, answer))
+        self.status.setVisible(bool(self.status.text()))
 
-    def _list_ways(self, ways: tuple[PricedChange, ...], assessment: Assessment) -> None:
-        self._shown = ways
-        clear_layout(self._grid)
-        for number, way in enumerate(ways):
-            row = 3 * number
-            title = localise(way.title)
-            total = format_amount(way.total_net or ZERO, assessment)
-            button = create_button(tr("Apply"), name=f"way-{way.key}")
-            button.setAccessibleName(f"{button.text()}: {title}, {total}")
-            button.setAccessibleDescription(localise(way.details))
-            button.setProperty("way", number)
-            button.clicked.connect(self._on_apply)
-            self._grid.addWidget(create_separator(), row, 0, 1, 3)
-            self._grid.addWidget(create_label(title, "label", wrap=True), row + 1, 0)
-            self._grid.addWidget(create_label(localise(way.details), "quiet", wrap=True), row + 2, 0)
-            self._grid.addWidget(create_label(total, "amount"), row + 1, 1, 2, 1, Qt.AlignmentFlag.AlignRight)
-            self._grid.addWidget(button, row + 1, 2, 2, 1)
-
-    def _on_apply(self) -> None:
-        self._session.apply_priced(self._shown[not_none(self.sender()).property("way")])
+    def _show_cards(self, answer: BudgetAnswer) -> None:
+        while len(self.cards) < len(answer.cards):
+            view = BudgetCardView(self._session)
+            self.cards.append(view)
+            self._columns.add(view)
+        for view, card in zip(self.cards, answer.cards, strict=False):
+            view.show_card(card)
+        for number, view in enumerate(self.cards):
+            view.setVisible(number < len(answer.cards))
+        self._columns.setVisible(bool(answer.cards))
+        self._columns.arrange_widgets()
 
 
-def _price_ways(pricer: ChangePricer) -> Iterator[_Ways]:
-    found: tuple[PricedChange, ...] = ()
-    for way in ways_to_budget(pricer):
-        found = (*found, way)
-        yield _Ways(found)
-    yield _Ways(found, is_complete=True)
+def _price_bars(assessment: Assessment, answer: BudgetAnswer) -> list[PriceBar]:
+    offered = PriceBar(tr("As offered"), assessment.offer_total_net)
+    if answer.totals is None and (answer.is_complete or not assessment.offers_recommendation):
+        return [offered]
+    relaxation = assessment.budget_relaxation
+    recommended = offered.total if relaxation is None else relaxation.standard_total_net
+    cheapest = lowest_total(assessment)
+    if answer.totals is not None:
+        recommended, cheapest = answer.totals
+    return [PriceBar(localise(RECOMMENDED), recommended), PriceBar(localise(CHEAPEST), cheapest)]
+
+
+def _describe_status(assessment: Assessment, answer: BudgetAnswer) -> str:
+    if feasible_design(assessment) is None:
+        return tr("This hardware does not fit your answers. Change it under Design.")
+    if budget_shortfall(assessment) is None:
+        return "" if answer.is_complete else tr("Calculating …")
+    if not answer.is_complete:
+        return tr("Looking for ways to meet the budget …")
+    return "" if any(card.closes_gap for card in answer.cards) else localise(NO_WAY)

@@ -11,17 +11,19 @@ from PySide6.QtWidgets import QWidget
 from wizard.flow.project.defaults import default_subscription
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.values.text import Text
+from wizard.ui.budget.answer import BudgetAnswerView
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_button
-from wizard.ui.widgets.budget_ways import BudgetWays
 from wizard.ui.widgets.fields.budget import budget_accessor, budget_currency
 from wizard.ui.widgets.fields.form import ChoiceField
 from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields, create_line_field
 from wizard.ui.widgets.fields.search import SearchField
 from wizard.ui.widgets.fixed_hardware import FixedHardwareNotice
+from wizard.ui.widgets.redesign_notice import RedesignNotice
+from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 
 class BudgetPage(Page):
@@ -29,6 +31,7 @@ class BudgetPage(Page):
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, Text("What is the budget?"), Text("It includes the subscriptions for all years."))
+        self.column.setSpacing(10)
         session.assessed.connect(self._show_default_subscription)
         session.state_changed.connect(self._show_changed_rules)
 
@@ -43,9 +46,14 @@ class BudgetPage(Page):
         self._changed_rules.clicked.connect(session.rules_requested)
         card.body.addWidget(self._changed_rules, 0, Qt.AlignmentFlag.AlignLeft)
         yield card
-        self.ways = BudgetWays(session)
-        self.register_refreshable(self.ways)
-        yield self.ways
+        self.answer = BudgetAnswerView(session)
+        self.answer.cards_changed.connect(self._on_cards_changed)
+        self.register_refreshable(self.answer)
+        self.dim_while_outdated(self.answer)
+        yield self.answer
+        redesign = RedesignNotice(session, shows_gap=False)
+        self.register_refreshable(redesign)
+        yield redesign
         fixed_notice = FixedHardwareNotice(session)
         self.register_refreshable(fixed_notice)
         yield fixed_notice
@@ -62,6 +70,9 @@ class BudgetPage(Page):
         self._amount.set_unit(budget_currency(self.session))
         self._show_default_subscription()
         self._show_changed_rules()
+
+    def _on_cards_changed(self) -> None:
+        set_visual_tab_order(self)
 
     def _show_default_subscription(self) -> None:
         if not self.is_built:

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPai
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.guided.questions import open_question_problems
-from wizard.flow.guided.steps import StepId, StepProblem, WizardStep, shown_steps
+from wizard.flow.guided.steps import BUDGET_VERDICT, StepId, StepProblem, WizardStep, shown_steps
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -213,7 +213,7 @@ class StepRail(QWidget):
     def _has_result_in_note(self, step: WizardStep, problems: Sequence[StepProblem]) -> bool:
         """Return whether a step's note comes from the sizing; it is too faint already to be dimmed."""
         if problems:
-            return step.id is StepId.DESIGN
+            return _follow_from_sizing(step, problems)
         return step.id in (StepId.DESIGN, StepId.OFFER) and not self._session.plain
 
     def _is_untouched(self, step: WizardStep) -> bool:
@@ -227,9 +227,9 @@ class StepRail(QWidget):
         problems = step_status.step_problems(self._session, step)
         if step.id is StepId.OFFER and step.id not in self._session.visited:
             return [problem for problem in problems if problem.blocking]
-        if step.id is StepId.DESIGN and step is self.buttons[self._current].step:
+        if self.buttons[self._current].step.id is StepId.DESIGN:
             # The page states the budget beside its price.
-            return [problem for problem in problems if problem.field != "budget.net"]
+            return [problem for problem in problems if problem.field != BUDGET_VERDICT]
         return problems
 
     def _state(self, step: WizardStep, problems: Sequence[StepProblem]) -> str:
@@ -237,7 +237,7 @@ class StepRail(QWidget):
             return "wrong"
         is_visited = step.id in self._session.visited
         # The design's problems follow from answers that the user has given already.
-        if problems and (is_visited or step.id is StepId.DESIGN):
+        if problems and (is_visited or _follow_from_sizing(step, problems)):
             return "question"
         return "done" if is_visited and not self._is_untouched(step) else "open"
 
@@ -265,3 +265,7 @@ class StepRail(QWidget):
         sender = self.sender()
         if isinstance(sender, StepButton):
             self.step_chosen.emit(sender.number - 1)
+
+
+def _follow_from_sizing(step: WizardStep, problems: Sequence[StepProblem]) -> bool:
+    return step.id is StepId.DESIGN or problems[0].field == BUDGET_VERDICT

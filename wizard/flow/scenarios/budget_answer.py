@@ -1,0 +1,147 @@
+"""What the Budget step says: its verdict, the range of prices, and a card for each design to choose from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from wizard.engine.explore.relaxation import is_worse
+from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_gap, offered_headline
+from wizard.flow.scenarios.alternative_rows import describe_failure
+from wizard.flow.scenarios.budget_range import CHEAPEST, RECOMMENDED, BudgetRange, find_range, price_with_budget
+from wizard.flow.scenarios.budget_ways import BudgetWay, describe_conditions, find_budget_ways
+from wizard.flow.scenarios.failure_levels import main_site_design
+from wizard.model.results.assessment import Assessment
+from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
+from wizard.model.results.concessions import list_concessions
+from wizard.model.results.design import Design
+from wizard.model.values.text import Text
+
+
+@dataclass(frozen=True, slots=True)
+class BudgetCard:
+    """A design with what the customer accepts for its price."""
+
+    change: PricedChange
+    headline: Text | None
+    action: Text | None
+    """The text of its button; None for the offered design."""
+    failure: Text | None
+    is_failure_worse: bool
+    changes: tuple[Text, ...]
+    """The changed answers and what follows from them, which are never folded."""
+    concessions: tuple[Text, ...]
+    """The lowered rules, the gravest first."""
+    closes_gap: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class BudgetAnswer:
+    """What is priced so far."""
+
+    totals: BudgetRange | None = None
+    cards: tuple[BudgetCard, ...] = ()
+    is_complete: bool = False
+
+
+def describe_verdict(assessment: Assessment, totals: BudgetRange | None) -> Text:
+    """Return the heading of the step's answer."""
+    if assessment.budget_net is None:
+        return Text("What your answers cost")
+    gap = describe_gap(assessment, None if totals is None else totals.cheapest_net)
+    if gap is not None:
+        return gap
+    concessions = _concessions(assessment)
+    if concessions:
+        return Text("The budget is enough, with {n:concession|concessions}", n=len(concessions))
+    return Text("The budget is enough")
+
+
+def answer_budget(pricer: ChangePricer) -> Iterator[BudgetAnswer]:
+    """Yield the range, and then ever more cards."""
+    answer = BudgetAnswer()
+    if feasible_design(pricer.assessment) is not None:
+        answer = BudgetAnswer(find_range(pricer))
+        yield answer
+        find_cards = _range_cards if budget_shortfall(pricer.assessment) is None else _way_cards
+        for card in find_cards(pricer, answer.totals):
+            answer = replace(answer, cards=(*answer.cards, card))
+            yield answer
+    yield replace(answer, is_complete=True)
+
+
+def _way_cards(pricer: ChangePricer, totals: BudgetRange | None) -> Iterator[BudgetCard]:
+    """Yield the design that needs the least further money, and then the ways that need none."""
+    if totals is None:
+        offered_net = pricer.assessment.offer_total_net or Decimal(0)
+        yield from _budget_card(pricer, "offered", Text("As offered"), offered_net)
+    elif budget_gap(pricer.assessment, totals.cheapest_net) is not None:
+        yield from _budget_card(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
+    for way in find_budget_ways(pricer):
+        yield replace(_card(pricer, way, Text("Apply")), closes_gap=True)
+
+
+def _range_cards(pricer: ChangePricer, totals: BudgetRange | None) -> Iterator[BudgetCard]:
+    """Yield the recommended design, the offered one and the cheapest; equal ones once."""
+    assessment = pricer.assessment
+    offered_net = assessment.offer_total_net or Decimal(0)
+    title = Text("As offered") if assessment.budget_net is None else Text("Within the budget")
+    if totals is not None and offered_net == totals.recommended_net:
+        title = RECOMMENDED
+    elif totals is not None:
+        yield from _budget_card(pricer, "recommended", RECOMMENDED, totals.recommended_net)
+        if offered_net == totals.cheapest_net:
+            title = CHEAPEST
+    yield _card(pricer, BudgetWay(pricer.price(Change.to(pricer.project, "offered", title))), None)
+    if totals is not None and totals.cheapest_net < min(offered_net, totals.recommended_net):
+        yield from _budget_card(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
+
+
+def _budget_card(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> Iterator[BudgetCard]:
+    """Yield the card that sets the budget to a design's total, if that gives a design."""
+    budget = pricer.assessment.budget_net
+    if budget is None:
+        action = Text("Set as budget")
+    elif total > budget:
+        action = Text("Raise the budget to this")
+    else:
+        action = Text("Lower the budget to this")
+    change = price_with_budget(pricer, key, title, total)
+    if change is not None:
+        yield _card(pricer, BudgetWay(change), action)
+
+
+def _card(pricer: ChangePricer, way: BudgetWay, action: Text | None) -> BudgetCard:
+    assessment = way.change.assessment
+    design = way.change.design
+    offered = pricer.assessment.chosen
+    assert assessment is not None
+    assert design is not None
+    assert offered is not None
+    relaxation = pricer.assessment.budget_relaxation
+    recommended = offered if relaxation is None else relaxation.standard_design
+    return BudgetCard(
+        change=way.change,
+        headline=offered_headline(assessment),
+        action=action,
+        failure=describe_failure(design) if design.has_nodes else None,
+        is_failure_worse=_fails_worse(design, recommended),
+        changes=(*way.answers, *design.missed_requirements, *describe_conditions(way.change, offered)),
+        concessions=tuple(_concessions(assessment)),
+    )
+
+
+def _fails_worse(design: Design, recommended: Design) -> bool:
+    """Return whether a failed node loses more data, or waits for its repair. A minute more to restart is not worse."""
+    after = main_site_design(design)
+    before = main_site_design(recommended)
+    loses_restart = before.compute.plans_failure and not after.compute.plans_failure
+    return loses_restart or is_worse(after.recovery.rpo_minutes, before.recovery.rpo_minutes)
+
+
+def _concessions(assessment: Assessment) -> list[Text]:
+    if assessment.chosen is None:
+        return []
+    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    return list_concessions(assessment.chosen, relaxation, gravest_first=True)
