@@ -6,7 +6,14 @@ from tests.support.deals import Deal, deal_of
 from tests.support.paths import ROOT
 from wizard.engine.search.topology_reasons import with_assumption_named
 from wizard.flow.project.site_layout import with_main_layout
-from wizard.flow.scenarios.budget_ways import _fitting_changes, describe_ways_out, find_ways_out, ways_to_budget
+from wizard.flow.scenarios.budget_ways import (
+    _fitting_changes,
+    describe_ways_out,
+    find_budget_ways,
+    find_ways_out,
+    ways_to_budget,
+)
+from wizard.model.inputs.answers import get_answer
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
@@ -71,3 +78,14 @@ def test_replication_is_never_explained_by_an_assumption_of_no_loss():
     design = deal_of(12, availability__rpo_minutes=15).design
     assert design.recovery.rpo_minutes
     assert with_assumption_named(design) == design
+
+
+@pytest.mark.slow
+def test_small_losses_are_combined_before_ha_is_given_up():
+    deal = deal_of(60, workload__growth_percent_per_year=10)
+    deal.answer({"budget.net": round(deal.total * 6 / 10)})
+    (combined, answers), (repair, _) = find_budget_ways(deal.pricer)
+    assert (combined.key, repair.key) == ("several", "availability.ha")
+    assert combined.design.compute.plans_failure
+    paths = ("workload.years", "backup.keep", "backup.target", "preferences.subscription", "availability.rpo_minutes")
+    assert len(answers) == sum(get_answer(combined.project, path) != get_answer(deal.project, path) for path in paths)

@@ -21,7 +21,7 @@ from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, de
 from wizard.flow.scenarios.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.flow.scenarios.site_choices import layout_change
 from wizard.flow.today.hardware_ways import reusable_clusters, with_way
-from wizard.model.inputs.answers import AnswerChanges, get_answer, with_answers
+from wizard.model.inputs.answers import AnswerChanges, get_answer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_texts
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
@@ -165,12 +165,10 @@ def _change_of(steps: Sequence[Scenario]) -> Change:
     """Return the change that takes some steps. Without a takeover, a cluster needs no second site."""
 
     def apply(project: Project) -> Project:
-        has_rooms = main_layout(project) == "rooms"
         for step in steps:
+            if step.key == SITE_LOSS_PATH and main_layout(project) == "rooms":
+                project = with_main_layout(project, "single", ENGLISH)
             project = step.change.apply(project)
-        # This comes last, because a step may set VM groups that still name the second site.
-        if has_rooms and any(step.key == SITE_LOSS_PATH for step in steps):
-            project = with_answers(with_main_layout(project, "single", ENGLISH), {SITE_LOSS_PATH: False})
         return project
 
     if len(steps) == 1:
