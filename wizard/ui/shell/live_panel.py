@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable
+from contextlib import suppress
 from decimal import Decimal
 from fractions import Fraction
 from functools import partial
@@ -15,6 +16,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.offer.server_prices import has_example_prices
 from wizard.flow.results.changes import figure_loads, price_change, storage_figure_key
+from wizard.flow.results.money_rows import money_rows
 from wizard.flow.results.outcome import offered_headline, offered_solution
 from wizard.flow.results.verdict import (
     unpriced_items_note,
@@ -30,6 +32,7 @@ from wizard.model.sales.offer import SPECIFIED_NOTICE, blocker_notice
 from wizard.model.sales.priced_servers import describe_changed_price
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
+from wizard.ui.budget.money import MoneyBars
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
@@ -76,6 +79,7 @@ class SizingPanel(ScrollArea):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
+        self._shows_money = False
         self.explainer = FigureExplainer(session, self)
         self.setObjectName("panel")
         self.setFixedWidth(_WIDTH)
@@ -120,6 +124,7 @@ class SizingPanel(ScrollArea):
         self.message = create_label("", "quiet", wrap=True)
         self.picture = SmallPicture()
         self.figures_box = QWidget()
+        self.money = MoneyBars()
         self.price_box = QWidget()
         self._build_figures(QVBoxLayout(self.figures_box))
         self._build_price(QVBoxLayout(self.price_box))
@@ -131,6 +136,7 @@ class SizingPanel(ScrollArea):
             self.price_box,
             self.findings_box,
             self.figures_box,
+            self.money,
             self.message,
         ):
             if isinstance(widget, QLabel | SceneWidget):
@@ -210,14 +216,36 @@ class SizingPanel(ScrollArea):
     def _show_assessment(self) -> None:
         assessment = self._session.assessment
         solution = offered_solution(assessment)
-        for box in (self.picture, self.price_box, self.figures_box, self.findings_box):
+        for box in (self.picture, self.price_box, self.findings_box):
             box.setVisible(solution is not None)
         self._show_headline(assessment)
         self.price_figure.show_change(localise(price_change(self._session.result_before_last_edit(), assessment)))
         if assessment is not None and solution is not None:
             self._show_design(assessment, solution)
             self._show_price(assessment, solution, self._session.offer_total() or solution.price.total_net)
+        self._show_money()
+        self.figures_box.setVisible(solution is not None and self.money.isHidden())
         self.explainer.refresh()
+
+    def set_shows_money(self, *, wanted: bool) -> None:
+        """Show where the money goes instead of the loads."""
+        if wanted != self._shows_money:
+            self._shows_money = wanted
+            self.refresh()
+
+    def _show_money(self) -> None:
+        offer = None
+        if self._shows_money:
+            with suppress(*self._session.services.faults):
+                offer = self._session.make_offer()
+        if offer is None:
+            self.money.show_rows(())
+            return
+        self.money.show_rows(money_rows(offer, Formatter(i18n.current_language(), offer.currency)))
+        # The step itself compares the price with the budget.
+        self.budget_bar.show_share(None)
+        text = tr("{once:estimate} one-off, {yearly:estimate} per year", once=offer.once_net, yearly=offer.per_year_net)
+        self.price_remark.setText(text)
 
     def _show_only_figures(self, keys: Container[str]) -> None:
         for key in self._bars:
@@ -281,8 +309,9 @@ class SizingPanel(ScrollArea):
             describe_changed_price(self._session.project.offer, solution.bill),
             blocker_notice(solution),
             unpriced_items_note(solution.bill),
-            separate_licence_note(solution, partial(format_amount, assessment=assessment)),
         ]
+        if not self._shows_money:  # The Budget step names them itself.
+            notes.append(separate_licence_note(solution, partial(format_amount, assessment=assessment)))
         self.price_notes.setText("\n".join(localise(note) for note in notes if note is not None))
         self.price_notes.setVisible(bool(self.price_notes.text()))
         self.budget_bar.show_share(None if not budget else used_share(Fraction(total), Fraction(budget)))

@@ -402,6 +402,7 @@ class ProjectView(QWidget):
             # One price is always visible: in the panel, on the configurator, in the offer's footer, or in this label.
             self.total_label.setVisible(not show_panel and self.step is not StepId.DESIGN and offer is None)
         if show_panel or self._panel is not None:
+            self.panel.set_shows_money(wanted=self.step is StepId.BUDGET)
             self.panel.setVisible(show_panel)
 
     def _shown_offer(self) -> OfferPage | None:

@@ -1,0 +1,81 @@
+"""The cards of the Budget step cost what they say, and the money rows add up."""
+
+import random
+from math import ceil
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import Deal, deal_of
+from wizard.documents.formatting import Formatter
+from wizard.flow.offers import make_offer
+from wizard.flow.results.money_rows import money_rows
+from wizard.flow.scenarios.budget_answer import answer_budget, describe_verdict
+from wizard.model.values.text import ENGLISH
+
+
+def answer_of(deal):
+    *_, answer = answer_budget(deal.pricer)
+    return answer
+
+
+def rows_of(deal):
+    return dict(money_rows(make_offer(deal.project, deal.assessment, on=DAY), Formatter(ENGLISH, "EUR")))
+
+
+def test_without_a_budget_the_cheapest_design_stands_beside_the_recommended_one():
+    offered, cheapest = answer_of(deal_of(8)).cards
+    assert (str(offered.change.title), offered.action, offered.is_failure_worse) == ("Recommended", None, False)
+    assert (str(cheapest.action), cheapest.is_failure_worse) == ("Set as budget", True)
+    assert "up to 15" in str(cheapest.failure)
+
+
+def test_the_gap_ends_at_the_price_of_the_cheapest_design():
+    cheapest = answer_of(deal_of(8)).totals.cheapest_net
+    short, enough = (deal_of(8, budget__net=net).assessment for net in (cheapest - 1, cheapest))
+    assert str(describe_verdict(short, None)) == "Your answers need at least 1 EUR more"
+    assert str(describe_verdict(enough, None)).startswith("The budget is enough, with ")
+
+
+def test_servers_are_split_unless_they_have_one_price():
+    deal = deal_of(8)
+    module = deal.hardware.clusters[0].groups[0].memory[0].part.id
+    memory = sum(line.net for line in deal.design.bill if (line.group, line.part) == ("nodes", module))
+    assert rows_of(deal)["Memory"] == memory
+    deal.type_server_price(9_000)
+    assert "Memory" not in rows_of(deal)
+    assert sum(rows_of(deal).values()) == deal.total
+
+
+@pytest.mark.slow
+def test_hardware_set_by_hand_states_its_own_excess():
+    deal = deal_of(8)
+    budget = deal.total
+    deal.plus("memory_per_node").answer({"budget.net": budget})
+    answer = answer_of(deal)
+    expected = f"The offer costs {deal.total - budget:,.0f} EUR more than the budget"
+    assert str(describe_verdict(deal.assessment, answer.totals)) == expected
+    assert answer.cards[0].change.total_net == deal.total
+    assert "release" in [card.change.key for card in answer.cards]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(4))
+def test_each_card_has_the_total_after_its_click_and_then_fits(seed):
+    generator = random.Random(seed)
+    deal = deal_of(generator.randint(5, 16))
+    if seed % 2:
+        deal.terms(discount_percent=generator.choice(["3.3", "12.5"]))
+    if seed % 4 >= 2:
+        deal.propose_services()
+    deal.answer({"budget.net": round(deal.total * generator.choice([55, 70, 90, 110]) / 100)})
+    answer = answer_of(deal)
+    assert answer.cards
+    for card in answer.cards:
+        after = Deal(deal.project).apply(card.change.project)
+        assert after.total == card.change.total_net <= after.assessment.budget_net
+        assert abs(sum(rows_of(after).values()) - after.total) <= 0.5
+        if card.change.key == "cheapest":
+            assert ceil(after.total) == ceil(answer.totals.cheapest_net) == after.assessment.budget_net
+        if card.closes_gap:
+            assert after.project.budget == deal.project.budget
