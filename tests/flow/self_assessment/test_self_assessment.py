@@ -5,6 +5,7 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 from decimal import Decimal
+from math import ceil
 
 import pytest
 
@@ -47,7 +48,10 @@ def choices_for(project: Project) -> SelectableResult:
 def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
     for entry in (*selectable.result.choices, *selectable.result.concessions):
         project = selectable.projects[entry.key]
-        assert estimate_price(SIZER.size(project, DAY, offered_only=True)) == entry.estimate, entry.key
+        expected = entry.estimate
+        if entry.key == "cheapest":
+            expected = replace(expected, budget_net=ceil(expected.total_net))
+        assert estimate_price(SIZER.size(project, DAY, offered_only=True)) == expected, entry.key
 
 
 @pytest.mark.parametrize(
@@ -123,7 +127,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     )
     text = " ".join(pdf_text(pdf(offer, german, edition="self-assessment")).split())
     prices = [entry.estimate.price for entry in (*result.choices, *result.concessions)]
-    assert all(shown.render(german) in text for shown in (result.selected.estimate.verdict, *prices))
+    assert all(shown.render(german) in text for shown in (result.verdict, *prices))
     assert text.count(" nutzbar") >= len(result.choices)
 
 
@@ -213,3 +217,12 @@ def test_sold_size_uses_decimal_units() -> None:
     assert ENGLISH.sold_size(1_890 * 10**9) == "1.9 TB"
     assert language("de").sold_size(2 * TB) == "2 TB"
     assert ENGLISH.sold_size(600 * 10**9) == "600 GB"
+
+
+@pytest.mark.slow
+def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
+    result = choices_for(with_answers(TWELVE, {"budget.net": 20_000})).result
+    cheapest = next(choice.estimate for choice in result.choices if choice.key == "cheapest")
+    assert cheapest.total_net < result.selected.estimate.total_net
+    assert str(result.verdict) == f"Your answers need about {cheapest.rounded - 20_000:,.0f} EUR more than your budget."
+    assert str(cheapest.budget_note) == f"{cheapest.rounded - 20_000:,.0f} EUR over your budget"

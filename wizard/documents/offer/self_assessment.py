@@ -42,7 +42,8 @@ def budget_verdict_notes(source: DocumentSource) -> Iterator[NoteBlock]:
     render = source.formatter.render
     if source.is_self_assessment and estimate.budget_net is not None:
         explanation = Text("Estimated price: {price}.", price=estimate.price) if result is None else result.explanation
-        yield NoteBlock("plain" if estimate.fits else "warning", render(estimate.verdict), render(explanation))
+        verdict = estimate.verdict if result is None else result.verdict
+        yield NoteBlock("plain" if estimate.fits else "warning", render(verdict), render(explanation))
 
 
 def estimated_price_box(source: DocumentSource) -> PriceBox:

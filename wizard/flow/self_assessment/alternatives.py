@@ -14,6 +14,7 @@ from wizard.flow.guided.questions import load_questionnaire, option_changes
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.options import keep_unnamed
 from wizard.flow.results.verdict import UpgradeOption, unpriced_items_note, upgrade_options
+from wizard.flow.scenarios.budget_range import cheapest_design
 from wizard.flow.scenarios.failure_levels import (
     LEVEL_TITLES,
     achieved_failure_level,
@@ -90,6 +91,22 @@ def find_alternatives(pricer: ChangePricer, selected: Alternative) -> list[Alter
             is_cheaper = other.total_net < selected.total_net
             choices.insert(choices.index(selected) if is_cheaper else len(choices), other)
     return choices
+
+
+def cheapest_alternative(pricer: ChangePricer) -> Alternative | None:
+    """Return the cheapest design for the answers, if a customer may see it."""
+    change = cheapest_design(pricer)
+    found = None if change is None else as_alternative(change)
+    return found and replace(found, note=Text("Smaller reserves. Choosing it raises your budget to its price."))
+
+
+def with_cheapest(choices: list[Alternative], cheapest: Alternative, selected: Project) -> list[Alternative]:
+    """Return the choices with the cheapest design, by price. With a short budget, the dearest other one makes room."""
+    if any(choice.project is selected and choice.total_net == cheapest.total_net for choice in choices):
+        return choices
+    others = [choice for choice in choices if choice.total_net != cheapest.total_net]
+    others.sort(key=lambda choice: (choice.project is not selected, choice.total_net))
+    return sorted([cheapest, *others[: _MAX_CHOICES - 1]], key=lambda choice: choice.total_net)
 
 
 def _released(design: Design, project: Project) -> Project:

@@ -5,20 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 
 from wizard.documents.offer.deliverables import list_machines
 from wizard.documents.offer.failure_table import main_failure_outcomes
 from wizard.flow.offers import make_offer
-from wizard.flow.results.outcome import offered_solution_name
+from wizard.flow.results.outcome import budget_gap, lowest_total, offered_solution_name
 from wizard.flow.scenarios.budget_ways import ways_to_budget
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
 from wizard.flow.self_assessment.alternatives import (
     Alternative,
     as_alternative,
+    cheapest_alternative,
     describe_reserves,
     find_alternatives,
     selected_alternative,
+    with_cheapest,
 )
 from wizard.model.inputs.project import Project
 from wizard.model.results.assessment import Assessment
@@ -60,8 +63,10 @@ def running_estimate(
 
 def summarise_offer(project: Project, assessment: Assessment, offer: Offer) -> SelfAssessment:
     """Return the self-assessment of the offered design alone, which needs no further sizing."""
-    selected = _describe_choice(selected_alternative(project, assessment, offer.sized), offer)
-    return SelfAssessment(selected, (selected,), budget_effect=_describe_budget_effect(assessment))
+    selected = _describe_choice(selected_alternative(project, assessment, offer.sized), offer, assessment.budget_net)
+    lowest = None if budget_gap(assessment) is None else lowest_total(assessment)
+    cheapest = None if lowest is None else replace(selected.estimate, total_net=lowest)
+    return SelfAssessment(selected, (selected,), budget_effect=_describe_budget_effect(assessment), cheapest=cheapest)
 
 
 def assess_choices(project: Project, assessment: Assessment, offer: Offer, size: SizeFunction) -> SelectableResult:
@@ -70,8 +75,15 @@ def assess_choices(project: Project, assessment: Assessment, offer: Offer, size:
     summary = summarise_offer(project, assessment, offer)
     pricer = ChangePricer(project, assessment, size, on)
     alternatives = find_alternatives(pricer, selected_alternative(project, assessment, offer.sized))
+    if budget_gap(assessment) is not None:
+        cheapest = cheapest_alternative(pricer)
+        if cheapest is None:  # Its price would reveal a purchase price, or it misses a requirement.
+            summary = replace(summary, cheapest=None)
+        else:
+            alternatives = with_cheapest(alternatives, cheapest, project)
+    budget = assessment.budget_net
     choices = tuple(
-        summary.selected if other.project is project else _describe_choice(other, _offer_for(other, offer.date))
+        summary.selected if other.project is project else _describe_choice(other, _offer_for(other, offer.date), budget)
         for other in alternatives
     )
     projects = {other.key: other.project for other in alternatives}
@@ -104,16 +116,12 @@ def _offer_for(alternative: Alternative, on: date) -> Offer:
     return make_offer(alternative.project, alternative.assessment, on=on)
 
 
-def _estimate_of(alternative: Alternative, offer: Offer) -> PriceEstimate:
-    return PriceEstimate(offer.total_net, offer.currency, alternative.assessment.budget_net)
-
-
-def _describe_choice(alternative: Alternative, offer: Offer) -> DesignChoice:
+def _describe_choice(alternative: Alternative, offer: Offer, budget_net: Decimal | None) -> DesignChoice:
     return DesignChoice(
         alternative.key,
         alternative.title,
         alternative.note or describe_reserves(alternative),
-        _estimate_of(alternative, offer),
+        PriceEstimate(offer.total_net, offer.currency, budget_net),
         list_machines(offer),
         main_failure_outcomes(offer),
         offer.design,

@@ -128,12 +128,25 @@ class SelfAssessment:
     """How the budget changed the design, or how much of the workload it covers."""
     extras: tuple[Concession, ...] = ()
     """Further protection that no choice has, with the price that follows it."""
+    cheapest: PriceEstimate | None = None
+    """If the budget is too low: the price of the cheapest design for the same answers."""
+
+    @property
+    def verdict(self) -> Text:
+        """Whether the budget is enough for the answers, in a sentence."""
+        cheapest = self.cheapest
+        if cheapest is None or cheapest.budget_net is None:
+            return self.selected.estimate.verdict
+        text = Text("Your answers need about {gap:number} {currency} more than your budget.")
+        return text.filled(gap=cheapest.rounded - cheapest.budget_net, currency=cheapest.currency)
 
     @property
     def explanation(self) -> Text:
         """The sentences that follow the verdict."""
         selected = self.selected
         sentences = [Text("“{title}”: {price}.", title=selected.title, price=selected.estimate.price)]
+        if self.cheapest is not None and self.cheapest.total_net < selected.estimate.total_net:
+            sentences.insert(0, Text("The cheapest design for them costs {price}.", price=self.cheapest.price))
         sentences += filter(None, (self.budget_effect,))
         if not selected.estimate.fits:
             fitting = (choice for choice in self.choices if choice.estimate.fits)

@@ -168,7 +168,7 @@ class PlainResultPage(Page):
 
     def _show_verdict(self, result: SelfAssessment) -> None:
         estimate = result.selected.estimate
-        self.budget_verdict.setText(localise(estimate.verdict))
+        self.budget_verdict.setText(localise(result.verdict))
         level = ""
         if estimate.budget_net is not None:
             level = "good" if estimate.fits else "warning"
