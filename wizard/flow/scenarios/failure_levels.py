@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from math import ceil
@@ -178,25 +178,33 @@ class FailureChoices:
     current: FailureLevel
     """The card of the offered design."""
     remarks: tuple[Text, ...] = ()
+    is_complete: bool = True
 
 
 def price_failure_levels(pricer: ChangePricer) -> FailureChoices:
     """Price each level. One that saves too little beside a safer one has no card, unless it is the offered one."""
+    *_, choices = failure_level_prices(pricer)
+    return choices
+
+
+def failure_level_prices(pricer: ChangePricer) -> Iterator[FailureChoices]:
+    """Yield the choices after each price."""
     offered = pricer.assessment.chosen
     asked, is_assumed = asked_failure_level(pricer.project, offered)
     unchanged = pricer.price(Change.to(pricer.project, asked, LEVEL_TITLES[asked]))
     current = _provided_level(asked, unchanged)
     cards = {current: replace(unchanged, key=current, title=LEVEL_TITLES[current])}
+    remarks: tuple[Text, ...] = ()
+    if current != asked and not is_assumed:
+        remarks = (Text("The design protects better than you ask for."),)
     for level in reversed(list(LEVEL_TITLES)):
         if level == current:
             continue
+        yield FailureChoices(dict(cards), current, remarks, is_complete=False)
         change = price_level(level, pricer)
         if _provided_level(level, change) == level and not _is_outdone(level, change, cards):
             cards[level] = change
-    remarks = []
-    if current != asked and not is_assumed:
-        remarks.append(Text("The design protects better than you ask for."))
-    return FailureChoices(cards, current, tuple(remarks))
+    yield FailureChoices(cards, current, remarks)
 
 
 def _provided_level(asked: FailureLevel, change: PricedChange) -> FailureLevel:

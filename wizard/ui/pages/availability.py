@@ -9,8 +9,8 @@ from typing import Final, NamedTuple
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.project.site_layout import SITE_LOSS_PATH
-from wizard.flow.scenarios.backup_choices import BACKUP_ROWS, price_row
-from wizard.flow.scenarios.failure_levels import FailureChoices, price_failure_levels
+from wizard.flow.scenarios.backup_choices import BACKUP_ROWS, chosen_kind, price_row
+from wizard.flow.scenarios.failure_levels import FailureChoices, failure_level_prices
 from wizard.model.inputs.project import Backup, Keep
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.text import Text
@@ -122,8 +122,15 @@ class AvailabilityPage(Page):
 
 
 def _price_choices(pricer: ChangePricer) -> Iterator[_Prices]:
-    prices = _Prices(price_failure_levels(pricer))
-    yield prices
+    prices = _Prices()
+    for levels in failure_level_prices(pricer):
+        yield (prices := _Prices(levels))
     for row in BACKUP_ROWS:
-        priced = {change.key: change for change in price_row(row, pricer)}
-        yield (prices := prices._replace(backup={**prices.backup, **priced}))
+        # An empty box shows its cheapest kind, which is known only when all of them are priced.
+        is_ticked = chosen_kind(row, pricer.project, pricer.assessment.chosen) is not None
+        for change in price_row(row, pricer):
+            prices = prices._replace(backup={**prices.backup, change.key: change})
+            if is_ticked:
+                yield prices
+        if not is_ticked:
+            yield prices

@@ -68,8 +68,9 @@ class FailureCards(QWidget):
     def show_choices(self, choices: FailureChoices | None) -> None:
         """Check the offered design's card. Until the choices are known, the same cards stay in place."""
         self._choices = choices
+        is_complete = choices is not None and choices.is_complete
         # Cards without their descriptions are lower, which would move the controls below from under the pointer.
-        self._columns.setMinimumHeight(self._columns.height() if choices is None and self.isVisible() else 0)
+        self._columns.setMinimumHeight(self._columns.height() if not is_complete and self.isVisible() else 0)
         session = self._session
         current, is_assumed = asked_failure_level(session.project, offered_solution(session.assessment))
         if choices is not None:
@@ -80,7 +81,7 @@ class FailureCards(QWidget):
         for level, card in self.cards.items():
             change = choices.cards.get(level) if choices else None
             set_checked_silently(card, level == current)
-            if choices is not None or level == current:
+            if is_complete or level == current:
                 card.setVisible(change is not None or level == current)
             card.show_design(change)
             if level == current:
