@@ -46,7 +46,7 @@ class BudgetAnswerView(QWidget):
         for part in (self.verdict, self.bars, self.licences):
             self.summary.add(part)
         self.cards: list[BudgetCardView] = []
-        self._columns = ResponsiveColumns(_COLUMNS, _MIN_CARD_WIDTH, gaps=(_GAP, _GAP))
+        self._columns = ResponsiveColumns(_COLUMNS, _MIN_CARD_WIDTH, gaps=(_GAP, _GAP), fill=True)
         self.status = create_label("", "quiet", wrap=True)
         outer = QVBoxLayout(self)
         outer.setContentsMargins(0, 0, 0, 0)

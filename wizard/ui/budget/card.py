@@ -95,8 +95,8 @@ class BudgetCardView(Card):
     def _show_losses(self) -> None:
         assert self.card is not None
         losses = (*self.card.changes, *self.card.concessions)
-        # The gravest lowered rule is always shown, and a single further one needs no more room than its link.
-        unfolded = max(_UNFOLDED_LOSSES, len(self.card.changes) + 1)
+        # Only lowered rules are folded. A single one needs no more room than its link.
+        unfolded = max(_UNFOLDED_LOSSES, len(self.card.changes))
         folded = len(losses) - unfolded
         is_open = self.more_button.isChecked() or folded <= 1
         clear_layout(self._losses)

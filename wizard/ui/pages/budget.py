@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import cast
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QMargins, Qt
 from PySide6.QtWidgets import QWidget
 
 from wizard.flow.project.defaults import default_subscription
@@ -32,6 +32,7 @@ class BudgetPage(Page):
     def __init__(self, session: Session) -> None:
         super().__init__(session, Text("What is the budget?"), Text("It includes the subscriptions for all years."))
         self.column.setSpacing(10)
+        self.column.setContentsMargins(self.column.contentsMargins() - QMargins(0, 0, 0, 22))
         session.assessed.connect(self._show_default_subscription)
         session.state_changed.connect(self._show_changed_rules)
 
