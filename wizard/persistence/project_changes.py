@@ -35,7 +35,7 @@ def change_project(project: Project, changes: Mapping[str, object]) -> Project:
     # An answer closes the open question about it.
     fields["unknown"] = [path for path in project.unknown if path not in changes]
     for path, value in changes.items():
-        _set_value(fields, path.split("."), plain_value(value))
+        _set_value(fields, _split_path(path), plain_value(value))
     try:
         return project_from_plain(fields)
     except FileFault as fault:
@@ -47,6 +47,23 @@ def check_project(project: Project) -> None:
     validated = change_project(project, {})
     if location := _find_plain_section(project, validated):
         raise InputFault(with_location(location, Text("was set without validation; use change_project")))
+
+
+def types_of_path(path: str) -> list[Any]:
+    """Return the types that a path of :func:`change_project` takes; ``Any`` if it is unknown."""
+    return _types_of(_split_path(path))
+
+
+def _types_of(names: list[str]) -> list[Any]:
+    return types_at(Project, [int(name) if name.isdecimal() else name for name in names])
+
+
+def _split_path(path: str) -> list[str]:
+    """Return the names in a path. The key of a mapping may have dots itself, as in ``rules.ceph.copies``."""
+    section, _, key = path.partition(".")
+    if key and any(get_origin(kind) is dict for kind in _types_of([section])):
+        return [section, key]
+    return path.split(".")
 
 
 def _set_value(fields: dict[str, Any], names: list[str], value: object) -> None:
@@ -72,8 +89,7 @@ def _set_value(fields: dict[str, Any], names: list[str], value: object) -> None:
 
 def _is_known_key(names: list[str]) -> bool:
     """Return whether a path ends in a field of a record, or in an entry of a mapping such as ``survey``."""
-    location = [int(name) if name.isdecimal() else name for name in names[:-1]]
-    parents = types_at(Project, location)
+    parents = _types_of(names[:-1])
     return any(get_origin(parent) is dict or names[-1] in (field_annotations(parent) or ()) for parent in parents)
 
 
