@@ -1,6 +1,7 @@
 """The handwritten pages of the manual match the code."""
 
 import re
+import shlex
 from fnmatch import fnmatchcase
 from pathlib import Path
 
@@ -70,7 +71,7 @@ def test_commands_print_what_a_page_shows(page, tmp_path, monkeypatch):
     assert runs
     for run in runs:
         command, _, shown = run.partition("\n")
-        _, name, *arguments = command.split()
+        _, name, *arguments = shlex.split(command)
         if name in ("size", "quote", "prices"):
             arguments += ["--on", DAY]
         result = run_command(name, *arguments)

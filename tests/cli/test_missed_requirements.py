@@ -1,6 +1,7 @@
 """The terminal and the self-assessment begin with a requirement or budget that the design misses."""
 
 from decimal import Decimal
+from math import ceil
 
 import pytest
 
@@ -37,7 +38,9 @@ def expected_miss(project):
     offer = offer_of(project)
     if project is FAR_SITES:
         return str(offer.sized.missed_requirements[0])
-    return f"The budget of 3,000 EUR is exceeded by {ENGLISH.estimate(offer.total_net - 3000)} EUR."
+    lowest = SIZER.size(project, DAY).budget_relaxation.lowest_total_net
+    assert lowest < offer.total_net
+    return f"Your answers need at least {ceil(lowest - 3000):,} EUR more"
 
 
 @pytest.mark.parametrize("project", [OVER_BUDGET, FAR_SITES], ids=["budget", "site"])

@@ -1,16 +1,19 @@
-"""The priced choices that ``size`` prints beside the offered design."""
+"""The priced choices that ``size`` and ``quote`` print beside the offered design."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from typing import TYPE_CHECKING
 
-from wizard.flow.results.outcome import describe_misses
-from wizard.flow.results.verdict import UpgradeOption
+from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_misses
 from wizard.flow.sizing import Sizer
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.text import Text
+
+if TYPE_CHECKING:
+    from wizard.flow.results.verdict import UpgradeOption
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +23,11 @@ class PricedChoices:
     ways_out: Sequence[Text] = ()
     new_design: Sequence[Text] = ()
     cheaper_ways: Sequence[Text] = ()
+    cheapest_net: Decimal | None = None
+    """The total of the cheapest design for the answers, if even that exceeds the budget."""
+    way_to_cheapest: Text | None = None
+    flags: Mapping[Text, str] = field(default_factory=dict)
+    """The flags that take each saving."""
     topologies: Mapping[str, PricedChange] = field(default_factory=dict)
     upgrades: Sequence[tuple[UpgradeOption, Decimal | None]] = ()
 
@@ -27,11 +35,13 @@ class PricedChoices:
 NO_CHOICES = PricedChoices()
 
 
-def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) -> PricedChoices:
-    """Price what the summary names and, unless ``brief``, what the details list. Each part is imported on demand."""
+def price_ways_out(pricer: ChangePricer) -> PricedChoices:
+    """Price the ways to meet what the offer misses, and a new design. Each part is imported on demand."""
     project = pricer.project
     assessment = pricer.assessment
     choices = NO_CHOICES
+    if budget_shortfall(assessment) is not None:
+        choices = _price_cheapest(pricer)
     if any(describe_misses(assessment)):
         from wizard.flow.scenarios.budget_ways import describe_ways_out
 
@@ -40,11 +50,36 @@ def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) ->
         from wizard.flow.scenarios.budget_ways import describe_new_design
 
         choices = replace(choices, new_design=describe_new_design(pricer))
-    if project.existing.servers or project.existing.datastores or project.existing.storage:
-        from wizard.flow.today.way_prices import describe_cheaper_ways
+    return choices
 
-        cheaper_ways = list(describe_cheaper_ways(project, assessment, pricer.size, pricer.on))
-        choices = replace(choices, cheaper_ways=cheaper_ways)
+
+def _price_cheapest(pricer: ChangePricer) -> PricedChoices:
+    from wizard.cli.flag_hints import describe_cheapest
+    from wizard.flow.scenarios.budget_range import find_range
+
+    totals = find_range(pricer)
+    if totals is None or budget_gap(pricer.assessment, totals.cheapest_net) is None:
+        return NO_CHOICES
+    way = describe_cheapest(pricer, totals.cheapest_net)
+    return PricedChoices(cheapest_net=totals.cheapest_net, way_to_cheapest=way)
+
+
+def price_choices(pricer: ChangePricer, sizer: Sizer, *, brief: bool = False) -> PricedChoices:
+    """Price what the summary names and, unless ``brief``, what the details list. Each part is imported on demand."""
+    project = pricer.project
+    assessment = pricer.assessment
+    choices = price_ways_out(pricer)
+    if any(assumption.saves for assumption in assessment.assumptions):
+        from wizard.cli.flag_hints import saving_flags
+
+        choices = replace(choices, flags=saving_flags(pricer))
+    if project.existing.servers or project.existing.datastores or project.existing.storage:
+        from wizard.cli.field_values import set_flags
+        from wizard.flow.today.way_prices import find_cheaper_ways
+
+        ways = find_cheaper_ways(project, assessment, pricer.size, pricer.on)
+        flags = {way.title: set_flags(project, way.apply(project)) for way in ways}
+        choices = replace(choices, cheaper_ways=list(flags), flags={**choices.flags, **flags})
     if brief:
         return choices
 

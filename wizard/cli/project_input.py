@@ -1,19 +1,23 @@
-"""The input of ``size`` and ``quote``: a project, or a VM list in its place."""
+"""The input of ``size`` and ``quote``: a project, or a VM list in its place, and the answers in the flags."""
 
 from __future__ import annotations
 
+import argparse
 import os
 from datetime import date
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from wizard.cli.answer_arguments import LEVELS, given_answer_flags
 from wizard.cli.inventory import import_with_defaults
 from wizard.cli.terminal import print_warnings
 from wizard.flow.project.opening import open_project
+from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
+from wizard.model.results.assessment import Assessment
 from wizard.model.stored.sent_result import describe_damaged_result
 from wizard.model.values.faults import FileFault
-from wizard.model.values.text import Language
+from wizard.model.values.text import Language, Text
 
 _TABLE_SUFFIXES: Final = frozenset({".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".ods", ".htm", ".html"})
 
@@ -36,6 +40,28 @@ def read_project_or_list(path: Path, on: date, language: Language) -> ProjectInp
     if damage := describe_damaged_result(project):
         print_warnings([f"{path}: {damage.render(language)}"])
     return ProjectInput(project, is_from_list=False)
+
+
+def with_answer_flags(project: Project, options: argparse.Namespace, sizer: Sizer) -> Project:
+    """Return the project with the answers on the command line, if there are any."""
+    if not given_answer_flags(options):
+        return project
+    from wizard.cli.answers import apply_answer_flags  # slow to import
+
+    return apply_answer_flags(project, options, sizer)
+
+
+def report_better_protection(assessment: Assessment, options: argparse.Namespace, language: Language) -> None:
+    """Say so if the design is safer than ``--availability`` asks for, as the window does below its cards."""
+    design = assessment.chosen
+    if options.availability is None or design is None or not design.has_nodes:
+        return
+    from wizard.flow.scenarios.failure_levels import achieved_failure_level
+
+    levels = list(LEVELS.values())
+    if levels.index(achieved_failure_level(design)) > levels.index(LEVELS[options.availability]):
+        note = Text("The design protects better than you ask for.")
+        print_warnings([f"--availability: {note.render(language)}"])
 
 
 def _may_be_list(path: Path) -> bool:

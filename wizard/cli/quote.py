@@ -11,6 +11,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from wizard.cli.answer_arguments import add_answer_arguments, given_answer_flags
 from wizard.cli.terminal import AddCommonArguments, CliCommand, print_warnings, report_kept_files, terminal_progress
 from wizard.model.values.text import Text
 
@@ -32,6 +33,7 @@ def _add_quote_parser(commands: Any, add_common: AddCommonArguments) -> None:
     quote.set_defaults(subject=attrgetter("project"))
     quote.add_argument("project", type=Path, help="project file, or a VM list that import reads")
     quote.add_argument("--out", type=Path, required=True, metavar="DIR", help="output folder")
+    add_answer_arguments(quote)
     _add_content_arguments(quote)
     _add_chapter_arguments(quote)
     _add_output_arguments(quote)
@@ -146,6 +148,7 @@ def _add_output_arguments(quote: argparse.ArgumentParser) -> None:
 
 
 def _run_quote(options: argparse.Namespace) -> int:
+    from wizard.cli.project_input import report_better_protection, with_answer_flags
     from wizard.flow.configurator.keeping import fit_to_budget
     from wizard.flow.document_defaults import export_needs
     from wizard.flow.export.preparing import complete_offer, with_additions_of
@@ -168,17 +171,20 @@ def _run_quote(options: argparse.Namespace) -> int:
         return _rewrite_revision(project, options)
     if options.next_revision is not None:
         project = with_next_revision(project, options.next_revision)
-    order = _with_chapters(_order_from_options(options), project, options)
+    order = _order_from_options(options)
     brand = brand_of(order)
     sizer = bundled_sizer(options.catalogue)
     if brand is not None:
         sizer = sizer.with_usual_terms(brand.particulars)
+    project = with_answer_flags(project, options, sizer)
+    order = _with_chapters(order, project, options)
     locale = language(options.language or project.customer.language)
     needs = EVERYTHING if options.send else export_needs(order, project.offer.mode, options.view)
     with terminal_progress(Text("Sizing the sites …").render(locale)):
         if options.fit_budget:
             project = fit_to_budget(project, sizer, options.on)
         assessment = sizer.size(project, options.on, offered_only=not (needs.topologies or options.topology))
+    report_better_protection(assessment, options, locale)
     if options.explore:
         with terminal_progress(Text("Trying other answers …").render(locale)):
             assessment = sizer.explore(project, assessment)
@@ -247,19 +253,29 @@ def _open_questions(project: Project, offer: Offer, size: SizeFunction, options:
 
 def _misses(project: Project, assessment: Assessment, size: SizeFunction) -> Iterator[Text]:
     """Yield what the offered design misses with the cheapest way to meet it, and a new design that is worth taking."""
-    from wizard.flow.results.outcome import describe_misses
-
-    misses = list(describe_misses(assessment))
-    if not (misses or assessment.configured or project.offer.server_prices):
-        return
-
-    from wizard.flow.scenarios.budget_ways import describe_new_design, describe_ways_out
+    from wizard.cli.priced_choices import price_ways_out
+    from wizard.flow.results.outcome import describe_misses, describe_own_excess
     from wizard.model.results.change_pricing import ChangePricer
 
-    pricer = ChangePricer(project, assessment, size, assessment.priced_on)
-    yield from misses
-    yield from describe_ways_out(pricer)
-    yield from describe_new_design(pricer)
+    choices = price_ways_out(ChangePricer(project, assessment, size, assessment.priced_on))
+    yield from describe_misses(assessment, choices.cheapest_net)
+    yield from filter(None, (choices.way_to_cheapest, describe_own_excess(assessment, choices.cheapest_net)))
+    yield from choices.ways_out
+    yield from choices.new_design
+
+
+def _check_answer_flags(options: argparse.Namespace) -> None:
+    """Raise InputFault if an answer for this run would be saved in the project file, or would have no effect."""
+    from wizard.model.values.faults import InputFault
+
+    flags = ", ".join(given_answer_flags(options))
+    if not flags:
+        return
+    if options.revision is not None:
+        raise InputFault(Text("not allowed with --revision, which restores the files as they were sent"), source=flags)
+    if options.send or options.fit_budget:
+        reason = Text("not allowed with {flag}, which changes the project file; save the answers in the project first")
+        raise InputFault(reason.filled(flag="--send" if options.send else "--fit-budget"), source=flags)
 
 
 def _read_input(options: argparse.Namespace) -> tuple[Project, bool]:
@@ -268,6 +284,7 @@ def _read_input(options: argparse.Namespace) -> tuple[Project, bool]:
     from wizard.model.values.faults import InputFault
     from wizard.persistence.languages import language
 
+    _check_answer_flags(options)
     project, is_from_list = read_project_or_list(options.project, options.on, language(options.language or "en"))
     if is_from_list and (options.send or options.revision is not None or options.next_revision):
         raise InputFault(

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.sizing_lines import sizing_lines
-from wizard.cli.summary import build_summary, describe_offer_total, finding_label
+from wizard.cli.summary import build_summary, describe_flags, describe_offer_total, finding_label
 from wizard.flow.results import verdict
 from wizard.flow.results.outcome import topology_verdict
 from wizard.model.imported.measured import total_measured_use
@@ -45,9 +45,16 @@ def assessment_lines(
     if not brief:
         stated = {finding_line(finding, language) for finding in summary.findings}
         yield ""
-        yield from (text.render(language) for text in choices.cheaper_ways[1:])
+        for way in choices.cheaper_ways:
+            yield from _saving_lines(way, choices, language)
         details = _detail_lines(project, assessment, choices, language)
         yield from (line for line in details if line.lstrip() not in stated)
+
+
+def _saving_lines(saving: Text, choices: PricedChoices, language: Language) -> Iterator[str]:
+    yield saving.render(language)
+    if saving in choices.flags:
+        yield f"  {describe_flags(choices.flags[saving]).render(language)}"
 
 
 def _detail_lines(
@@ -81,7 +88,7 @@ def _detail_lines(
     for assumption in (*assessment.assumptions, *assessment.rules_changed):
         yield f"  {assumption.text.render(language)}"
         if assumption.saves is not None and is_recommended:
-            yield f"    {assumption.saves.render(language)}"
+            yield from (f"    {line}" for line in _saving_lines(assumption.saves, choices, language))
     yield ""
     yield language.translate(assessment.catalogue_label)
     yield from (render(rate.describe()) for rate in assessment.exchange_rates)

@@ -12,6 +12,7 @@ from fractions import Fraction
 from textwrap import wrap
 
 from wizard.cli.priced_choices import NO_CHOICES, PricedChoices
+from wizard.cli.site_links import describe_assumed_links, describe_witness_sites
 from wizard.flow.offer.validity import price_age_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.results import verdict
@@ -19,6 +20,7 @@ from wizard.flow.results.outcome import (
     describe_assumed_copy,
     describe_budget_effect,
     describe_misses,
+    describe_own_excess,
     estimate_price,
     main_savings,
     offered_solution_name,
@@ -51,6 +53,7 @@ _MAIN_WARNINGS = 3
 _PROMPT_LINES = 1
 _LABEL_WIDTH = 11
 _MAX_SITE_TYPES = 2
+_MAX_LINKS = 3
 _MAX_REASONS = 2
 _SPACE_IN_FIGURE = re.compile(r"(?<=\d) (?=[×%]|Gbit|[GT]i?B)|(?<=×) ")
 _NBSP = "\u00a0"
@@ -144,10 +147,10 @@ def _summary_rows(
 ) -> Iterator[_LabelledText]:
     design = assessment.chosen
     existing = assessment.existing
-    yield from ((Text("Not met:"), text) for text in describe_misses(assessment))
-    yield from ((Text("Way out:"), way) for way in choices.ways_out)
-    if effect := describe_budget_effect(assessment):
+    yield from ((Text("Not met:"), text) for text in describe_misses(assessment, choices.cheapest_net))
+    if effect := choices.way_to_cheapest or describe_budget_effect(assessment):
         yield Text("Budget:"), effect
+    yield from ((Text("Way out:"), way) for way in choices.ways_out)
     if copy := describe_assumed_copy(assessment):
         yield Text("Note:"), copy
     if decision := describe_chosen_servers(project, assessment):
@@ -175,11 +178,37 @@ def _summary_rows(
             yield Text("GPU:"), join_texts((title, *(use.summary for use in gpu.uses)), "; ")
         yield from _cluster_rows(design.main_cluster)
         yield from _site_loss_rows(design)
+        yield from _link_rows(project, design)
     yield from ((Text("Price:"), text) for text in _describe_price(design, assessment, language))
     yield from ((Text("Price:"), text) for text in _describe_price_age(project, assessment, design))
     yield from ((Text("Offer:"), text) for text in _describe_total(project, assessment, design))
+    if excess := describe_own_excess(assessment, choices.cheapest_net):
+        yield Text("Offer:"), excess
     yield from ((Text("Note:"), text) for text in choices.new_design)
-    yield from ((Text("Saving:"), text) for text in (choices.cheaper_ways or main_savings(assessment))[:1])
+    yield from ((Text("Saving:"), text) for text in _describe_saving(assessment, choices, language))
+
+
+def describe_flags(flags: str) -> Text:
+    """Name the flags that take a saving."""
+    return Text("Add {flags}", flags=flags)
+
+
+def _describe_saving(assessment: Assessment, choices: PricedChoices, language: Language) -> Iterator[Text]:
+    for saving in (choices.cheaper_ways or main_savings(assessment))[:1]:
+        yield saving
+        if saving in choices.flags:
+            hint = describe_flags(choices.flags[saving])
+            # Flags that are wrapped cannot be copied.
+            fits_line = len(hint.render(language)) <= SCREEN_COLUMNS - _LABEL_WIDTH
+            yield hint if fits_line else Text("The full report lists the --set flags for this.")
+
+
+def _link_rows(project: Project, design: Design) -> Iterator[_LabelledText]:
+    links = list(describe_assumed_links(project, design))
+    yield from ((Text("Assumed:"), text) for text in links[:_MAX_LINKS])
+    if len(links) > _MAX_LINKS:
+        yield Text("Assumed:"), Text("and {n:more link|more links}", n=len(links) - _MAX_LINKS)
+    yield from ((Text("Witness:"), text) for text in dict.fromkeys(describe_witness_sites(design)))
 
 
 def _main_reasons(project: Project, assessment: Assessment) -> Iterator[Text]:

@@ -9,6 +9,7 @@ from typing import get_args
 
 import pytest
 
+from tests.support.answer_flags import with_flags
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal, deal_of, own_price_sizer
 from tests.support.estates import LEFTOVERS, estate_of_clusters, example_estate, hosts
@@ -16,6 +17,7 @@ from tests.support.estates import vm as example_vm
 from tests.support.features import FEATURES, project_with
 from tests.support.importers.imported_projects import draft_project
 from tests.support.property_runs import example_count
+from wizard.cli.field_values import set_flags
 from wizard.flow.inventory.places import MAIN_PLACE, Place
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.today.choices import with_basis
@@ -30,7 +32,7 @@ from wizard.flow.today.plan import (
     with_targets,
 )
 from wizard.flow.today.way_facts import unlisted_datastores
-from wizard.flow.today.way_prices import describe_cheaper_ways, price_way
+from wizard.flow.today.way_prices import find_cheaper_ways, price_way
 from wizard.flow.today.way_proposals import propose_ways
 from wizard.model.imported.source_clusters import propose_targets
 from wizard.model.imported.vm_proposals import describe_planned_vms
@@ -176,8 +178,10 @@ def test_each_way_includes_backup_and_a_cheaper_one_is_named(offsite):
     prices = [price_way(project, cluster, way, SIZER.size, DAY) for way in cluster.ways]
     assert prices[0].total_net < prices[1].total_net < prices[2].total_net
     assert all(price.design.backup for price in prices)
-    [hint] = describe_cheaper_ways(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
-    assert "“Keep servers and array” would cost" in str(hint)
+    [hint] = find_cheaper_ways(project, SIZER.size(project, DAY, offered_only=True), SIZER.size, DAY)
+    assert "“Keep servers and array” would cost" in str(hint.title)
+    kept = hint.apply(project)
+    assert with_flags(project, set_flags(project, kept)) == kept
 
 
 @pytest.mark.slow

@@ -53,17 +53,31 @@ def saving_hints(pricer: ChangePricer, rules: Rulebook) -> Iterator[PricedChange
         return
     if any(line.at_cost for line in design.bill):  # the saving would reveal a purchase price
         return
-    answers = resolve_answers(project, rules)
-    # Each question lists its alternative answers, of which only the cheapest becomes a hint.
-    questions = [[change] for change in _availability_changes(project, answers, rules)]
-    questions.append(list(_erasure_changes(project, answers, design, rules)))
-    for changes in questions:
+    for changes in _open_questions(project, design, rules):
         priced = [pricer.price(change) for change in changes]
         saving = [change for change in priced if _saves_enough(change, design, rules)]
         if saving:
             best = min(saving, key=lambda change: change.total_net or 0)
             amount = -(best.difference_net or 0)
             yield replace(best, title=best.title.filled(less=amount, currency=pricer.assessment.currency))
+
+
+def hinted_project(key: str, pricer: ChangePricer, rules: Rulebook) -> Project | None:
+    """Return the project that takes the saving which an assumption states. Only rival answers are sized again."""
+    design = pricer.assessment.chosen
+    if design is None:
+        return None
+    for changes in _open_questions(pricer.project, design, rules):
+        if [change.key for change in changes] == [key]:
+            return changes[0].apply(pricer.project)
+    return next((hint.project for hint in saving_hints(pricer, rules) if hint.key == key), None)
+
+
+def _open_questions(project: Project, design: Design, rules: Rulebook) -> Iterator[list[Change]]:
+    """Yield the alternative answers to each question, of which only the cheapest becomes a hint."""
+    answers = resolve_answers(project, rules)
+    yield from ([change] for change in _availability_changes(project, answers, rules))
+    yield list(_erasure_changes(project, answers, design, rules))
 
 
 def _saves_enough(change: PricedChange, before: Design, rules: Rulebook) -> bool:

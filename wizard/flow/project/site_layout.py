@@ -213,6 +213,12 @@ def _with_room_roles(
 
 def describe_removed_input(before: Project, after: Project) -> Text | None:
     """Return what a change of layout removed from a project, or None if it kept everything."""
+    parts = list_removed_input(before, after)
+    return join_texts((*parts, Text("Undo restores this.")), " ") if parts else None
+
+
+def list_removed_input(before: Project, after: Project) -> list[Text]:
+    """Return a sentence for each kind of input that a change of layout removed."""
     kept = {site.name for site in after.sites} or {main_site_name(before) or ""}
     parts = []
     if removed := [site.name for site in before.sites if site.name not in kept]:
@@ -221,7 +227,7 @@ def describe_removed_input(before: Project, after: Project) -> Text | None:
         parts.append(Text("{n:VM now runs|VMs now run} at the main site.", n=moved))
     if any(get_answer(before, path) != get_answer(after, path) for path in SITE_TARGET_PATHS):
         parts.append(Text("The limits for the loss of a site were cleared."))
-    return join_texts((*parts, Text("Undo restores this.")), " ") if parts else None
+    return parts
 
 
 # --- links ------------------------------------------------------------------------------------------------------------

@@ -8,7 +8,7 @@ from math import ceil
 from typing import TYPE_CHECKING
 
 from wizard.model.inputs.design_parts import BACKUP_PART
-from wizard.model.labels.names import describe_budget_excess, join_texts
+from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design_names import design_headline
@@ -131,14 +131,24 @@ def estimate_price(assessment: Assessment) -> PriceEstimate | None:
     return None if total is None else PriceEstimate(total, assessment.currency, assessment.budget_net)
 
 
-def describe_misses(assessment: Assessment) -> Iterator[Text]:
-    """Yield each requirement that the chosen design misses, and by how much its offer exceeds the budget."""
+def describe_misses(assessment: Assessment, cheapest_net: Decimal | None = None) -> Iterator[Text]:
+    """Yield each requirement that the chosen design misses, and what the budget lacks."""
     if (design := assessment.chosen) is None:
         return
     yield from design.missed_requirements
-    estimate = estimate_price(assessment)
-    if estimate is not None and estimate.budget_net is not None and not estimate.fits:
-        yield describe_budget_excess(estimate.total_net, estimate.budget_net, estimate.currency)
+    gap = describe_gap(assessment, cheapest_net)
+    if gap is not None and assessment.budget_net is not None:
+        yield Text("{gap} (budget: {budget:estimate}).", gap=gap, budget=assessment.budget_net)
+
+
+def describe_own_excess(assessment: Assessment, cheapest_net: Decimal | None = None) -> Text | None:
+    """Say by how much the offered design exceeds the budget, if the cheapest one lacks less."""
+    excess = budget_shortfall(assessment)
+    gap = budget_gap(assessment, cheapest_net)
+    if excess is None or gap is None or excess <= gap:
+        return None
+    text = Text("The offered design is {excess:estimate} {currency} over the budget.")
+    return text.filled(excess=excess, currency=assessment.currency)
 
 
 def main_savings(assessment: Assessment) -> list[Text]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -71,7 +71,7 @@ def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
     return assessment.existing.because if way == "keep" and assessment.existing else assessment.recommendation
 
 
-def describe_cheaper_ways(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> Iterator[Text]:
+def find_cheaper_ways(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> Iterator[Change]:
     """Yield for each cluster the cheapest way that keeps more than the chosen one, if it lowers the price."""
     total = assessment.offer_total_net
     if total is None or feasible_design(assessment) is None or project.has_fixed_servers:
@@ -93,4 +93,5 @@ def describe_cheaper_ways(project: Project, assessment: Assessment, size: SizeFu
                 text = Text(
                     "Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}, without storage."
                 )
-            yield text.filled(way=title, amount=price, currency=assessment.currency)
+            hint = text.filled(way=title, amount=price, currency=assessment.currency)
+            yield replace(way_change(cluster, way), title=hint)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from decimal import Decimal
 from typing import TYPE_CHECKING
 
 from wizard.model.inputs.project import Keep
@@ -286,12 +285,6 @@ def unchecked_backup_notice(product: str) -> Text:
     if product:
         return Text("Recovery depends on your backup with {product}, which we have not checked.", product=product)
     return Text("Recovery depends on your existing backup, which we have not checked.")
-
-
-def describe_budget_excess(total: Decimal, budget: Decimal, currency: str) -> Text:
-    """State by how much a total exceeds the budget."""
-    text = Text("The budget of {budget:estimate} {currency} is exceeded by {excess:estimate} {currency}.")
-    return text.filled(budget=budget, excess=total - budget, currency=currency)
 
 
 def site_label(name: str, count: int) -> str:

@@ -1,0 +1,66 @@
+"""The flags that take a saving, or buy the cheapest design."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from math import ceil
+
+from wizard.cli.answer_arguments import LEVELS
+from wizard.cli.field_values import set_flags
+from wizard.engine.pipeline.saving_hints import hinted_project
+from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import Project
+from wizard.model.results.change_pricing import ChangePricer
+from wizard.model.values.text import Text
+
+
+def saving_flags(pricer: ChangePricer) -> dict[Text, str]:
+    """Return the flags for each saving that the assessment states."""
+    rules = project_rules(pricer.project)
+    flags = {}
+    for assumption in pricer.assessment.assumptions:
+        if assumption.saves is None:
+            continue
+        changed = hinted_project(assumption.key, pricer, rules)
+        if changed is not None:
+            flags[assumption.saves] = _flags_between(pricer.project, changed)
+    return flags
+
+
+def _flags_between(before: Project, after: Project) -> str:
+    for name, level in LEVELS.items():
+        # A card may change more answers than the hint, and would then save another amount.
+        if with_answers(before, LEVEL_ANSWERS[level](before, None)) in (after, _with_stated_ha(after)):
+            return f"--availability {name}"
+    return set_flags(before, after)
+
+
+def _with_stated_ha(project: Project) -> Project:
+    if project.availability is not None and project.availability.ha is False:
+        return project
+    return with_answers(project, {"availability.ha": True})
+
+
+def describe_cheapest(pricer: ChangePricer, total: Decimal) -> Text | None:
+    """Say how to get the cheapest design for the answers, which has this total."""
+    from wizard.flow.scenarios.budget_range import CHEAPEST, price_with_budget
+    from wizard.flow.scenarios.redesign import needs_new_search
+
+    currency = pricer.assessment.currency
+    amount = ceil(total)
+    if needs_new_search(pricer.assessment):
+        cheapest = price_with_budget(pricer, "cheapest", CHEAPEST, total)
+        if cheapest is None:
+            return None
+        if cheapest.project.configuration != pricer.project.configuration:
+            text = Text(
+                "For the cheapest design, save a budget of {total:number} {currency} in the project and run "
+                "quote --fit-budget."
+            )
+            return text.filled(total=amount, currency=currency)
+    flags = f"--budget {amount}"
+    if currency != pricer.project.budget.currency:
+        flags += f" --set budget.currency={currency}"
+    return Text("{flags} buys the cheapest design for these answers.", flags=flags)
