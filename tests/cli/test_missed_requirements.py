@@ -1,5 +1,6 @@
 """The terminal and the self-assessment begin with a requirement or budget that the design misses."""
 
+from dataclasses import replace
 from decimal import Decimal
 from math import ceil
 
@@ -12,6 +13,7 @@ from wizard.cli.report import assessment_lines
 from wizard.documents.blocks import KeyFigures, NoteBlock
 from wizard.documents.offer.document import offer_document
 from wizard.flow.offers import make_offer
+from wizard.flow.self_assessment.result import summarise_offer
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
@@ -52,7 +54,9 @@ def test_terminal_begins_with_the_miss(project):
 
 @pytest.mark.parametrize("project", [OVER_BUDGET, FAR_SITES], ids=["budget", "site"])
 def test_self_assessment_states_the_miss_before_any_figure(project):
-    blocks = offer_document(offer_of(project), ENGLISH, edition="self-assessment").blocks
+    offer = offer_of(project)
+    offer = replace(offer, assessed_choices=summarise_offer(project, SIZER.size(project, DAY), offer))
+    blocks = offer_document(offer, ENGLISH, edition="self-assessment").blocks
     first = next(block for block in blocks if isinstance(block, NoteBlock | KeyFigures))
     if project is OVER_BUDGET:
         assert (first.tone, first.label.endswith("EUR more than your budget.")) == ("warning", True)
