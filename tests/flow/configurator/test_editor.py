@@ -10,7 +10,7 @@ from wizard.flow.configurator.rows import HARDWARE_ROWS, design_values, editable
 from wizard.flow.offer.position_edits import change_edit
 from wizard.flow.project.answers import remove_sites
 from wizard.flow.project.stored_hardware import without_stored_hardware
-from wizard.flow.scenarios.topology_prices import topology_prices
+from wizard.flow.scenarios.topology_prices import price_topology
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
@@ -194,15 +194,16 @@ def test_another_topology_keeps_only_what_the_user_set():
 
 
 @pytest.mark.parametrize("is_fixed", [False, True])
-def test_a_topology_costs_what_its_row_in_the_comparison_says(is_fixed):
+def test_a_compared_topology_costs_what_its_row_gives_without_changes_by_hand(is_fixed):
     project = opened("vmware-replacement")[0]
-    if is_fixed:
-        project = editor(project).step("memory_per_node", 1).project
-    pricer = ChangePricer(project, size(project), bundled_sizer().size, DAY)
-    shown = {change.key: change.total_net for change in topology_prices(pricer, bundled_sizer())}
     chosen = editor(project).set("topology", Topology.CLUSTER_SHARED).project
-    assert total(chosen) == shown[Topology.CLUSTER_SHARED] != total(project)
-    assert chosen.has_fixed_servers is is_fixed
+    if is_fixed:
+        project = editor(project).set("cpu", "epyc-9655p").project
+    pricer = ChangePricer(project, size(project), bundled_sizer().size, DAY)
+    shown = price_topology(Topology.CLUSTER_SHARED, bundled_sizer(), pricer)
+    assert total(chosen) == shown.total_net != total(project)
+    assert not shown.project.has_fixed_servers
+    assert bool(shown.project.unnamed_designs) is is_fixed
 
 
 def test_a_node_beside_existing_servers_leaves_them_as_they_are():

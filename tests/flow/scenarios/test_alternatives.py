@@ -12,6 +12,7 @@ from wizard.documents.drawings.scene import Rect
 from wizard.documents.drawings.system.picture import small_picture
 from wizard.documents.formatting import Formatter
 from wizard.flow.results.comparison import compare_options, has_comparison, keep_offered
+from wizard.flow.results.comparison_rows import comparison_rows
 from wizard.flow.results.options import remove_option
 from wizard.flow.scenarios.alternative_rows import describe_caveat, detail_rows, summary_rows
 from wizard.flow.scenarios.alternatives import find_alternatives, with_shown_in_offer
@@ -100,8 +101,34 @@ def test_a_tick_sizes_nothing_again_and_survives_select(found):
 def test_a_column_says_what_the_budget_takes_away(found):
     offered = found.designs[0]
     reduced = offered_column(with_answer(offered.change.project, "budget.net", offered.offer.total_net - 1000))
-    assert str(summary_rows([reduced])[-1].cells[0][0].value).startswith("To meet the budget:")
+    assert "To meet the budget:" in str(summary_rows([reduced])[-1].cells[0][0].value)
     assert describe_caveat(reduced) is None
+
+
+def test_too_few_drives_by_hand_change_no_other_topology(found):
+    def totals(result):
+        return {
+            design.key: design.change.total_net
+            for design in result.designs
+            if design.origin == "topology" and design.key != "hci-ceph"
+        }
+
+    edited = alternatives(deal_of(30).editor().set("drives_per_node", 3).project)
+    assert edited.designs[0].problem is not None
+    assert totals(edited) == totals(found) != {}
+    assert not any(design.change.project.has_fixed_servers for design in edited.designs[1:])
+    assert [name for name, _ in edited.impossible] == [name for name, _ in found.impossible]
+    assert not any("Data loss" in str(reasons) for _, reasons in edited.impossible)
+
+
+def test_a_design_has_the_same_limits_beside_any_other_and_in_print(found):
+    columns = found.columns(4)
+    printed = {row.key: row.cells for row in comparison_rows([design.offer for design in columns])}
+    for design, beside, cell in zip(columns, summary_rows(columns)[-1].cells, printed["drawback"], strict=True):
+        assert beside == summary_rows([design])[-1].cells[0]
+        assert str(beside[0].value).startswith(str(cell.value))
+    assert str(printed["drawback"][0].value).startswith("No self-healing")
+    assert not any(cell.differs and cell.value is None for cells in printed.values() for cell in cells)
 
 
 def test_a_sent_revision_still_has_every_topology(found):

@@ -27,7 +27,7 @@ def test_the_comparison_has_the_design_before_the_edits_in_the_words_of_the_bill
     deal.answer({"preferences.subscription": "premium"})
     *_, found = find_alternatives(deal.pricer, SIZER, ENGLISH, unedited=unedited)
     cells = {row.key: [str(cell.value) for cell in row.cells] for row in detail_rows(found.designs)}
-    assert str(found.designs[1].name) == "Before your edits"
+    assert str(found.designs[1].name) == "Previous design"
     assert cells["subscription"][:2] == ["Premium", "Basic"]
     words = part_words(deal.line("nodes", "drives"), (), deal.hardware.parts(), Formatter(ENGLISH, "EUR"))
     assert cells["drives"][0].split()[2:] == words.description.split()

@@ -15,6 +15,7 @@ from tests.support.ui.fakes import Answers
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.answers import with_answer
+from wizard.model.values.text import Text
 
 pytestmark = pytest.mark.slow
 
@@ -60,7 +61,10 @@ def test_screen_pdf_and_workbook_show_the_same_cells(open_window, tmp_path):
     person.wait()
 
     sheet = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx")))["Designs compared"]
-    header, *written = sheet.iter_rows(min_row=3, max_row=3 + len(rows), values_only=True)
+    header, *written = sheet.iter_rows(min_row=3, max_row=4 + len(rows), values_only=True)
+    drawbacks = next(row for row in written if row[0] == "Drawback")
+    written.remove(drawbacks)
+    assert all(cell.removeprefix("● ") in person.words(view.table) for cell in drawbacks)
     assert list(header[1:]) == titles
     assert [list(row) for row in written[:-2]] == rows[:-2]
     for shown, stored in zip(rows[-2][1:] + rows[-1][2:], written[-2][1:] + written[-1][2:], strict=True):
@@ -80,6 +84,12 @@ def test_looking_changes_nothing_and_a_column_is_offered_at_its_price(open_windo
     assert headers(view) == ["Standard", "Ceph", "More RAM", "2 nodes with a storage system"]
     assert person.session.project is project
     assert person.focus().accessibleName() == "Select: 2 nodes with a storage system"
+    columns = headers(view)
+    person.go(StepId.OFFER)
+    person.session.apply_change(with_answer(project, "customer.name", "Example Ltd"), Text("Customer"))
+    person.go(StepId.DESIGN)
+    person.wait()
+    assert headers(settle(person)) == columns
     shown = person.words(view.table)
     activate(person, "take-two-node-shared")
     assert person.session.assessment.chosen.topology == "two-node-shared"

@@ -18,8 +18,8 @@ COMPARISON_LEGEND: Final = Text(
     "{mark} differs from the offered design. Each total includes this offer’s discounts and other items.",
     mark=DIFFERENCE_MARK,
 )
-_SPACE_BEFORE_UNIT: Final = re.compile(r"(?<=\d) (?=[%×]|(?:[GT]i?B|Gbit|W|h|min)\b)")
-"""The space between a number and its unit, as in ``512 GiB`` or ``25 Gbit/s``."""
+_SPACE_BEFORE_UNIT: Final = re.compile(r"(?<=\d) (?=[%×]|(?:[GT]i?B|Gbit|W|h|min)\b)|(?<=×) (?=\d+ Gbit)")
+"""The space between a number and its unit, as in ``512 GiB`` or ``2 × 25 Gbit/s``."""
 
 
 def column_titles(comparison: OptionComparison, formatter: Formatter) -> list[str]:

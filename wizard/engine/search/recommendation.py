@@ -98,15 +98,17 @@ def explain_ranking(judged: Iterable[JudgedTopology], answers: Answers) -> tuple
     return tuple(explained)
 
 
-def describe_drawback(design: Design, first: Design) -> Text | None:
-    """Name what a design lacks beside another. Nothing is said about its price, which stands beside it."""
-    if design.recovery.shortfall is not None and first.recovery.shortfall is None:
+def describe_drawback(design: Design, first: Design | None = None) -> Text | None:
+    """Name what a design lacks, alone or beside another. Nothing is said about its price, which stands beside it."""
+    if design.recovery.shortfall is not None and (first is None or first.recovery.shortfall is None):
         return Text("Not every VM can restart after a failure.")
-    missed = unexplained_deviations(design) - unexplained_deviations(first)
+    missed = unexplained_deviations(design)
+    if first is not None:
+        missed -= unexplained_deviations(first)
     if missed:
         most_important = max(missed, key=STANDARD_RULES.index)
         return next(deviation.text for deviation in design.deviations if deviation.rule == most_important)
-    if design.unbilled_needs and not first.unbilled_needs:
+    if design.unbilled_needs and (first is None or not first.unbilled_needs):
         return Text("Also needs {what}.", what=join_texts(design.unbilled_needs))
     return None
 

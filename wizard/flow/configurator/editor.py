@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property, partial
@@ -11,6 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.hardware_changes.change import ChangedHardware, changeable_pins, set_value, step_value
+from wizard.engine.hardware_changes.quoted_nodes import is_quoted
 from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.pipeline.inputs import change_context
 from wizard.engine.requirements.context import Context
@@ -135,16 +137,30 @@ class HardwareEditor:
         return self._changed(start, pin, 0, partial(set_value, pin=pin, value=value, context=self._context))
 
     def choose_topology(self, topology: Topology) -> EditState:
-        """Return the state with a topology for the whole project; for one new cluster, as its row would set it."""
-        hardware = self._state.hardware
+        """Return the state with a topology for the whole project, and with servers that are sized for the need.
+
+        Unlike the row, this leaves changes by hand behind: three drives for Ceph would make ZFS a triple mirror.
+        """
+        state = self._state
+        hardware = state.hardware
         is_new_cluster = (
             hardware is not None and hardware.topology is not Topology.FLEET and not hardware.has_owned_nodes
         )
-        if is_new_cluster and topology is not Topology.FLEET and "topology" in editable_pins(self.design):
+        has_row = is_new_cluster and topology is not Topology.FLEET and "topology" in editable_pins(self.design)
+        if has_row and self._has_quoted_servers(state):
+            with suppress(InputFault):  # other servers may still allow the topology
+                return self.set("topology", topology)
+        elif has_row and (not self._has_hardware_for("topology") or self._is_automatic(state)):
             return self.set("topology", topology)
-        if (searched := self._with_searched_topology(self._state, topology, WHOLE_PROJECT)) is None:
-            raise InputFault(Text("{topology} is not possible at this site.", topology=TOPOLOGY_LABELS[topology]))
-        return searched
+        if (searched := self._with_searched_topology(state, topology, WHOLE_PROJECT)) is not None:
+            return searched
+        if has_row:
+            return self.set("topology", topology)
+        raise InputFault(Text("{topology} is not possible at this site.", topology=TOPOLOGY_LABELS[topology]))
+
+    def _has_quoted_servers(self, state: EditState) -> bool:
+        assert state.hardware is not None
+        return any(is_quoted(group) for cluster in state.hardware.clusters for group in cluster.groups)
 
     def _is_automatic(self, state: EditState) -> bool:
         """Return whether the search may replace this cluster's hardware."""

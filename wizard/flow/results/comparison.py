@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from wizard.flow.offers import make_offer
 from wizard.flow.results.comparison_rows import comparison_rows
 from wizard.flow.results.options import keep_option, select_design, selected_option, unused_option_name
+from wizard.flow.results.outcome import offered_headline
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
 from wizard.model.inputs.standard import DEFAULT_STANDARD, DESIGN_STANDARDS, STANDARD_LABELS
@@ -62,7 +63,7 @@ def is_same_offer(offer: Offer, other: Offer | None) -> bool:
 def design_title(design: ComparedDesign | None) -> Text:
     """Return the name of an option or standard; None is hardware that the user has changed and not named."""
     if design is None:
-        return Text("Current design")
+        return Text("Proposed design")
     if design.standard is not None:
         return STANDARD_LABELS[design.standard]
     name = " ".join(str(design.option).split())
@@ -151,7 +152,10 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
 def _build_column(project: Project, candidate: _Candidate) -> ComparisonColumn:
     design, offer = candidate
     if offer is not None:
-        return ComparisonColumn(design_title(design), design, offer.sized, describe_problem(project, offer))
+        title = design_title(design)
+        if design is None and offer.topology == default_solution(offer.assessment):
+            title = offered_headline(offer.assessment) or title
+        return ComparisonColumn(title, design, offer.sized, describe_problem(project, offer))
     selected = project if design is None else select_design(project, design)
     return ComparisonColumn(design_title(design), design, None, describe_problem(selected, None))
 

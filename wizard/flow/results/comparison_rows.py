@@ -10,13 +10,14 @@ from functools import partial
 from typing import Final
 
 from wizard.engine.evaluation.deviations import subscription_level
+from wizard.flow.results.design_limits import describe_limits
 from wizard.model.inputs.offer_terms import LICENCE_HEADING
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import POOL_LABELS, join_texts, short_part_name
 from wizard.model.labels.part_kinds import describe_part_kind
 from wizard.model.results.bill import DriveSet, NodeSet
 from wizard.model.results.design import Design
-from wizard.model.results.loads import resource_loads, used_share
+from wizard.model.results.loads import fastest_growth, resource_loads, used_share
 from wizard.model.results.pools import Storage, pool_sizes, stated_pools
 from wizard.model.results.site_loss import site_failovers
 from wizard.model.results.sizing_basis import data_loss_facts
@@ -38,6 +39,13 @@ _LOAD_TEXTS: Final = {
     "memory": Text("RAM {share:percent}"),
     "storage": Text("storage {share:percent}"),
 }
+_ABSENT_TEXTS: Final = {
+    "array": Text("not included"),
+    "ups": Text("not included"),
+    "subscription": Text("not included"),
+    "site-loss": Text("no failover"),
+}
+"""What a row says of a design that lacks what the offered one has."""
 
 
 def comparison_rows(offers: Sequence[Offer | None]) -> tuple[ComparisonRow, ...]:
@@ -49,12 +57,20 @@ def comparison_rows(offers: Sequence[Offer | None]) -> tuple[ComparisonRow, ...]
     for key, label, read in _row_specs(available, offers[0]):
         values = [None if offer is None else read(offer) for offer in offers]
         if any(value is not None for value in values):
-            cells = (
-                ComparisonCell(value, offer is not None and offers[0] is not None and str(value) != str(values[0]))
-                for offer, value in zip(offers, values, strict=True)
-            )
+            cells = []
+            for offer, value in zip(offers, values, strict=True):
+                differs = offer is not None and offers[0] is not None and str(value) != str(values[0])
+                shown = _ABSENT_TEXTS.get(key) if differs and value is None else value
+                cells.append(ComparisonCell(shown, differs and shown is not None))
             rows.append(ComparisonRow(key, label, tuple(cells)))
     return tuple(rows)
+
+
+def with_growth_noted(label: Text, offers: Sequence[Offer]) -> Text:
+    """Return the label of a load, which says so if the load includes growth."""
+    if any(fastest_growth(offer.assessment) > 0 for offer in offers):
+        return Text("{load}, with growth", load=label)
+    return label
 
 
 def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowSpec]:
@@ -66,7 +82,7 @@ def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowS
     yield "drives", Text("Drives per node"), _describe_node_drives
     yield "array", Text("Storage system"), _describe_array
     yield from _capacity_specs(offers)
-    yield "load", Text("Load after a failure"), _describe_load
+    yield "load", with_growth_noted(Text("Load after a failure"), offers), _describe_load
     yield "ports", Text("Ports per node"), partial(_describe_nodes, _describe_ports)
     yield "switches", Text("Switches"), _describe_switches
     yield "node-loss", Text("Data loss if a node fails"), _describe_node_loss
@@ -77,6 +93,7 @@ def _row_specs(offers: Sequence[Offer], offered: Offer | None) -> Iterator[_RowS
         yield "ups", Text("UPS"), _describe_ups
     if len({_describe_subscription(offer) for offer in offers}) > 1:
         yield "subscription", Text("Subscription"), _describe_subscription
+    yield "drawback", Text("Drawback"), _describe_drawback
     yield "checks", Text("Checks"), _describe_checks
     is_separate = any(offer.sized.licences_to_buy for offer in offers)
     yield "licences", Text("Licences, not included") if is_separate else Text("Licences, included"), _licence_cost
@@ -140,7 +157,10 @@ def _describe_memory(nodes: NodeSet) -> Text:
 
 
 def _describe_node_drives(offer: Offer) -> Text | None:
-    return _describe_nodes(lambda nodes: _describe_drives(nodes.drives, offer.sized), offer)
+    drives = _describe_nodes(lambda nodes: _describe_drives(nodes.drives, offer.sized), offer)
+    if drives is None and offer.sized.has_nodes and offer.sized.storage.kind == "external":
+        return Text("no data drives")
+    return drives
 
 
 def _describe_drives(drive_sets: Iterable[DriveSet], design: Design) -> Text | None:
@@ -210,8 +230,8 @@ def _describe_ports(nodes: NodeSet) -> Text | None:
     counts: Counter[int] = Counter()
     for ports in nodes.ports:
         counts[ports.gbps] += ports.count
-    speeds = [Text("{n} × {part}", n=count, part=gbps) for gbps, count in sorted(counts.items(), reverse=True)]
-    return Text("{gbps} Gbit/s", gbps=join_texts(speeds, " + ")) if speeds else None
+    speeds = [Text("{n} × {gbps} Gbit/s", n=count, gbps=gbps) for gbps, count in sorted(counts.items(), reverse=True)]
+    return join_texts(speeds) if speeds else None
 
 
 def _describe_switches(offer: Offer) -> Text | None:
@@ -261,6 +281,11 @@ def _describe_ups(offer: Offer) -> Text | None:
 def _describe_subscription(offer: Offer) -> Text | None:
     level = subscription_level(offer.sized.configuration)
     return None if level is None else Text("{name}", name=level.title())
+
+
+def _describe_drawback(offer: Offer) -> Text | None:
+    limits = describe_limits(offer)
+    return join_texts(limits, " ") if limits else None
 
 
 def _describe_checks(offer: Offer) -> Text:

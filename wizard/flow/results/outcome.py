@@ -51,6 +51,11 @@ def _describe_price_without_budget(assessment: Assessment) -> Text | None:
     return text.filled(total=relaxation.standard_total_net, currency=assessment.currency)
 
 
+def main_site_design(design: Design) -> Design:
+    """Return the cluster that the answers on outages apply to; branches have their own setting."""
+    return next((cluster.design for cluster in design.clusters if cluster.role == "main"), design)
+
+
 def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> Verdict:
     """Return a topology's verdict by the offer that choosing it gives, if that is known."""
     if priced is None:

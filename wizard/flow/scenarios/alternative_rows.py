@@ -10,14 +10,13 @@ from typing import NamedTuple
 
 from wizard.documents.drawings.system.words import describe_drives
 from wizard.engine.search.recommendation import describe_drawback
-from wizard.flow.results.comparison_rows import comparison_rows
-from wizard.flow.results.outcome import budget_shortfall
+from wizard.flow.results.comparison_rows import comparison_rows, with_growth_noted
+from wizard.flow.results.design_limits import describe_limits
+from wizard.flow.results.outcome import budget_shortfall, main_site_design
 from wizard.flow.scenarios.alternatives import Alternative
-from wizard.flow.scenarios.failure_levels import main_site_design
-from wizard.flow.scenarios.topology_prices import describe_tradeoffs, rebuilds_copies
+from wizard.flow.scenarios.topology_prices import describe_tradeoffs
 from wizard.model.inputs.standard import DEFAULT_STANDARD
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.concessions import describe_concessions
 from wizard.model.results.design import Design
@@ -96,9 +95,12 @@ def summary_rows(columns: Sequence[Alternative]) -> list[SummaryRow]:
     drawbacks = [_plain_lines(_drawbacks(column, offered.offer)) for column in columns]
     has_clusters = any(column.offer is not None and column.offer.sized.per_site for column in columns)
     load_label = Text("Load after a failure") if all(plans_failure) else Text("Load")
+    if has_clusters:
+        load_label = Text("Highest load of a cluster")
+    offers = [column.offer for column in columns if column.offer is not None]
     rows = (
         SummaryRow("node", Text("Node of the main cluster") if has_clusters else Text("Each node"), _marked(nodes)),
-        SummaryRow("load", Text("Highest load of a cluster") if has_clusters else load_label, loads),
+        SummaryRow("load", with_growth_noted(load_label, offers), loads),
         SummaryRow("failure", Text("A node fails"), _marked(failures)),
         SummaryRow("drawback", Text("Drawback"), drawbacks),
     )
@@ -107,7 +109,8 @@ def summary_rows(columns: Sequence[Alternative]) -> list[SummaryRow]:
 
 def detail_rows(columns: Sequence[Alternative]) -> list[ComparisonRow]:
     """Return the rows of the documents' comparison, after all that each design gains and loses."""
-    rows = list(comparison_rows([column.offer for column in columns]))
+    # The summary has the drawbacks already.
+    rows = [row for row in comparison_rows([column.offer for column in columns]) if row.key != "drawback"]
     changes = [_describe_changes(column, columns[0].offer) for column in columns]
     if any(changes):
         cells = tuple(ComparisonCell(text, differs=False) for text in changes)
@@ -178,7 +181,7 @@ def describe_failure(design: Design) -> Text:
 
 
 def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
-    """Return what speaks against a design. A limit that the offered one shares is named only if nothing else is."""
+    """Return what speaks against a design: its own limits, and then what it loses beside the offered one."""
     if column.problem is not None:
         return [column.problem]
     assert column.offer is not None
@@ -186,20 +189,14 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     assessment = column.change.assessment or column.offer.assessment
     design = assessment.chosen or column.offer.sized
     relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
-    limits = _describe_limits(design)
-    shared = [] if offered is None or column.offer is offered else _describe_limits(offered.sized)
-    own_limit = next((limit for limit in limits if limit not in shared), None)
-    texts = [*design.missed_requirements, describe_concessions(design, relaxation), own_limit]
-    is_economy_offered = offered is not None and offered.assessment.standard == "economy"
-    if assessment.standard == "economy" and (column.offer is offered or not is_economy_offered):
-        texts.append(Text("Entry-level parts, and little room to grow."))
-    # Another standard has other rules, so it would find fault with what the offered design has too.
-    if offered is not None and column.offer is not offered and assessment.standard == offered.assessment.standard:
-        texts.append(describe_drawback(design, offered.sized))
+    texts = [
+        *design.missed_requirements,
+        *describe_limits(column.offer),
+        describe_drawback(design),
+        describe_concessions(design, relaxation),
+    ]
     if offered is not None:
         texts += _losses(design, offered.sized)
-    if not any(texts) and shared and shared[0] in limits:
-        texts.append(shared[0])
     if not any(texts) and (column.change.difference_net or 0) > 0:
         texts.append(Text("The higher price."))
     return list(dict.fromkeys(filter(None, texts)))
@@ -212,27 +209,3 @@ def _losses(design: Design, offered: Design) -> Iterator[Text]:
     more = design.licences_to_buy_net - offered.licences_to_buy_net
     if more > 0:
         yield Text("Microsoft licences: about {amount:estimate} more.", amount=more)
-
-
-def _describe_limits(design: Design) -> list[Text]:
-    """Return the limits of a design's topology, the gravest first."""
-    if not design.has_nodes:
-        return []
-    main = main_site_design(design)
-    storage = main.storage
-    limits = (
-        (storage.is_single_drive, Text("If its only drive fails, everything must be restored.")),
-        (
-            main.topology is Topology.SINGLE_RAID,
-            Text("It has no checksums, and cannot replicate to a later second node."),
-        ),
-        (storage.kind == "external" and storage.specified, Text("All VMs depend on one storage system.")),
-        (main.node_count == 1, Text("No other node can take over.")),
-        (bool(main.recovery.rpo_minutes), Text("The latest work can be lost.")),
-        (main.topology is Topology.HCI_CEPH_MESH, Text("A further node needs new cabling.")),
-        (
-            storage.is_ceph and not rebuilds_copies(main),
-            Text("Ceph does not rebuild a failed node’s copies until it is repaired."),
-        ),
-    )
-    return [text for applies, text in limits if applies]

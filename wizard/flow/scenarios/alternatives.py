@@ -23,11 +23,10 @@ from wizard.flow.results.comparison import (
 )
 from wizard.flow.results.option_answers import has_other_sites
 from wizard.flow.results.options import keep_option, select_design, select_unnamed, unused_option_name
-from wizard.flow.results.outcome import offered_headline, topology_verdict
-from wizard.flow.scenarios.failure_levels import main_site_design
+from wizard.flow.results.outcome import main_site_design, offered_headline, topology_verdict
 from wizard.flow.scenarios.topology_prices import server_alternatives, topology_prices
 from wizard.flow.sizing import Sizer
-from wizard.model.inputs.answers import validated_copy, with_answer, with_answers
+from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
 from wizard.model.inputs.project import MAX_COMPARED, MAX_OPTIONS, ComparedDesign, Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.inputs.standard import DESIGN_STANDARDS
@@ -36,6 +35,7 @@ from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, ProjectChange
 from wizard.model.results.design import Design
+from wizard.model.results.findings import Reason
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.judgement import Verdict
@@ -61,6 +61,7 @@ _DESIGN_FIELDS: Final = (
 """What going back to the design before the edits restores. Options, terms and revisions stay as they are."""
 _STORED_DESIGN_FIELDS: Final = ("options", "unnamed_designs", "comparison")
 """No sizing depends on them."""
+_RESTORE_LOSS_RULE: Final = "recovery.backup_interval_minutes"
 
 
 @dataclass(frozen=True, slots=True)
@@ -171,9 +172,7 @@ def find_alternatives(
             yield Alternatives(tuple(_leading_designs(designs, None, printed)), printed)
     before = None
     if unedited is not None:
-        before = _earlier_design(
-            pricer, start, "unedited", Text("Before your edits"), partial(_with_design_of, unedited)
-        )
+        before = _earlier_design(pricer, start, "unedited", Text("Previous design"), partial(_with_design_of, unedited))
         sized.append(before)
         yield Alternatives(tuple(_leading_designs(designs, before, printed)), printed)
 
@@ -184,7 +183,7 @@ def find_alternatives(
         complete = _with_all_topologies(pricer)
         topologies = list(topology_prices(complete, sizer))
         others = list(_other_designs(pricer, topologies))
-        impossible = tuple(_impossible_topologies(complete.assessment, topologies))
+        impossible = tuple(_impossible_topologies(complete, topologies, designs))
     others = [_with_stored_designs(start, other, pricer) for other in others]
     others += _unnamed_designs(pricer, start)
     for other in others:
@@ -375,16 +374,29 @@ def _cheapest_of_other_storage(designs: Sequence[Alternative]) -> list[Alternati
     return list(cheapest.values())
 
 
-def _impossible_topologies(assessment: Assessment, prices: Sequence[PricedChange]) -> Iterator[tuple[Text, Text]]:
+def _impossible_topologies(
+    pricer: ChangePricer, prices: Sequence[PricedChange], designs: Sequence[Alternative]
+) -> Iterator[tuple[Text, Text]]:
+    assessment = pricer.assessment
     offered = assessment.chosen
     # These topologies are those of one cluster, so a fleet's own would be listed as impossible.
     if offered is not None and offered.topology is Topology.FLEET:
         return
     by_key = {change.key: change for change in prices}
+    shown = {design.change.design.topology for design in designs if design.change.design is not None}
+    if offered is not None:
+        shown.add(offered.topology)  # If its hardware does not fit, its column says why.
     for judged in assessment.topologies:
         priced = by_key.get(judged.id)
-        if topology_verdict(judged, assessment, priced) is Verdict.EXCLUDED:
-            reasons = [reason.text for reason in judged.reasons]
+        if judged.id not in shown and topology_verdict(judged, assessment, priced) is Verdict.EXCLUDED:
+            reasons = [reason.text for reason in _decisive_reasons(judged.reasons, pricer.project)]
             if priced is not None and priced.obstacle is not None:
                 reasons = [priced.obstacle]
             yield TOPOLOGY_LABELS[judged.id], join_texts(reasons, " ")
+
+
+def _decisive_reasons(reasons: Sequence[Reason], project: Project) -> Sequence[Reason]:
+    """Leave out a limit on data loss that is only assumed. It yields to a choice, as the ZFS columns show."""
+    if get_answer(project, "availability.rpo_minutes") is not None:
+        return reasons
+    return [reason for reason in reasons if reason.rule != _RESTORE_LOSS_RULE] or reasons

@@ -7,11 +7,10 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from wizard.engine.explore.relaxation import is_worse
-from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_gap, offered_headline
+from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_gap, main_site_design, offered_headline
 from wizard.flow.scenarios.alternative_rows import describe_failure
 from wizard.flow.scenarios.budget_range import CHEAPEST, RECOMMENDED, BudgetRange, find_range, price_with_budget
 from wizard.flow.scenarios.budget_ways import BudgetWay, describe_conditions, find_budget_ways
-from wizard.flow.scenarios.failure_levels import main_site_design
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.concessions import list_concessions

@@ -13,6 +13,7 @@ from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
 from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.results.outcome import main_site_design
 from wizard.flow.scenarios.purchases import Purchase, price_purchase
 from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy, with_answers
 from wizard.model.inputs.project import Availability, Project
@@ -143,11 +144,6 @@ def _price_replication(lossless: PricedChange, pricer: ChangePricer) -> PricedCh
 
 def _rank(level: FailureLevel) -> int:
     return list(LEVEL_TITLES).index(level)
-
-
-def main_site_design(design: Design) -> Design:
-    """Return the cluster that the answers on outages apply to; branches have their own setting."""
-    return next((cluster.design for cluster in design.clusters if cluster.role == "main"), design)
 
 
 def achieved_failure_level(design: Design) -> FailureLevel:

@@ -303,5 +303,6 @@ REMEDY_RULES = (
 ALTERNATIVE_RULES = (
     RemedyRule("healing", NO_REBUILD_RULES, (upgrades.RESIZED_WITH_FURTHER_NODE,), max_sites=1),
     RemedyRule("cards", (ONE_CARD_RULE,), (upgrades.SECOND_CARD_IN_LARGER_SERVER,), max_sites=1),
+    *(rule for rule in REMEDY_RULES if rule.key == "memory-limit"),
 )
 """The purchases above that replace the servers of a sound design."""

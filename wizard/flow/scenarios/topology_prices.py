@@ -11,7 +11,9 @@ from wizard.engine.search.recommendation import describe_drawback
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.tabs import keeping_own_design
-from wizard.flow.scenarios.failure_levels import achieved_failure_level, describe_outage, main_site_design
+from wizard.flow.results.design_limits import rebuilds_copies
+from wizard.flow.results.outcome import main_site_design
+from wizard.flow.scenarios.failure_levels import achieved_failure_level, describe_outage
 from wizard.flow.scenarios.purchases import price_purchase
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.remedy_table import ALTERNATIVE_RULES
@@ -23,7 +25,7 @@ from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
 from wizard.model.results.design import Design
-from wizard.model.results.findings import ASSUMED_LOSS_REASON, NO_REBUILD_RULES
+from wizard.model.results.findings import ASSUMED_LOSS_REASON
 from wizard.model.sales.offer import default_solution
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
@@ -61,7 +63,7 @@ def price_topology(topology: Topology, sizer: Sizer, pricer: ChangePricer) -> Pr
 
 def _price_added_switches(topology: Topology, pricer: ChangePricer) -> PricedChange | None:
     """Return the upgrade, if the topology is the offered mesh with switches. So it has one price in every view."""
-    offered = pricer.assessment.chosen
+    offered = feasible_design(pricer.assessment)
     if offered is None or offered.keeps_servers:
         return None
     if (offered.topology, topology) != (Topology.HCI_CEPH_MESH, Topology.HCI_CEPH):
@@ -122,11 +124,6 @@ def _describe_ceph_tradeoffs(new: Design, old: Design) -> Iterator[Text]:
     if rebuilds_copies(new) != rebuilds_copies(old):
         lost = Text("Ceph does not rebuild a failed node’s copies until it is repaired.")
         yield Text("Ceph rebuilds a failed node’s copies by itself.") if rebuilds_copies(new) else lost
-
-
-def rebuilds_copies(design: Design) -> bool:
-    """Return whether a Ceph cluster restores a failed node's copies on the others."""
-    return not any(finding.rule in NO_REBUILD_RULES for finding in design.findings)
 
 
 def topology_change(topology: Topology, design: Design | None, sizer: Sizer, on: date) -> Change:

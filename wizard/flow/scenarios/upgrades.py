@@ -15,7 +15,7 @@ from wizard.engine.hardware_changes.additions import (
     with_topology,
 )
 from wizard.flow.project.stored_hardware import relaxed_rules
-from wizard.flow.scenarios.failure_levels import main_site_design
+from wizard.flow.results.outcome import main_site_design
 from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.design_parts import DesignPart

@@ -13,12 +13,12 @@ from wizard.flow.configurator.tabs import with_automatic_standard
 from wizard.flow.guided.questions import load_questionnaire, option_changes
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.options import keep_unnamed
+from wizard.flow.results.outcome import main_site_design
 from wizard.flow.results.verdict import UpgradeOption, unpriced_items_note, upgrade_options
 from wizard.flow.scenarios.budget_range import cheapest_design
 from wizard.flow.scenarios.failure_levels import (
     LEVEL_TITLES,
     achieved_failure_level,
-    main_site_design,
     price_failure_levels,
 )
 from wizard.flow.today.upgrade_prices import price_upgrade_options

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from operator import is_
 from typing import Final, NamedTuple
 
@@ -66,6 +67,8 @@ class AlternativesView(DetailView):
         self._arrangement = _Arrangement()
         self._chosen: list[str] = []
         """The keys of the columns, once the user has worked with them."""
+        self._offered_total: Decimal | None = None
+        """The columns keep their places as long as this stays the same."""
         self._next_focus = ""
         """The name of the button that gets the focus in the next table."""
         self._card = Card()
@@ -83,7 +86,7 @@ class AlternativesView(DetailView):
         self.pricer = BackgroundPricer(session, session.topologies_worker, self._find, Alternatives(), self)
         self.pricer.priced.connect(self.outdated)
         session.project_changed.connect(self._on_project_changed)
-        session.replaced.connect(self._clear)
+        session.replaced.connect(self._on_project_replaced)
         QShortcut(_KEEP_KEYS, self).activated.connect(self._keep)
 
     @property
@@ -123,7 +126,7 @@ class AlternativesView(DetailView):
         found = self.pricer.prices
         if not found.designs:
             return
-        if not self.shown.designs or found.designs[0].change.total_net != self.shown.designs[0].change.total_net:
+        if found.designs[0].change.total_net != self._offered_total:
             self._chosen = []
         elif self.shown.is_complete and not found.is_complete:
             return  # After a tick or a new name, the columns must not vanish and come back.
@@ -150,6 +153,7 @@ class AlternativesView(DetailView):
     def _show_table(self, table: DesignColumns, found: Alternatives) -> None:
         self._hold_focus()
         self.shown = found
+        self._offered_total = found.designs[0].change.total_net
         self.table = table
         clear_layout(self._card.body)
         self._card.add(table)
@@ -180,11 +184,17 @@ class AlternativesView(DetailView):
         if self.table is None:
             return
         if not self.isVisible():
+            if self.shown.is_complete:
+                self._chosen = list(self._arrangement.keys)
             self._clear()
             return
         self._hold_focus()
         self.table.setEnabled(False)
         self.others.setEnabled(False)
+
+    def _on_project_replaced(self) -> None:
+        self._chosen = []
+        self._clear()
 
     def _clear(self) -> None:
         self.shown = Alternatives()
