@@ -12,6 +12,7 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.project.site_layout import with_site_ha
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
+from wizard.ui.widgets.results.dimmer import Dimmer
 
 GROUP = {"name": "servers", "count": 5, "vcpus": 4, "memory": "12 GiB", "disk": "150 GiB"}
 
@@ -70,7 +71,10 @@ def test_a_way_to_the_budget_is_applied_at_its_total(open_window):
     assert page.answer.verdict.text() == f"Your answers need at least {gap} more"
     assert person.step(StepId.BUDGET).note == f"{gap} too low"
     person.click(person.found(QAbstractButton, f"way-{way.key}"))
+    dimmer = page.answer.findChild(Dimmer)
+    dimmer.show()  # as after a slow sizing
     person.wait()
+    assert not dimmer.isVisible()
     assert person.session.offer_total() == way.total_net <= 30_000
     assert page.answer.verdict.text().startswith("The budget is enough")
 

@@ -51,6 +51,7 @@ class BudgetPage(Page):
         self.answer.cards_changed.connect(self._on_cards_changed)
         self.register_refreshable(self.answer)
         self.dim_while_outdated(self.answer)
+        session.assessed.connect(self.refresh_dimmers)
         yield self.answer
         redesign = RedesignNotice(session, shows_gap=False)
         self.register_refreshable(redesign)

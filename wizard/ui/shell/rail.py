@@ -204,6 +204,9 @@ class StepRail(QWidget):
             state = self._state(button.step, problems)
             subtitle = localise(self._subtitle(button.step))
             note = localise((blocking or problems)[0].text) if problems else subtitle
+            is_on_design = self.buttons[self._current].step.id is StepId.DESIGN
+            if is_on_design and [problem.field for problem in problems] == [BUDGET_VERDICT]:
+                note = subtitle  # That page states the excess beside its price.
             reason = "\n".join(localise(problem.text) for problem in problems)
             if session.is_result_outdated and self._has_result_in_note(button.step, problems):
                 note = localise(UPDATING)
@@ -227,9 +230,6 @@ class StepRail(QWidget):
         problems = step_status.step_problems(self._session, step)
         if step.id is StepId.OFFER and step.id not in self._session.visited:
             return [problem for problem in problems if problem.blocking]
-        if self.buttons[self._current].step.id is StepId.DESIGN:
-            # The page states the budget beside its price.
-            return [problem for problem in problems if problem.field != BUDGET_VERDICT]
         return problems
 
     def _state(self, step: WizardStep, problems: Sequence[StepProblem]) -> str:
