@@ -11,6 +11,7 @@ from wizard.documents.formatting import Formatter
 from wizard.flow.offers import make_offer
 from wizard.flow.results.money_rows import money_rows
 from wizard.flow.scenarios.budget_answer import answer_budget, describe_verdict
+from wizard.model.results.concessions import DATA_LOSS
 from wizard.model.values.text import ENGLISH
 
 
@@ -79,3 +80,16 @@ def test_each_card_has_the_total_after_its_click_and_then_fits(seed):
             assert ceil(after.total) == ceil(answer.totals.cheapest_net) == after.assessment.budget_net
         if card.closes_gap:
             assert after.project.budget == deal.project.budget
+
+
+@pytest.mark.slow
+def test_a_discount_pays_for_the_recommended_design_and_hides_no_data_loss():
+    deal = deal_of(8)
+    budget = deal.total - 100
+    deal.terms(discount_percent="10").answer({"budget.net": budget})
+    answer = answer_of(deal)
+    recommended, *_, cheapest = answer.cards
+    assert str(describe_verdict(deal.assessment, answer.totals)).endswith("also enough for the recommended design")
+    assert (str(recommended.action), recommended.change.project.budget.net) == ("Apply", budget)
+    assert recommended.change.total_net == answer.totals.recommended_net
+    assert DATA_LOSS in (*cheapest.changes, *cheapest.concessions)

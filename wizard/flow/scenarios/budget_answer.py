@@ -5,15 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from functools import partial
 
 from wizard.engine.explore.relaxation import is_worse
+from wizard.flow.configurator.keeping import searched_again
 from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_gap, main_site_design, offered_headline
 from wizard.flow.scenarios.alternative_rows import describe_failure
 from wizard.flow.scenarios.budget_range import CHEAPEST, RECOMMENDED, BudgetRange, find_range, price_with_budget
 from wizard.flow.scenarios.budget_ways import BudgetWay, describe_conditions, find_budget_ways
+from wizard.flow.scenarios.redesign import meets_budget
+from wizard.model.parts.topology import REPLICATED_TOPOLOGIES
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange, feasible_design
-from wizard.model.results.concessions import list_concessions
+from wizard.model.results.concessions import DATA_LOSS, list_concessions
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
@@ -49,9 +53,13 @@ def describe_verdict(assessment: Assessment, totals: BudgetRange | None) -> Text
     if assessment.budget_net is None:
         return Text("What your answers cost")
     gap = describe_gap(assessment, None if totals is None else totals.cheapest_net)
+    if gap is not None and totals is not None and totals.cheapest_net <= assessment.budget_net:
+        return Text("{excess}, but a cheaper design fits", excess=gap)
     if gap is not None:
         return gap
     concessions = _concessions(assessment)
+    if concessions and totals is not None and totals.recommended_net <= assessment.budget_net:
+        return Text("The budget is also enough for the recommended design")
     if concessions:
         return Text("The budget is enough, with {n:concession|concessions}", n=len(concessions))
     return Text("The budget is enough")
@@ -74,11 +82,11 @@ def _way_cards(pricer: ChangePricer, totals: BudgetRange | None) -> Iterator[Bud
     """Yield the design that needs the least further money, and then the ways that need none."""
     if totals is None:
         offered_net = pricer.assessment.offer_total_net or Decimal(0)
-        yield from _budget_card(pricer, "offered", Text("As offered"), offered_net)
+        yield from _budget_card(pricer, totals, "offered", Text("As offered"), offered_net)
     elif budget_gap(pricer.assessment, totals.cheapest_net) is not None:
-        yield from _budget_card(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
+        yield from _budget_card(pricer, totals, "cheapest", CHEAPEST, totals.cheapest_net)
     for way in find_budget_ways(pricer):
-        yield replace(_card(pricer, way, Text("Apply")), closes_gap=True)
+        yield replace(_card(pricer, totals, way, Text("Apply")), closes_gap=True)
 
 
 def _range_cards(pricer: ChangePricer, totals: BudgetRange | None) -> Iterator[BudgetCard]:
@@ -89,15 +97,29 @@ def _range_cards(pricer: ChangePricer, totals: BudgetRange | None) -> Iterator[B
     if totals is not None and offered_net == totals.recommended_net:
         title = RECOMMENDED
     elif totals is not None:
-        yield from _budget_card(pricer, "recommended", RECOMMENDED, totals.recommended_net)
+        yield from _recommended_card(pricer, totals)
         if offered_net == totals.cheapest_net:
             title = CHEAPEST
-    yield _card(pricer, BudgetWay(pricer.price(Change.to(pricer.project, "offered", title))), None)
+    yield _card(pricer, totals, BudgetWay(pricer.price(Change.to(pricer.project, "offered", title))), None)
     if totals is not None and totals.cheapest_net < min(offered_net, totals.recommended_net):
-        yield from _budget_card(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
+        yield from _budget_card(pricer, totals, "cheapest", CHEAPEST, totals.cheapest_net)
 
 
-def _budget_card(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> Iterator[BudgetCard]:
+def _recommended_card(pricer: ChangePricer, totals: BudgetRange) -> Iterator[BudgetCard]:
+    """Yield the way back to the recommended design. The budget stays if it suffices, as after a discount."""
+    budget = pricer.assessment.budget_net
+    if budget is not None and budget < totals.recommended_net:
+        yield from _budget_card(pricer, totals, "recommended", RECOMMENDED, totals.recommended_net)
+        return
+    search = partial(searched_again, size=pricer.size, on=pricer.on)
+    change = pricer.price(Change("recommended", RECOMMENDED, search))
+    if meets_budget(change):
+        yield _card(pricer, totals, BudgetWay(change), Text("Apply"))
+
+
+def _budget_card(
+    pricer: ChangePricer, totals: BudgetRange | None, key: str, title: Text, total: Decimal
+) -> Iterator[BudgetCard]:
     """Yield the card that sets the budget to a design's total, if that gives a design."""
     budget = pricer.assessment.budget_net
     if budget is None:
@@ -108,27 +130,35 @@ def _budget_card(pricer: ChangePricer, key: str, title: Text, total: Decimal) ->
         action = Text("Lower the budget to this")
     change = price_with_budget(pricer, key, title, total)
     if change is not None:
-        yield _card(pricer, BudgetWay(change), action)
+        yield _card(pricer, totals, BudgetWay(change), action)
 
 
-def _card(pricer: ChangePricer, way: BudgetWay, action: Text | None) -> BudgetCard:
+def _card(pricer: ChangePricer, totals: BudgetRange | None, way: BudgetWay, action: Text | None) -> BudgetCard:
     assessment = way.change.assessment
     design = way.change.design
     offered = pricer.assessment.chosen
     assert assessment is not None
     assert design is not None
     assert offered is not None
-    relaxation = pricer.assessment.budget_relaxation
-    recommended = offered if relaxation is None else relaxation.standard_design
+    recommended = offered if totals is None else totals.recommended
+    concessions = _concessions(assessment)
+    changes = [*way.answers, *design.missed_requirements, *describe_conditions(way.change, offered)]
+    if _starts_losing_data(design, recommended) and DATA_LOSS not in concessions and not way.answers:
+        changes.append(DATA_LOSS)  # Kept hardware does not record that the budget led to it.
     return BudgetCard(
         change=way.change,
         headline=offered_headline(assessment),
         action=action,
         failure=describe_failure(design) if design.has_nodes else None,
         is_failure_worse=_fails_worse(design, recommended),
-        changes=(*way.answers, *design.missed_requirements, *describe_conditions(way.change, offered)),
-        concessions=tuple(_concessions(assessment)),
+        changes=tuple(changes),
+        concessions=tuple(concessions),
     )
+
+
+def _starts_losing_data(design: Design, recommended: Design) -> bool:
+    replicates = main_site_design(design).topology in REPLICATED_TOPOLOGIES
+    return replicates and main_site_design(recommended).recovery.rpo_minutes == 0
 
 
 def _fails_worse(design: Design, recommended: Design) -> bool:

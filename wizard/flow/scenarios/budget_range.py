@@ -13,6 +13,7 @@ from wizard.flow.scenarios.redesign import meets_budget, needs_new_search
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.results.design import Design
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
@@ -25,14 +26,15 @@ class BudgetRange(NamedTuple):
 
     recommended_net: Decimal
     cheapest_net: Decimal
+    recommended: Design
 
 
 def find_range(pricer: ChangePricer) -> BudgetRange | None:
     """Return the range of the project; None if no budget steers its servers."""
     assessment = pricer.assessment
     lowest = lowest_total(assessment)
-    if lowest is not None and assessment.offer_total_net is not None:
-        return BudgetRange(assessment.offer_total_net, lowest)
+    if lowest is not None and assessment.offer_total_net is not None and assessment.chosen is not None:
+        return BudgetRange(assessment.offer_total_net, lowest, assessment.chosen)
     if assessment.extension is not None:
         return None
     return range_of(pricer.project, pricer)
@@ -49,7 +51,8 @@ def range_of(project: Project, pricer: ChangePricer) -> BudgetRange | None:
         return None
     if relaxation is None or relaxation.standard_total_net is None or relaxation.lowest_total_net is None:
         return None
-    return BudgetRange(relaxation.standard_total_net, min(relaxation.standard_total_net, relaxation.lowest_total_net))
+    cheapest_net = min(relaxation.standard_total_net, relaxation.lowest_total_net)
+    return BudgetRange(relaxation.standard_total_net, cheapest_net, relaxation.standard_design)
 
 
 def cheapest_design(pricer: ChangePricer) -> PricedChange | None:

@@ -157,7 +157,7 @@ def _as_on_its_card(step: Scenario, project: Project) -> Scenario:
     changes = {**step.changes, **LEVEL_ANSWERS["basic"](project, None)}
     title = Text("no automatic restart")
     if any(value is None and get_answer(project, path) is not None for path, value in changes.items()):
-        title = Text("no automatic restart, and none of your limits for outage, data loss and failed servers")
+        title = Text("no automatic restart, so your limits for outage and data loss are dropped")
     return replace(step, title=title, changes=changes)
 
 

@@ -8,6 +8,7 @@ from wizard.model.results.assessment import BudgetRelaxation
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 
+DATA_LOSS = Text("the loss of the last minutes of work if a node fails")
 _CONCESSIONS: dict[StandardRule, Text] = {
     "subscription": Text("less support"),
     "memory": Text("slower memory"),
@@ -49,7 +50,7 @@ def list_concessions(design: Design, relaxation: BudgetRelaxation | None, *, gra
         if "nodes" in rules and design.node_count < full.node_count:
             given_up["nodes"] = Text("{n:node|nodes} instead of {before}", n=design.node_count, before=full.node_count)
         if relaxation.allows_data_loss:
-            losses.append(Text("the loss of the last minutes of work if a node fails"))
+            losses.append(DATA_LOSS)
     if gravest_first:
         # The rules are listed in the order in which they yield. A single array also changes what a failure costs.
         array = [given_up.pop("array")] if "array" in given_up else []

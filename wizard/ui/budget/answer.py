@@ -96,7 +96,8 @@ def _price_bars(assessment: Assessment, answer: BudgetAnswer) -> list[PriceBar]:
     recommended = offered.total if relaxation is None else relaxation.standard_total_net
     cheapest = lowest_total(assessment)
     if answer.totals is not None:
-        recommended, cheapest = answer.totals
+        recommended = answer.totals.recommended_net
+        cheapest = answer.totals.cheapest_net
     return [PriceBar(localise(RECOMMENDED), recommended), PriceBar(localise(CHEAPEST), cheapest)]
 
 
