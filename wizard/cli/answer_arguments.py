@@ -68,7 +68,7 @@ def add_answer_arguments(command: CommandParser) -> None:
         "--set",
         action=_StoreByPath,
         metavar="PATH=VALUE",
-        help="set a field of the project, such as workload.years=5; an empty value restores the default; repeatable",
+        help="set a field of the project, such as backup.wanted=false; an empty value restores the default; repeatable",
     )
 
 
