@@ -59,7 +59,7 @@ def test_self_assessment_states_the_miss_before_any_figure(project):
     blocks = offer_document(offer, ENGLISH, edition="self-assessment").blocks
     first = next(block for block in blocks if isinstance(block, NoteBlock | KeyFigures))
     if project is OVER_BUDGET:
-        assert (first.tone, first.label.endswith("EUR more than your budget.")) == ("warning", True)
+        assert (first.tone, first.label.endswith("EUR more than your budget of 3,000.")) == ("warning", True)
     else:
         assert (first.label, first.text.replace("\xa0", " ")) == ("Requirement not met", expected_miss(project))
 

@@ -224,5 +224,6 @@ def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
     result = choices_for(with_answers(TWELVE, {"budget.net": 20_000})).result
     cheapest = next(choice.estimate for choice in result.choices if choice.key == "cheapest")
     assert cheapest.total_net < result.selected.estimate.total_net
-    assert str(result.verdict) == f"Your answers need about {cheapest.rounded - 20_000:,.0f} EUR more than your budget."
-    assert str(cheapest.budget_note) == f"{cheapest.rounded - 20_000:,.0f} EUR over your budget"
+    gap = f"{cheapest.rounded - 20_000:,.0f} EUR"
+    assert str(result.verdict) == f"Your answers need about {gap} more than your budget of 20,000."
+    assert str(cheapest.budget_note) == f"{gap} over your budget"

@@ -179,7 +179,7 @@ def test_a_choice_or_a_concession_changes_the_project(customer: Person) -> None:
     customer.go(StepId.DESIGN)
     before = customer.session.project
     prices = [card.price.text() for card in show_choices(customer)]
-    assert customer.found(QLabel, "budget-verdict").text().endswith("EUR more than your budget.")
+    assert customer.found(QLabel, "budget-verdict").text().endswith("EUR more than your budget of 34,000.")
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0
     assert "Accept a little data loss" in customer.words()
     customer.click(customer.found(QPushButton, "concede-availability.rpo_minutes"))

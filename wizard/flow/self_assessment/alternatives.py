@@ -97,7 +97,7 @@ def cheapest_alternative(pricer: ChangePricer) -> Alternative | None:
     """Return the cheapest design for the answers, if a customer may see it."""
     change = cheapest_design(pricer)
     found = None if change is None else as_alternative(change)
-    return found and replace(found, note=Text("Smaller reserves. Choosing it raises your budget to its price."))
+    return found and replace(found, note=Text("Hardly any reserves; your budget rises to this price"))
 
 
 def with_cheapest(choices: list[Alternative], cheapest: Alternative, selected: Project) -> list[Alternative]:

@@ -137,8 +137,9 @@ class SelfAssessment:
         cheapest = self.cheapest
         if cheapest is None or cheapest.budget_net is None:
             return self.selected.estimate.verdict
-        text = Text("Your answers need about {gap:number} {currency} more than your budget.")
-        return text.filled(gap=cheapest.rounded - cheapest.budget_net, currency=cheapest.currency)
+        text = Text("Your answers need about {gap:number} {currency} more than your budget of {budget:number}.")
+        gap = cheapest.rounded - cheapest.budget_net
+        return text.filled(gap=gap, budget=cheapest.budget_net, currency=cheapest.currency)
 
     @property
     def explanation(self) -> Text:
@@ -146,9 +147,15 @@ class SelfAssessment:
         selected = self.selected
         sentences = [Text("“{title}”: {price}.", title=selected.title, price=selected.estimate.price)]
         if self.cheapest is not None and self.cheapest.total_net < selected.estimate.total_net:
-            sentences.insert(0, Text("The cheapest design for them costs {price}.", price=self.cheapest.price))
+            text = Text("The cheapest design for them costs {cheapest}, the recommended one {price}.")
+            sentences = [text.filled(cheapest=self.cheapest.price, price=selected.estimate.price)]
         sentences += filter(None, (self.budget_effect,))
         if not selected.estimate.fits:
             fitting = (choice for choice in self.choices if choice.estimate.fits)
             sentences += (Text("“{title}” is within your budget.", title=choice.title) for choice in fitting)
+            titles = [choice.title for choice in self.choices]
+            if self.concessions and self.concessions[0].text not in titles:
+                mildest = self.concessions[0]
+                text = Text("You give up least with “{title}”, for {price}; see below.")
+                sentences.append(text.filled(title=mildest.text, price=mildest.estimate.price))
         return join_texts(sentences, " ")
