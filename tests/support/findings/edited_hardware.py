@@ -57,7 +57,7 @@ BLOCKER_CASES = [
     ("ceph", {NODE + "memory.0.count": 3}, {}, "Short of * GiB of memory with 1 node down."),
     ("ceph", {NODE + "cpus.part": "@epyc-9124"}, {}, "Short of * cores with 1 node down."),
     ("ceph", {NODE + "pools.0.drives.0.count": 2}, {}, "Short of * of usable storage."),
-    ("ceph", {NODE + "pools": []}, {}, "Short of 3.91 TiB of usable storage."),
+    ("ceph", {NODE + "pools": []}, {}, "Short of 3.9 TiB of usable storage."),
     ("ceph", {NODE + "memory.0.count": 16}, {}, "*SR635 V3*: 16 memory modules for 12 slots."),
     ("ceph", {NODE + "memory.0.part": "@ram-udimm-48"}, {}, "*: *48 GB* does not fit."),
     ("ceph", {NODE + "cpus.count": 2}, {}, "*: 2 processors for 1 socket."),
