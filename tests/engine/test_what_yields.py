@@ -67,7 +67,7 @@ def test_a_san_that_holds_the_data_is_used(gib, is_tight):
 @pytest.mark.parametrize(
     ("fields", "reason"),
     [
-        (san("8999 GiB"), "The existing storage is not used. External storage is required for 8.79"),
+        (san("8999 GiB"), "The existing storage is not used. External storage is required for 8.78"),
         (san("20 TiB", redundant=False), "The existing storage is not used. HA needs storage that survives"),
         ({**san("20 TiB"), "preferences": {"topology": "hci-ceph"}}, "The specified topology does not use the"),
     ],
