@@ -16,8 +16,15 @@ class SmallPicture(SceneWidget):
     def __init__(self, *, has_captions: bool = True) -> None:
         super().__init__(tr("Picture of the design"))
         self._has_captions = has_captions
+        self._shown: object = None
 
     def show_design(self, design: Design, vms: int) -> None:
+        # Most keystrokes in the budget leave the design as it is.
+        shown = (vms, current_language(), design)
+        if shown == self._shown:
+            return
+        self._shown = shown
+
         def draw(measure: TextMeasurer, width: float) -> Scene:
             formatter = Formatter(current_language(), "")
             pixels = width * PIXELS_PER_POINT
