@@ -21,6 +21,7 @@ from wizard.flow.document_defaults import resolve_edition
 from wizard.flow.export_options import REQUEST_KINDS, Order
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
+from wizard.model.results.pools import stated_pools
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.settings import update_settings
 
@@ -71,10 +72,8 @@ def test_the_sizing_sheet_recalculates_and_follows_a_changed_factor(name, tmp_pa
     sheet = openpyxl.load_workbook(io.BytesIO(recalculate_workbook(changed.getvalue(), tmp_path)), data_only=True)[
         "Sizing"
     ]
-    assert sheet.cell(rows["Available"], 7).value == pytest.approx(
-        stored["Sizing"].cell(rows["Available"], 7).value * 1.5
-    )
-    assert offer.design.storage.usable_bytes
+    with_two_copies = stated_pools(offer.design.clusters[0].design.storage)[0].usable_bytes * 1.5 / 2**40
+    assert 0 <= with_two_copies - sheet.cell(rows["Available"], 7).value < 0.01
 
 
 def test_a_request_has_no_amount_no_customer_and_no_project(tmp_path):

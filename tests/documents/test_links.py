@@ -153,5 +153,6 @@ def test_workbook_figures_link_to_their_calculations(name: str, code: str) -> No
         for cell in links:
             sheet_name, address = cell.hyperlink.location.replace("$", "").split("!")
             assert sheet_name.strip("'") == target
-            assert str(cell.value).replace("$", "").startswith(f"={cell.hyperlink.location}".replace("$", "")), address
+            unrounded = str(cell.value).replace("ROUNDDOWN(ROUND(", "")
+            assert unrounded.replace("$", "").startswith(f"={cell.hyperlink.location}".replace("$", "")), address
             assert book[target][address].value is not None

@@ -51,6 +51,8 @@ def test_a_workbook_calculates_how_full_each_pool_is(offer: Offer) -> None:
     available, needed, used = (cached[f"{column}{row}"] for column in "BCD")
     assert needed == 60
     assert cached[f"E{bar_row}"] == pytest.approx(float(str(available)) - 60)
-    assert used == pytest.approx(60 / float(str(available)))
-    assert str(formulas[f"B{row}"]).startswith("='Calculations'!")
+    exact = offer.design.storage.pools[1].usable_bytes / 2**40
+    assert 0 <= exact - float(str(available)) < 0.01
+    assert used == pytest.approx(60 / exact)
+    assert str(formulas[f"B{row}"]).startswith("=ROUNDDOWN(ROUND('Calculations'!")
     assert str(formulas[f"D{row}"]).startswith("=IF(")
