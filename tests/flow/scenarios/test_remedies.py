@@ -67,13 +67,13 @@ def test_remedy_costs_the_same_when_proposed_optional_or_applied(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("disk", "assumed"), [("9 TiB", "flash"), ("10 TiB", "disk")])
-def test_both_media_are_priced_where_size_alone_decides(disk: str, assumed: str) -> None:
+@pytest.mark.parametrize(("disk", "price_signs"), [("9 TiB", {"disk": -1}), ("10 TiB", {"disk": 0, "flash": 1})])
+def test_the_other_medium_is_priced_where_size_alone_decides(disk: str, price_signs: dict[str, int]) -> None:
     files = {"name": "files", "count": 1, "vcpus": 2, "memory": "8 GiB", "disk": disk}
     trials = remedies_by_key(example_with_answers(answers={"workload.groups": [files]}))
-    assert trials[assumed].remedy.once_net == 0
-    assert trials["flash"].remedy.once_net > trials["disk"].remedy.once_net
-    for medium in ("flash", "disk"):
+    media = trials.keys() & {"flash", "disk"}
+    assert {medium: trials[medium].remedy.once_net.compare(0) for medium in media} == price_signs
+    for medium in media:
         assert [group.storage for group in trials[medium].applied_project.workload.groups] == [medium]
 
 
