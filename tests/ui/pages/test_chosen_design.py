@@ -36,7 +36,7 @@ def show(open_window: Callable[..., Person]) -> Show:
 
 def visible_figures(person: Person) -> set[str]:
     """Go to a step that has the panel, and return the panel's figures."""
-    person.go(StepId.BUDGET)
+    person.go(StepId.SITES)
     return {key for key, figure in person.window.view.panel.figures.items() if figure.isVisible()}
 
 

@@ -105,9 +105,11 @@ def _layout_reasons(project: Project, assessment: Assessment) -> tuple[Reason, .
     layout = site_layout(project)
     if layout == "single":
         return ()
+    # Beside fixed hardware, no topology may have been judged.
+    reasons = {judged.id: judged.reasons for judged in assessment.topologies}
     if layout != "rooms":
-        return assessment.judged(Topology.FLEET).reasons
+        return reasons.get(Topology.FLEET, ())
     topology = Topology.STRETCH_CEPH if len(site_names(project, "data")) == 2 else Topology.HCI_CEPH
     if site_names(project, "branch", "standby") or any(group.cluster for group in project.workload.groups):
         topology = Topology.FLEET  # The cluster across the rooms is one of several.
-    return assessment.judged(topology).reasons[:1]
+    return reasons.get(topology, ())[:1]
