@@ -6,7 +6,7 @@ import argparse
 from collections.abc import Iterator, Mapping
 from datetime import date
 
-from wizard.cli.answer_arguments import LAYOUTS, LEVELS
+from wizard.cli.arguments import LAYOUTS, LEVELS
 from wizard.cli.field_values import read_value
 from wizard.cli.terminal import print_warnings
 from wizard.flow.configurator.keeping import pricer_of

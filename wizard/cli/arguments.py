@@ -1,8 +1,91 @@
-"""Types of arguments that several commands take."""
+"""The arguments that several commands take, such as the answers to the wizard's questions."""
 
 from __future__ import annotations
 
 import argparse
+from collections.abc import Mapping
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, Final
+
+from wizard.cli.parser import CommandParser
+
+if TYPE_CHECKING:
+    from wizard.flow.project.site_layout import MainLayout
+    from wizard.flow.scenarios.failure_levels import FailureLevel
+
+LAYOUTS: Final[Mapping[str, MainLayout]] = {"1": "single", "2": "rooms", "standby": "standby"}
+LEVELS: Final[Mapping[str, FailureLevel]] = {"repair": "basic", "replicated": "takeover", "lossless": "lossless"}
+_FLAGS: Final = ("--sites", "--availability", "--budget", "--set")
+
+
+class _StoreOnce(argparse.Action):
+    """Refuses a second, different answer, which argparse would prefer silently."""
+
+    def __call__(self, _parser: Any, namespace: argparse.Namespace, value: Any, _option: str | None = None) -> None:
+        earlier = getattr(namespace, self.dest)
+        if earlier not in (None, value):
+            raise argparse.ArgumentError(self, f"{value} contradicts {earlier}")
+        setattr(namespace, self.dest, value)
+
+
+class _StoreByPath(argparse.Action):
+    """Collects ``PATH=VALUE`` in a dictionary."""
+
+    def __call__(self, _parser: Any, namespace: argparse.Namespace, argument: Any, _option: str | None = None) -> None:
+        path, separator, value = argument.partition("=")
+        if not separator or not path:
+            raise argparse.ArgumentError(self, f"{argument} is not in the format PATH=VALUE")
+        values = getattr(namespace, self.dest) or {}
+        if values.get(path, value) != value:
+            raise argparse.ArgumentError(self, f"{argument} contradicts {path}={values[path]}")
+        setattr(namespace, self.dest, {**values, path: value})
+
+
+def add_answer_arguments(command: CommandParser) -> None:
+    """Add the flags, which leave all abbreviations to the command's other options."""
+    command.later_options = _FLAGS
+    group = command.add_argument_group("answers", "They apply to this run; the input file stays as it is.")
+    group.add_argument(
+        "--sites",
+        action=_StoreOnce,
+        choices=list(LAYOUTS),
+        help="one site, two sites as one cluster, or a second site on standby",
+    )
+    group.add_argument(
+        "--availability",
+        action=_StoreOnce,
+        choices=list(LEVELS),
+        help="if a server fails: wait for the repair, restart with little data lost, or restart with nothing lost",
+    )
+    group.add_argument(
+        "--budget",
+        action=_StoreOnce,
+        type=_parse_budget,
+        metavar="AMOUNT",
+        help="net budget, with the subscriptions for all years",
+    )
+    group.add_argument(
+        "--set",
+        action=_StoreByPath,
+        metavar="PATH=VALUE",
+        help="set a field of the project, such as backup.wanted=false; an empty value restores the default; repeatable",
+    )
+
+
+def given_answer_flags(options: argparse.Namespace) -> list[str]:
+    """Return the answer flags on the command line."""
+    return [flag for flag in _FLAGS if getattr(options, flag.removeprefix("--")) is not None]
+
+
+def _parse_budget(argument: str) -> Decimal:
+    from wizard.model.values.numerals import parse_numbers
+
+    readings = parse_numbers(argument)
+    if not readings or readings[0] < 0:
+        raise argparse.ArgumentTypeError(f"{argument} is not an amount such as 150000 or 150k")
+    # No amount has three decimals, so 150.000 is read as thousands, as in the window.
+    amount = readings[0]
+    return Decimal(amount.numerator) / amount.denominator
 
 
 def parse_name_value(argument: str) -> tuple[str, str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import Decimal
 from math import ceil
 
-from wizard.cli.answer_arguments import LEVELS
+from wizard.cli.arguments import LEVELS
 from wizard.cli.field_values import set_flags
 from wizard.engine.pipeline.saving_hints import hinted_project
 from wizard.flow.project.planning_rules import project_rules

@@ -8,7 +8,7 @@ from datetime import date
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from wizard.cli.answer_arguments import LEVELS, given_answer_flags
+from wizard.cli.arguments import LEVELS, given_answer_flags
 from wizard.cli.inventory import import_with_defaults
 from wizard.cli.terminal import print_warnings
 from wizard.flow.project.opening import open_project

@@ -11,7 +11,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli.answer_arguments import add_answer_arguments, given_answer_flags
+from wizard.cli.arguments import add_answer_arguments, given_answer_flags
 from wizard.cli.terminal import AddCommonArguments, CliCommand, print_warnings, report_kept_files, terminal_progress
 from wizard.model.values.text import Text
 

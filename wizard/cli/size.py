@@ -7,7 +7,7 @@ from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from wizard.cli.answer_arguments import add_answer_arguments
+from wizard.cli.arguments import add_answer_arguments
 from wizard.cli.terminal import (
     AddCommonArguments,
     CliCommand,
