@@ -178,12 +178,12 @@ def test_a_choice_or_a_concession_changes_the_project(customer: Person) -> None:
     customer.wait()
     customer.go(StepId.DESIGN)
     before = customer.session.project
-    prices = [card.price.text() for card in show_choices(customer)]
+    assert [card.key for card in show_choices(customer)] == ["takeover", "cheapest", "lossless"]
     assert customer.found(QLabel, "budget-verdict").text().endswith("EUR more than your budget of 34,000.")
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0
     assert "Accept a little data loss" in customer.words()
     customer.click(customer.found(QPushButton, "concede-availability.rpo_minutes"))
-    show_choices(customer)
+    prices = [card.price.text() for card in show_choices(customer)]
     assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 34,000 EUR is enough."
     assert "What would lower the price" not in customer.words()
     customer.click(customer.found(QPushButton, "choose-basic"))

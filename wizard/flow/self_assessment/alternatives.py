@@ -13,7 +13,7 @@ from wizard.flow.configurator.tabs import with_automatic_standard
 from wizard.flow.guided.questions import load_questionnaire, option_changes
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.results.options import keep_unnamed
-from wizard.flow.results.outcome import main_site_design
+from wizard.flow.results.outcome import budget_shortfall, main_site_design
 from wizard.flow.results.verdict import UpgradeOption, unpriced_items_note, upgrade_options
 from wizard.flow.scenarios.budget_range import cheapest_design
 from wizard.flow.scenarios.failure_levels import (
@@ -101,11 +101,17 @@ def cheapest_alternative(pricer: ChangePricer) -> Alternative | None:
 
 
 def with_cheapest(choices: list[Alternative], cheapest: Alternative, selected: Project) -> list[Alternative]:
-    """Return the choices with the cheapest design, by price. With a short budget, the dearest other one makes room."""
+    """Return the choices with the cheapest design, by price. Of the others, the best within the budget stays."""
     if any(choice.project is selected and choice.total_net == cheapest.total_net for choice in choices):
         return choices
     others = [choice for choice in choices if choice.total_net != cheapest.total_net]
-    others.sort(key=lambda choice: (choice.project is not selected, choice.total_net))
+    others.sort(
+        key=lambda choice: (
+            choice.project is not selected,
+            budget_shortfall(choice.assessment) or ZERO,
+            -choice.total_net,
+        )
+    )
     return sorted([cheapest, *others[: _MAX_CHOICES - 1]], key=lambda choice: choice.total_net)
 
 
