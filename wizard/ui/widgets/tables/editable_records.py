@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from PySide6.QtCore import QItemSelectionModel, QModelIndex, Qt
-from PySide6.QtGui import QPaintEvent, QResizeEvent
+from PySide6.QtGui import QFontMetrics, QPaintEvent, QResizeEvent
 from PySide6.QtWidgets import (
     QApplication,
     QHBoxLayout,
@@ -18,6 +17,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from wizard.ui import theme
 from wizard.ui.models.editable_records import EditableRecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import StepScheduler, WorkSteps
@@ -30,8 +30,7 @@ from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, ROWS_MEASURED_PER_ST
 
 _MAX_MESSAGES: Final = 4
 _MAX_MEASURED_ROWS: Final = 400
-_CELL_PADDING: Final = 24
-_DIGIT: Final = re.compile(r"\d")
+_CELL_PADDING: Final = 22
 
 
 class EditableRecordsView(TableView):
@@ -128,7 +127,8 @@ class EditableRecordsView(TableView):
         if not column.numeric or (self.wordWrap() and not self._full_height):
             return column.width
         texts = (str(model.index(row, number).data() or "") for row in range(min(model.rowCount(), _MAX_MEASURED_ROWS)))
-        needed = self.fontMetrics().horizontalAdvance(_DIGIT.sub("0", max(texts, key=len, default=""))) + _CELL_PADDING
+        metrics = QFontMetrics(theme.font(theme.BASE_PIXELS, tabular=True))
+        needed = metrics.horizontalAdvance(max(texts, key=len, default="")) + _CELL_PADDING
         return min(max(column.width, needed), 2 * column.width)
 
     def _fit_columns(self) -> None:
