@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QAbstractButton, QCheckBox, QPushButton
 
 from tests.support.days import DAY
 from tests.support.engine.equal_vms import plain_project, size
+from tests.support.ui.at_configurator import open_detail
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.house_standard import read_house_standard
@@ -36,6 +37,7 @@ def test_a_rule_is_waived_in_the_tool_and_named_on_the_budget_step(person):
     person.wait()
     assert person.session.project.preferences.waived == ("subscription",)
     person.go(StepId.DESIGN)
+    open_detail(person, "sizing")
     assert "The design has Basic subscriptions; we recommend Standard subscriptions." in person.words()
     person.go(StepId.BUDGET)
     person.click(person.found(QAbstractButton, "changed-rules"))
@@ -49,9 +51,10 @@ def test_a_relaxed_design_stands_beside_the_standard_one(person):
     show(person, plain_project(60, budget=price - 1))
     tab = person.found(QPushButton, "design-standard")
     assert tab.isChecked()
-    assert tab.text().endswith("(reduced)")
-    remark = next(line for line in person.words().splitlines() if "Without the budget, it would cost " in line)
-    assert f"{price:,.0f}" in remark
+    assert tab.accessibleName().endswith(", reduced")
+    verdict = person.found(QPushButton, "budget-verdict")
+    assert verdict.text().startswith(("Fits the budget: ", "Fits the budget, with "))
+    assert f"Without the budget, it would cost {price:,.0f}" in verdict.accessibleDescription()
 
 
 def test_new_projects_copy_the_house_standard(person, open_window):

@@ -152,12 +152,13 @@ def test_the_configurator_does_not_move_when_further_prices_arrive(open_window: 
     page = configurator(person)
     tab = person.found(QPushButton, "design-performance")
     person.rest()
-    before = page.columns.geometry(), page.tabs.geometry()
+    # The standards' own row narrows if two of them turn out to be equal.
+    before = page.columns.geometry(), page.views.row.pos()
     assert tab.text() == "Performance …"
     release.set()
     wait_for_prices(person)
     assert tab.accessibleName() == "Performance, 155,837"
-    assert (page.columns.geometry(), page.tabs.geometry()) == before
+    assert (page.columns.geometry(), page.views.row.pos()) == before
 
 
 def test_plain_mode_explains_how_to_count_virtual_servers(open_window: OpenWindow) -> None:
