@@ -90,7 +90,7 @@ def summary_rows(columns: Sequence[Alternative]) -> list[SummaryRow]:
         design = column.offer.sized
         nodes.append(list(_describe_nodes(design)))
         loads.append(list(_load_shares(design, (offered.offer or column.offer).assessment)))
-        failures.append([] if design.blockers else [describe_failure(design)])
+        failures.append([] if design.blockers else [summarise_outage(design)])
         plans_failure.append(main_site_design(design).compute.plans_failure)
     drawbacks = [_plain_lines(_drawbacks(column, offered.offer)) for column in columns]
     has_clusters = any(column.offer is not None and column.offer.sized.per_site for column in columns)
@@ -160,7 +160,7 @@ def _load_shares(design: Design, offered: Assessment) -> Iterator[LoadShare]:
             yield LoadShare(RESOURCE_LABELS[resource], share, limits[resource])
 
 
-def describe_failure(design: Design) -> Text:
+def summarise_outage(design: Design) -> Text:
     """Return the outage and the data loss if a node of the main cluster fails."""
     recovery = main_site_design(design).recovery
     outage = Text("Outage until restored")

@@ -10,7 +10,7 @@ from functools import partial
 from wizard.engine.explore.relaxation import is_worse
 from wizard.flow.configurator.keeping import searched_again
 from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_gap, main_site_design, offered_headline
-from wizard.flow.scenarios.alternative_rows import describe_failure
+from wizard.flow.scenarios.alternative_rows import summarise_outage
 from wizard.flow.scenarios.budget_range import CHEAPEST, RECOMMENDED, BudgetRange, find_range, price_with_budget
 from wizard.flow.scenarios.budget_ways import BudgetWay, describe_conditions, find_budget_ways
 from wizard.flow.scenarios.redesign import meets_budget
@@ -149,7 +149,7 @@ def _card(pricer: ChangePricer, totals: BudgetRange | None, way: BudgetWay, acti
         change=way.change,
         headline=offered_headline(assessment),
         action=action,
-        failure=describe_failure(design) if design.has_nodes else None,
+        failure=summarise_outage(design) if design.has_nodes else None,
         is_failure_worse=_fails_worse(design, recommended),
         changes=tuple(changes),
         concessions=tuple(concessions),
