@@ -18,7 +18,7 @@ from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
 
 if TYPE_CHECKING:
-    from wizard.model.results.assessment import Assessment
+    from wizard.model.results.assessment import Assessment, BudgetRelaxation
     from wizard.model.results.change_pricing import PricedChange
     from wizard.model.results.design import Design
 
@@ -101,9 +101,14 @@ def budget_shortfall(assessment: Assessment) -> Decimal | None:
     return total - budget
 
 
+def offered_relaxation(assessment: Assessment) -> BudgetRelaxation | None:
+    """Return what the budget did to the recommendation, unless other hardware is offered."""
+    return assessment.budget_relaxation if assessment.offers_recommendation else None
+
+
 def lowest_total(assessment: Assessment) -> Decimal | None:
     """Return the total of the cheapest design for the answers, if the budget has lowered the design in vain."""
-    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    relaxation = offered_relaxation(assessment)
     if relaxation is None or relaxation.lowest_total_net is None or assessment.offer_total_net is None:
         return None
     return min(relaxation.lowest_total_net, assessment.offer_total_net)

@@ -12,7 +12,7 @@ from wizard.documents.drawings.system.words import describe_drives
 from wizard.engine.search.recommendation import describe_drawback
 from wizard.flow.results.comparison_rows import comparison_rows, with_growth_noted
 from wizard.flow.results.design_limits import describe_limits
-from wizard.flow.results.outcome import budget_shortfall, main_site_design
+from wizard.flow.results.outcome import budget_shortfall, main_site_design, offered_relaxation
 from wizard.flow.scenarios.alternatives import Alternative
 from wizard.flow.scenarios.topology_prices import describe_tradeoffs
 from wizard.model.inputs.standard import DEFAULT_STANDARD
@@ -188,7 +188,7 @@ def _drawbacks(column: Alternative, offered: Offer | None) -> list[Text]:
     # The offer's own assessment is the customer's, which says nothing of the budget.
     assessment = column.change.assessment or column.offer.assessment
     design = assessment.chosen or column.offer.sized
-    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    relaxation = offered_relaxation(assessment)
     texts = [
         *design.missed_requirements,
         *describe_limits(column.offer),

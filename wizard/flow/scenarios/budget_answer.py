@@ -9,7 +9,14 @@ from functools import partial
 
 from wizard.engine.explore.relaxation import is_worse
 from wizard.flow.configurator.keeping import searched_again
-from wizard.flow.results.outcome import budget_gap, budget_shortfall, describe_gap, main_site_design, offered_headline
+from wizard.flow.results.outcome import (
+    budget_gap,
+    budget_shortfall,
+    describe_gap,
+    main_site_design,
+    offered_headline,
+    offered_relaxation,
+)
 from wizard.flow.scenarios.alternative_rows import summarise_outage
 from wizard.flow.scenarios.budget_range import CHEAPEST, RECOMMENDED, BudgetRange, find_range, price_with_budget
 from wizard.flow.scenarios.budget_ways import BudgetWay, describe_conditions, find_budget_ways
@@ -172,5 +179,5 @@ def _fails_worse(design: Design, recommended: Design) -> bool:
 def _concessions(assessment: Assessment) -> list[Text]:
     if assessment.chosen is None:
         return []
-    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    relaxation = offered_relaxation(assessment)
     return list_concessions(assessment.chosen, relaxation, gravest_first=True)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.server_prices import has_example_prices
-from wizard.flow.results.outcome import describe_budget_effect
+from wizard.flow.results.outcome import describe_budget_effect, offered_relaxation
 from wizard.flow.results.verdict import unpriced_items_note
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.concessions import list_concessions
@@ -96,7 +96,7 @@ class PriceHead(QObject):
 
 
 def _describe_fit(assessment: Assessment, design: Design) -> str:
-    relaxation = assessment.budget_relaxation if assessment.offers_recommendation else None
+    relaxation = offered_relaxation(assessment)
     concessions = list_concessions(design, relaxation)
     if not concessions:
         return tr("Fits the budget")
