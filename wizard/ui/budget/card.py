@@ -114,5 +114,4 @@ class BudgetCardView(Card):
 
 
 def _as_item(text: Text) -> str:
-    phrase = localise(text).removesuffix(".")
-    return phrase[:1].upper() + phrase[1:]
+    return tr("{text:title}", text=text).removesuffix(".")
