@@ -170,7 +170,7 @@ def _build_line(position: str, key: str, item: BillItem, location: str | None, c
         unit_net=to_cents(price.net),
         net=to_cents(item.quantity * price.net),
         per=item.per,
-        rack_units=part.rack_units,
+        rack_units=part.mounted_units,
         because=_describe_purpose(item),
         group=item.group,
         price_date=price.date,

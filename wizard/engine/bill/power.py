@@ -34,7 +34,7 @@ def sum_power_load(items: Iterable[BillItem]) -> PowerLoad:
     for item in items:
         part = item.part
         quantity = item.quantity
-        units += quantity * part.rack_units
+        units += quantity * part.mounted_units
         if isinstance(part, Cpu):
             tdp += quantity * part.tdp_watts
         elif isinstance(part, Platform):

@@ -49,7 +49,7 @@ from wizard.engine.network.card_selection import redundancy_scheme
 from wizard.engine.network.contention import calculate_contention, check_bandwidth_contention
 from wizard.engine.network.diagram_links import diagram_links
 from wizard.engine.network.installed_networks import has_unknown_ports
-from wizard.engine.network.port_findings import check_cable_runs, check_existing_array_ports
+from wizard.engine.network.port_findings import check_existing_array_ports, check_lan_ports, check_single_card_networks
 from wizard.engine.network.speed_reasons import speed_reason
 from wizard.engine.network.traffic import calculate_traffic, check_traffic
 from wizard.engine.requirements.answers import Answers
@@ -485,20 +485,13 @@ def _check_cabling(
 ) -> Iterator[Finding]:
     parts = configuration.parts()
     cables = equipment.runs.cables
-    machines = equipment.nodes
-    if figures.per_site:
-        # The nodes of a fleet come first, and the design of each site has checked their cables.
-        machines = machines[len(figures.nodes) :]
     cluster_runs: list[CableRun] = []
     for site in figures.per_site:
         if site.count == 1:
             cluster_runs += (replace(run, site=run.site or site.site or MAIN_SITE) for run in own_runs(site))
-    locations: list[str] = []
-    if equipment.names:
-        names = [*(run.site for run in cluster_runs), *(node_set.site for node_set in machines)]
-        locations = list(dict.fromkeys(name or "" for name in names))
     yield from as_blockers(quorum_cable_violations(configuration, context))
-    yield from check_cable_runs(cables, machines, parts, context, locations, cluster_runs)
+    yield from check_lan_ports(equipment.locations, [*cluster_runs, *cables], context)
+    yield from check_single_card_networks(cables, context)
     if figures.storage.existing:
         yield from check_existing_array_ports(cables, parts, context)
 

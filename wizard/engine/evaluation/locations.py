@@ -12,7 +12,7 @@ from wizard.engine.bill.ups_load import Place
 from wizard.engine.bill_item import BillItem
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.fleet.shared_switches import own_runs
-from wizard.engine.network.port_findings import uncabled_bmc_count
+from wizard.engine.network.free_ports import count_free_ports, uncabled_bmc_count
 from wizard.engine.requirements.context import Context
 from wizard.engine.topologies.site_pairs import backup_location, is_tie_breaker_distant, qdevice_location
 from wizard.model.labels.names import short_part_name
@@ -28,7 +28,6 @@ from wizard.model.results.design import SiteDesign, Traffic
 from wizard.model.results.location import (
     MAIN_SITE,
     DeviceKind,
-    FreePorts,
     Location,
     LocationLink,
     LocationRole,
@@ -38,7 +37,6 @@ from wizard.model.values.calculation import with_site_prefix
 from wizard.model.values.units import GB, MB, ceil_exact
 
 _MACHINE_KINDS: dict[str, DeviceKind] = {"nodes": "compute", "quorum": "tie-breaker", "backup": "backup"}
-_BMC_GBPS = 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -255,6 +253,7 @@ class LocationPlanner:
     def locations(self, total: Power, ledger: Ledger) -> tuple[Location, ...]:
         """Return the locations; ``total`` is the power of the whole design."""
         is_single = not self.names
+        parts = {item.part.id: item.part for place in self._places.values() for item in place.items}
         locations = []
         for number, ((name, count), place) in enumerate(self._places.items()):
             power = total if is_single else place.power
@@ -262,6 +261,7 @@ class LocationPlanner:
                 power = estimate_location_power(place.items_of_one(count), name, number, ledger)
             is_unnamed = is_single and name == MAIN_SITE
             bmc_ports = uncabled_bmc_count(place.runs, place.machines)
+            array_runs = place.runs if place.has_existing_storage else []
             location = Location(
                 name=None if is_unnamed else name,
                 role=place.role,
@@ -269,10 +269,11 @@ class LocationPlanner:
                 power=power,
                 devices=tuple(_rack_devices(place.items, count)),
                 racks=place.racks,
-                switch_ports=_free_ports(place.runs, "lan", bmc_ports),
-                storage_ports=_free_ports(place.runs, "array") if place.has_existing_storage else (),
+                switch_ports=count_free_ports(place.runs, "lan", parts, bmc_ports),
+                storage_ports=count_free_ports(array_runs, "array", parts),
                 links=tuple(place.links),
                 ups=place.ups,
+                towers=sum(item.quantity for item in place.items if item.part.is_tower) // count,
             )
             locations.append(location)
         return tuple(locations)
@@ -281,7 +282,7 @@ class LocationPlanner:
 def _rack_devices(items: Iterable[BillItem], branches: int) -> Iterator[RackDevices]:
     counts: Counter[RackDevices] = Counter()
     for item in items:
-        if not item.part.rack_units or not item.quantity:
+        if not item.part.mounted_units or not item.quantity:
             continue
         device = RackDevices(
             kind=_device_kind(item),
@@ -309,10 +310,3 @@ def _device_kind(item: BillItem) -> DeviceKind:
         case Ups() | BatteryPack():
             return "ups"
     return "other"
-
-
-def _free_ports(runs: Iterable[CableRun], device: str, bmc: int = 0) -> tuple[FreePorts, ...]:
-    counts = Counter(run.gbps for run in runs if device in (run.start.device, run.end.device))
-    counts[_BMC_GBPS] += bmc
-    fastest_first = sorted(counts.items(), reverse=True)
-    return tuple(FreePorts(gbps, count, bmc if gbps == _BMC_GBPS else 0) for gbps, count in fastest_first if count > 0)

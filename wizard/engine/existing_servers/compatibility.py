@@ -12,7 +12,7 @@ from wizard.model.inputs.project import Existing
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.servers import Server
 from wizard.model.parts.topology import Topology
-from wizard.model.results.findings import Finding
+from wizard.model.results.findings import LOOKED_UP_RULE, Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -70,7 +70,7 @@ def _check_looked_up_values(servers: Sequence[Server], hardware: Hardware, conte
             name=_join_server_names(affected),
             what=assumption,
         )
-        yield context.finding(Level.ADVICE, "meeting.looked_up", text)
+        yield context.finding(Level.ADVICE, LOOKED_UP_RULE, text)
 
 
 def _check_processors(

@@ -391,6 +391,8 @@ def redundancy_scheme(need: NetworkNeed, network: ClusterNetwork) -> RedundancyS
     stack = network.stack_for(need.name)
     if need.fabric is Fabric.PAIR and not need.separate_paths and stack is not None and not stack.supports_mlag:
         return "active-backup"
+    if need.redundancy == "lacp" and network.is_on_lan(need):  # The customer's switches may lack MLAG.
+        return "lan-bond"
     return need.redundancy
 
 

@@ -165,6 +165,15 @@ class Part(_FrozenModel):
         return (self.server_maker, self.server_models) if self.server_maker or self.server_models else None
 
     @property
+    def is_tower(self) -> bool:
+        return isinstance(self, Platform) and self.form == "tower"
+
+    @property
+    def mounted_units(self) -> int:
+        """The rack units that the part takes. A tower is sold without rails, whatever its height."""
+        return 0 if self.is_tower else self.rack_units
+
+    @property
     def is_example(self) -> bool:
         """Whether the part still has the bundled example price, and no part number or EAN."""
         return self.price.indicative and not (self.number or self.ean)

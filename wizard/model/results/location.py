@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal
 
@@ -39,12 +39,24 @@ class RackDevices:
 
 @dataclass(frozen=True, slots=True)
 class FreePorts:
-    """Ports of one speed that must be free on the customer's equipment."""
+    """Ports of one speed and connector that must be free on the customer's equipment."""
 
     gbps: int
     count: int
     bmc: int = 0
     """How many of them are for remote management (BMC). The bill has no cables for these."""
+    connector: str = ""
+    """Empty in a revision that was sent without it."""
+
+    def describe(self) -> Text:
+        ports = Text("{n} × {gbps} Gbit/s", n=self.count, gbps=self.gbps)
+        if self.connector:
+            ports = Text("{ports} {connector}", ports=ports, connector=self.connector)
+        if not self.bmc:
+            return ports
+        if self.bmc == self.count:
+            return Text("{ports} (for remote management, with your cables)", ports=ports)
+        return Text("{ports} ({n} of them for remote management, with your cables)", ports=ports, n=self.bmc)
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +91,12 @@ class Location:
     """On the existing storage system or its switches."""
     links: tuple[LocationLink, ...] = ()
     ups: LocationUps | None = None
+    towers: int = 0
+    """The purchased servers that stand on the floor or a shelf, and so take no rack units."""
+
+
+def describe_free_ports(ports: Iterable[FreePorts]) -> Text:
+    return join_texts(free.describe() for free in ports)
 
 
 def mbps_between(locations: Sequence[Location], first: str | None, second: str | None) -> list[int]:
