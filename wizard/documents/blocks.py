@@ -21,6 +21,8 @@ ColumnKind = Literal["text", "number", "size", "money", "share", "bar"]
 """A ``share`` is a percentage beside a small bar; a ``bar`` is a wide one, without a figure."""
 NoteTone = Literal["plain", "advice", "warning", "blocker"]
 Cell = str | int | Fraction | Decimal | None
+MAX_DESIGN_ROWS = 60
+"""The most servers, sites or links that a table lists."""
 UNKNOWN_MARK = "–"
 CHECKBOX = "□"
 """An empty checkbox."""

@@ -6,18 +6,18 @@ from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from typing import NamedTuple
 
-from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, Formatter, truncate_line
+from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.design import Design
-from wizard.model.results.location import FreePorts, Location, LocationLink, location_label
+from wizard.model.results.location import FreePorts, Location, LocationLink, describe_free_ports, location_label
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB, MB
 
 MAX_RACK_UNITS = 42
 LOCATION_TITLE = Text("Location")
-SPACE_TITLE = Text("Space in the rack")
-POWER_TITLE = Text("Power and cooling, up to")
+SPACE_TITLE = Text("Space")
+POWER_TITLE = Text("Power and cooling")
 LAN_PORTS_TITLE = Text("Free ports in the existing network")
 _LINK_PURPOSES = {
     "cluster": Text("for the cluster, over two independent cable routes, with transceivers"),
@@ -74,6 +74,12 @@ def rack_contents(location: Location) -> list[list[int]]:
 
 
 def describe_space(location: Location, formatter: Formatter) -> str:
+    """Return the space in the racks of a location, and for its towers."""
+    towers = formatter.render(Text("{n:tower server|tower servers}", n=location.towers)) if location.towers else ""
+    return ", ".join(filter(None, (_describe_racks(location, formatter), towers)))
+
+
+def _describe_racks(location: Location, formatter: Formatter) -> str:
     """Return the rack units of a location, or its racks with the height of the fullest."""
     heights = [sum(location.devices[index].rack_units for index in rack) for rack in rack_contents(location)]
     if len(heights) <= 1:
@@ -83,21 +89,17 @@ def describe_space(location: Location, formatter: Formatter) -> str:
 
 
 def describe_ports(ports: Iterable[FreePorts], formatter: Formatter) -> str:
-    """Return the number of ports of each speed."""
-
-    def describe(free: FreePorts) -> str:
-        text = f"{formatter.number(free.count)}{NBSP}×{NBSP}{formatter.number(free.gbps)}{NBSP}Gbit/s"
-        if not free.bmc:
-            return text
-        return formatter.render(Text("{ports} ({n} of them for remote management)", ports=text, n=free.bmc))
-
-    return ", ".join(map(describe, ports))
+    """Return the number of ports of each speed and connector."""
+    return formatter.render(describe_free_ports(ports))
 
 
 def describe_needs(location: Location, formatter: Formatter) -> LocationNeeds:
     """Return the space, power and switch ports of a location."""
     power = location.power
-    watts = formatter.heat(power.maximum_watts, power.heat_btu_per_hour) if power.maximum_watts else ""
+    watts = ""
+    if power.maximum_watts:
+        most = formatter.heat(power.maximum_watts, power.heat_btu_per_hour)
+        watts = formatter.render(Text("Up to {most}, typically {n:number}\u00a0W", most=most, n=power.typical_watts))
     return LocationNeeds(describe_space(location, formatter), watts, describe_ports(location.switch_ports, formatter))
 
 

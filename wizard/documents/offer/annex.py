@@ -21,79 +21,39 @@ from wizard.documents.blocks import (
 )
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.input_labels import CONVERSION_FACTORS
+from wizard.documents.offer.notices import MAX_FINDINGS, is_for_installer
 from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.labels.names import VERDICT_LABELS, abbreviate_names
 from wizard.model.results.assessment import Assumption, JudgedTopology
 from wizard.model.results.design_names import cluster_label
-from wizard.model.results.findings import Finding, Reason
+from wizard.model.results.findings import Reason
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.sales.offer import OfferLine, solution_title
 from wizard.model.values.calculation import Calculation
-from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
-MAX_FINDINGS = 80
 _MAX_REASONS = 4
 
 
-def findings_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the findings chapter: warnings, accepted findings and advice."""
+def advice_chapter(source: DocumentSource) -> Iterable[Block]:
+    """Yield the notes for the installer. Warnings, limits and prerequisites are in every document."""
     render = source.formatter.render
-    rows = (*_finding_rows(source), *_deviation_rows(source))
-    yield Heading(1, render(Text("Warnings and advice")), "findings")
-    if not rows:
-        yield Paragraph(render(Text("All checks passed: no warnings, no advice.")))
+    findings = list(filter(is_for_installer, source.offer.findings))
+    if not findings:
         return
+    rows = []
+    for finding in findings[:MAX_FINDINGS]:
+        rows.append(Row((source.format_sentence(finding.text), finding.rule), links=(None, rule_anchor(finding.rule))))
+    if len(findings) > MAX_FINDINGS:
+        rows.append(Row((render(Text("and {n:more|more}", n=len(findings) - MAX_FINDINGS)), "")))
+    yield Heading(1, render(Text("Installation advice")), "advice")
     # The second column links to the rule, and the chapter on the rules comes only with the calculations.
     column_count = 2 if source.has_chapter("calculations") else 1
     columns = (Column("", weight=3), Column("", muted=True))
     shown_rows = (replace(row, cells=row.cells[:column_count], links=row.links[:column_count]) for row in rows)
     yield Table(columns[:column_count], tuple(shown_rows))
-
-
-def _finding_rows(source: DocumentSource) -> Iterator[Row]:
-    """Yield the findings under a heading for each level, the most serious first."""
-    offer = source.offer
-    render = source.formatter.render
-    accepted = [
-        (acceptance.finding, render(Text("Reason: {reason}", reason=acceptance.reason)))
-        for acceptance in offer.accepted
-        if offer.shows(acceptance.finding)
-    ]
-
-    def at_level(level: Level, *roles: str | None) -> list[tuple[Finding, str]]:
-        found = (finding for finding in offer.findings if finding.level is level)
-        return [(finding, "") for finding in found if not roles or finding.role in roles]
-
-    # Prerequisites have a chapter of their own.
-    yield from _finding_group_rows(source, Text("To be resolved before installation"), at_level(Level.BLOCKER))
-    yield from _finding_group_rows(source, Text("Please note"), at_level(Level.WARNING))
-    yield from _finding_group_rows(source, Text("Accepted risks"), accepted)
-    yield from _finding_group_rows(source, Text("Limits of this design"), at_level(Level.ADVICE, "limit"))
-    yield from _finding_group_rows(source, Text("Installation advice"), at_level(Level.ADVICE, "instruction", None))
-
-
-def _finding_group_rows(source: DocumentSource, title: Text, findings: list[tuple[Finding, str]]) -> Iterator[Row]:
-    """Yield a heading and its findings, each followed by the reason for accepting it, if any."""
-    if not findings:
-        return
-    render = source.formatter.render
-    yield Row((render(title), ""), "group")
-    for finding, detail in findings[:MAX_FINDINGS]:
-        text = f"{source.format_sentence(finding.text)} {detail}".rstrip()
-        yield Row((text, finding.rule), links=(None, rule_anchor(finding.rule)))
-    if len(findings) > MAX_FINDINGS:
-        yield Row((render(Text("and {n:more|more}", n=len(findings) - MAX_FINDINGS)), ""))
-
-
-def _deviation_rows(source: DocumentSource) -> Iterator[Row]:
-    deviations = () if source.is_bid else source.offer.sized.deviations
-    if deviations:
-        yield Row((source.formatter.render(Text("Deviations from the design standard")), ""), "group")
-    for deviation in deviations[:MAX_FINDINGS]:
-        yield Row((source.format_sentence(deviation.text), ""))
 
 
 def topologies_chapter(source: DocumentSource) -> Iterable[Block]:

@@ -15,9 +15,9 @@ from wizard.documents.blocks import Block, ContentsBlock, Document, Figure, Head
 from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.annex import (
+    advice_chapter,
     assumptions_chapter,
     calculation_chapter,
-    findings_chapter,
     price_validity_chapter,
     rules_chapter,
     search_chapter,
@@ -97,7 +97,7 @@ def _select_chapters(
         (technical_data_chapter, is_offer),
         (extension_options_chapter, has_extension_options),
         (exploration_chapter, has_exploration),
-        (findings_chapter, has("advice")),
+        (advice_chapter, has("advice")),
         (topologies_chapter, source.is_search_result and has("topologies")),
         (assumptions_chapter, has_assumptions or offer.assessment.rules_changed),  # Changed rules are always disclosed.
         (calculation_chapter, has("calculations")),

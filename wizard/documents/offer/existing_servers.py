@@ -6,9 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from fractions import Fraction
 
-from wizard.documents.blocks import UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
+from wizard.documents.blocks import MAX_DESIGN_ROWS, UNKNOWN_MARK, Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
-from wizard.documents.offer.machines import MAX_DESIGN_ROWS
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.site_settings import branch_count
 from wizard.model.labels.names import POOL_LABELS, TOPOLOGY_LABELS, site_label
@@ -133,9 +132,6 @@ def existing_servers_chapter(source: DocumentSource) -> Iterable[Block]:
         yield _servers_table(existing.servers[:MAX_DESIGN_ROWS], source)
     if len(existing.servers) > MAX_DESIGN_ROWS:
         yield Paragraph(render(Text("and {n:more row|more rows}", n=len(existing.servers) - MAX_DESIGN_ROWS)), "small")
-    for finding in source.offer.design.findings:
-        if finding.rule == "meeting.looked_up":
-            yield Paragraph(source.format_sentence(finding.text))
     if existing.retire:
         yield Paragraph(render(Text("{n:server is|servers are} retired, oldest first.", n=existing.retire)))
     yield Heading(2, render(Text("Capacity outlook without changes")), "lasting")

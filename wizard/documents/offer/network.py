@@ -1,28 +1,23 @@
-"""Chapters on networks, quorum, recovery and power. A fleet's sites are independent and described by type."""
+"""Chapters on networks, quorum and recovery. A fleet's sites are independent and described by type."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 
-from wizard.documents.blocks import Block, Column, Fact, FactList, Heading, Paragraph, Row, Table
-from wizard.documents.formatting import NBSP, Formatter
-from wizard.documents.locations import LOCATION_TITLE, equal_locations_title
+from wizard.documents.blocks import Block, Fact, FactList, Heading, Paragraph
+from wizard.documents.formatting import NBSP
 from wizard.documents.offer.cabling import traffic_section
 from wizard.documents.offer.replication import replication_section, site_loss_facts
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import NETWORK_LABELS, TRAFFIC_LABELS, abbreviate_names, join_labels
-from wizard.model.results.bill import Power
 from wizard.model.results.cabling import Contention
 from wizard.model.results.design import Quorum, Recovery
 from wizard.model.results.failures import NO_PROMISE_NOTICE
-from wizard.model.results.location import Location
 from wizard.model.values.text import Text
 
 MAX_SITE_TYPES = 12
 """Number of site types that a chapter describes; the calculations cover all of them."""
 _MAX_NAME_LENGTH = 80
-_POWER_TITLES = (Text("Power, typical and maximum"), Text("Heat output"), Text("Rack space"))
 
 
 def network_chapter(source: DocumentSource) -> Iterable[Block]:
@@ -61,19 +56,18 @@ def _contention_fact(contention: Contention, source: DocumentSource) -> Fact:
 
 
 def recovery_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the quorum, recovery and power chapter; for a fleet, worst case and power, then each site type."""
+    """Yield the chapter on quorum and recovery; for a fleet, the worst case, then each site type."""
     design = source.offer.design
     render = source.formatter.render
     site_designs = [site.design for site in design.per_site]
     standalone = all(part.quorum.votes < 2 for part in (design, *site_designs))
-    title = Text("Recovery and power") if standalone else Text("Quorum, recovery and power")
+    title = Text("Recovery") if standalone else Text("Quorum and recovery")
     yield Heading(1, render(title), "recovery")
     if not design.per_site:
         yield from _recovery_blocks(source)
         return
     yield _recovery_summary(source)
-    yield FactList((*_recovery_facts(design.recovery, source), *_power_facts(source)))
-    yield from _power_table(source)
+    yield FactList(tuple(_recovery_facts(design.recovery, source)))
     yield from replication_section(source)
     yield from _site_sections(source, "recovery", _recovery_blocks)
 
@@ -86,12 +80,7 @@ def _recovery_summary(source: DocumentSource) -> Paragraph:
 def _recovery_blocks(source: DocumentSource) -> Iterable[Block]:
     design = source.offer.design
     yield _recovery_summary(source)
-    facts = (*_quorum_facts(design.quorum, source), *_recovery_facts(design.recovery, source))
-    if source.site is not None:  # A fleet states the power once, before its sites.
-        yield FactList(facts)
-        return
-    yield FactList((*facts, *_power_facts(source)))
-    yield from _power_table(source)
+    yield FactList((*_quorum_facts(design.quorum, source), *_recovery_facts(design.recovery, source)))
 
 
 def _site_sections(
@@ -172,52 +161,3 @@ def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact
         yield Fact(render(Text("Automatic failover if a site is lost")), answer)
     if source.site is None and source.offer.design.standby is None:  # A standby site has its own section.
         yield from site_loss_facts(source)
-
-
-def _power_facts(source: DocumentSource) -> Iterable[Fact]:
-    """Yield power, heat and rack space, unless the table of locations has them."""
-    design = source.offer.design
-    formatter = source.formatter
-    render = source.formatter.render
-    if design.keeps_servers:
-        yield Fact(render(Text("Existing servers")), render(Text("not included in power, heat and rack space")))
-    if not design.has_several_locations:
-        values, figures = _power_cells(design.power, formatter)
-        for title, value, figure in zip(_POWER_TITLES, values, figures, strict=True):
-            if figure:
-                yield Fact(render(title), value, source.link_to(figure))
-
-
-def _power_table(source: DocumentSource) -> Iterable[Block]:
-    """Yield power, heat and rack space at each of several locations, equal ones together, and the total."""
-    design = source.offer.design
-    formatter = source.formatter
-    render = source.formatter.render
-    if not design.has_several_locations or not design.power.maximum_watts:
-        return
-    by_power: dict[Power, list[Location]] = {}
-    for location in design.locations:
-        if location.power.maximum_watts:
-            by_power.setdefault(location.power, []).append(location)
-
-    def row(title: str, power: Power) -> Row:
-        values, figures = _power_cells(power, formatter)
-        return Row((title, *values), links=(None, *map(source.link_to, figures)))
-
-    rows = [row(equal_locations_title(locations, design, formatter), power) for power, locations in by_power.items()]
-    omitted = len(rows) - MAX_SITE_TYPES
-    if omitted > 0:
-        rows[MAX_SITE_TYPES:] = [Row((render(Text("and {n:more row|more rows}", n=omitted)), "", "", ""))]
-    total = replace(row(render(Text("Total")), design.power), role="total")
-    columns = tuple(Column(render(title)) for title in (LOCATION_TITLE, *_POWER_TITLES))
-    yield Table(columns, (*rows, total), keep_together=True, heading_column=0)
-
-
-def _power_cells(power: Power, formatter: Formatter) -> tuple[tuple[str, ...], tuple[int, ...]]:
-    """Return the values for ``_POWER_TITLES``, and the figures whose calculations they link to."""
-    values = (
-        f"{formatter.number(power.typical_watts)}{NBSP}W, {formatter.number(power.maximum_watts)}{NBSP}W",
-        formatter.heat(power.maximum_watts, power.heat_btu_per_hour),
-        formatter.quantity(power.rack_units, "U"),
-    )
-    return values, (power.typical_watts, power.heat_btu_per_hour, power.rack_units)

@@ -11,17 +11,16 @@ from wizard.documents.blocks import (
     Paragraph,
 )
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
-from wizard.documents.offer.annex import MAX_FINDINGS
 from wizard.documents.offer.failure_table import failure_scenarios
-from wizard.documents.offer.prerequisites import LINK_RULES, link_facts
+from wizard.documents.offer.prerequisites import is_prerequisite
 from wizard.documents.offer.self_assessment import budget_verdict_notes
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import LEVEL_LABELS
-from wizard.model.results.findings import Finding
-from wizard.model.results.ports import FREE_PORTS_KEY
+from wizard.model.results.findings import LOOKED_UP_RULE, Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
+MAX_FINDINGS = 80
 _RULES_OF_PAGE_ONE = ("replication.interval_minimum", "default.node_failures")
 
 
@@ -43,22 +42,25 @@ def missed_requirement_notes(source: DocumentSource) -> Iterable[NoteBlock]:
     yield from budget_verdict_notes(source)
 
 
+def _is_for_buyer(finding: Finding) -> bool:
+    return finding.level is Level.WARNING or finding.role == "limit" or finding.rule == LOOKED_UP_RULE
+
+
+def is_for_installer(finding: Finding) -> bool:
+    """Return whether a finding is advice that neither the limits nor the prerequisites state."""
+    return finding.level is Level.ADVICE and not (_is_for_buyer(finding) or is_prerequisite(finding))
+
+
 def before_order_section(source: DocumentSource) -> Iterator[Block]:
     """Yield the warnings, limits and deviations that the first pages do not state."""
     offer = source.offer
     render = source.formatter.render
-    roles = ("limit", "prerequisite") if source.is_bill else ("limit",)
     stated = _findings_on_second_page(source)
     texts = []
     for finding in offer.findings:
         is_repeated = finding in stated or finding.rule in _RULES_OF_PAGE_ONE
-        if finding.role == "prerequisite" and finding.rule in LINK_RULES:  # The links are listed one by one.
-            continue
-        is_for_reader = finding.role in roles or (source.is_bill and finding.key == FREE_PORTS_KEY)
-        if (finding.level is Level.WARNING or is_for_reader) and not is_repeated:
+        if _is_for_buyer(finding) and not is_repeated:
             texts.append(source.format_sentence(finding.text))
-    if source.is_bill:
-        texts += (f"{fact.label}: {fact.value}" for fact in link_facts(source))
     for acceptance in offer.accepted:
         if offer.shows(acceptance.finding):
             text = Text(

@@ -115,7 +115,7 @@ def describe_consequences(design: Design, assessment: Assessment | None = None) 
         statements.append(_describe_capacity(design))
         if assessment is not None and assessment.demand.guests:
             statements.append(describe_growth(assessment) or Text("No growth is planned."))
-    if design.power.rack_units or not design.keeps_servers:
+    if design.power.rack_units or any(location.towers for location in design.locations) or not design.keeps_servers:
         statements.append(_describe_power(design))
     return statements
 

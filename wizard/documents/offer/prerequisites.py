@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from wizard.documents.blocks import (
+    MAX_DESIGN_ROWS,
     UNKNOWN_MARK,
     Block,
     Column,
@@ -29,7 +30,6 @@ from wizard.documents.locations import (
     location_name,
     location_title,
 )
-from wizard.documents.offer.machines import MAX_DESIGN_ROWS
 from wizard.documents.offer.requirements import describe_existing_storage
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.ups import describe_connection, locations_with_ups
@@ -37,8 +37,9 @@ from wizard.model.labels.names import (
     abbreviate_names,
     join_with_and,
 )
-from wizard.model.results.findings import SITE_LINKS_RULE
+from wizard.model.results.findings import SITE_LINKS_RULE, Finding
 from wizard.model.results.location import OFF_SITE, THIRD_SITE, Location, mbps_between
+from wizard.model.results.ports import FREE_PORTS_KEY
 from wizard.model.sales.offer import Offer
 from wizard.model.sales.survey_answers import has_core_licences, has_own_ups, lacks_linux_skills
 from wizard.model.values.judgement import Level
@@ -50,10 +51,10 @@ _UNNAMED_LOCATION_NEEDS = {
     THIRD_SITE: (Text("Witness"), Text("A room apart from the others")),
 }
 _PLANNED_WITH = Text("You stated {figures}")
-LINK_RULES = (SITE_LINKS_RULE, "replication.link_share", "offsite.link_share")
-_RULES_OF_ROWS = (*LINK_RULES, "network.production_gbps")
+_LINK_RULES = (SITE_LINKS_RULE, "replication.link_share", "offsite.link_share")
+_RULES_OF_ROWS = (*_LINK_RULES, "network.production_gbps")
 """The rules of the prerequisites that the rows for links and ports state."""
-_COLUMN_WEIGHTS = (124, 75, 120, 180)
+_COLUMN_WEIGHTS = (124, 70, 135, 170)
 _MAX_STORAGE_ROWS = 6
 
 
@@ -68,7 +69,13 @@ class _LinkStatement(NamedTuple):
 def prerequisite_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield what the customer's rooms, links and equipment must provide."""
     blocks: list[Block] = []
-    facts = [*_room_facts(source), *link_facts(source), *_equipment_facts(source), *_ups_facts(source)]
+    facts = [
+        *_switch_facts(source),
+        *_room_facts(source),
+        *_link_facts(source),
+        *_equipment_facts(source),
+        *_ups_facts(source),
+    ]
     if source.offer.design.has_several_locations:
         blocks += _location_blocks(source)
     else:
@@ -81,15 +88,22 @@ def prerequisite_blocks(source: DocumentSource) -> Iterator[Block]:
         yield from blocks
 
 
+def is_prerequisite(finding: Finding) -> bool:
+    """Return whether this section states a finding, in a row or in a sentence."""
+    return finding.role == "prerequisite" or finding.key == FREE_PORTS_KEY or _is_further_need(finding)
+
+
+def _is_further_need(finding: Finding) -> bool:
+    is_further = finding.role == "prerequisite" and finding.rule not in _RULES_OF_ROWS
+    is_on_backup = finding.rule in ("backup.product", "backup.target") and finding.level is Level.ADVICE
+    return is_further or is_on_backup or finding.rule == "mirror.storage"
+
+
 def _describe_further_needs(offer: Offer) -> Iterator[Text]:
     design = offer.design
     if not (design.nodes or design.keeps_servers):
         yield Text("Space, power and ports are unknown, as the items do not determine the hardware.")
-    for finding in design.findings:
-        is_further = finding.role == "prerequisite" and finding.rule not in _RULES_OF_ROWS
-        is_on_backup = finding.rule in ("backup.product", "backup.target") and finding.level is Level.ADVICE
-        if is_further or is_on_backup or finding.rule == "mirror.storage":
-            yield finding.text
+    yield from (finding.text for finding in design.findings if _is_further_need(finding))
     if has_core_licences(offer.project) and offer.licensable_cores:
         yield Text("Per-core licences must cover {n:core|cores} in the nodes.", n=offer.licensable_cores)
     has_training = any(line.counted and line.group == "training" for line in offer.lines)
@@ -107,8 +121,7 @@ def _only_location_facts(source: DocumentSource) -> Iterator[Fact]:
     if needs.space:
         yield source.linked_fact(SPACE_TITLE, needs.space, power.rack_units)
     if needs.power:
-        most = source.formatter.render(Text("Up to {amount}", amount=needs.power))
-        yield source.linked_fact(Text("Power and cooling"), most, power.maximum_watts)
+        yield source.linked_fact(POWER_TITLE, needs.power, power.maximum_watts)
     if needs.ports:
         yield Fact(source.formatter.render(Text("Free switch ports")), needs.ports, "cabling")
 
@@ -128,6 +141,15 @@ def _location_blocks(source: DocumentSource) -> Iterator[Block]:
         yield Table(columns, tuple(rows[:MAX_DESIGN_ROWS]), heading_column=0, plain=True)
     if len(rows) > MAX_DESIGN_ROWS:
         yield Paragraph(render(Text("and {n:more row|more rows}", n=len(rows) - MAX_DESIGN_ROWS)), "small")
+
+
+def _switch_facts(source: DocumentSource) -> Iterator[Fact]:
+    """Yield that the bonds of a cluster need two of the customer's switches."""
+    render = source.formatter.render
+    clusters = [cluster.design for cluster in source.offer.design.clusters if cluster.design.node_count > 1]
+    if any(network.scheme == "lan-bond" for cluster in clusters for network in cluster.networks):
+        text = Text("The cluster connects to two of them, so that one may fail. They need no MLAG.")
+        yield Fact(render(Text("Your switches")), render(text))
 
 
 def _room_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -192,7 +214,7 @@ def _ups_facts(source: DocumentSource) -> Iterator[Fact]:
         yield Fact(render(Text("Your UPS")), render(Text("It must carry this equipment, which we have not checked.")))
 
 
-def link_facts(source: DocumentSource) -> Iterator[Fact]:
+def _link_facts(source: DocumentSource) -> Iterator[Fact]:
     """Yield the links between locations, with what they must carry and what was stated about them.
 
     Links of the same kind share a row.

@@ -91,6 +91,10 @@ class DocumentSource:
         return is_bill(self.edition)
 
     @property
+    def is_annex(self) -> bool:
+        return self.edition == "annex"
+
+    @property
     def numbers_chapters(self) -> bool:
         """Whether the document is long enough for its chapters to be numbered."""
         return self.has_chapter("contents") or not (self.is_bill or self.has_decision_pages)
