@@ -8,7 +8,6 @@ from wizard.documents.offer.editions import (
     OPTIONAL_CHAPTERS,
     Edition,
     current_chapters,
-    default_chapters,
     document_of,
     has_chapter_choice,
     is_bill,
@@ -34,7 +33,7 @@ def resolve_edition(order: Order, mode: OfferMode) -> tuple[Edition, frozenset[s
     if order.chapters is not None:
         return edition, order.chapters
     if mode == "tender" or not has_chapter_choice(edition) or edition == "complete":
-        return edition, default_chapters(edition, mode)
+        return edition, DEFAULT_CHAPTERS[edition]
     settings = read_settings()
     name = (settings.document or _SAVED_OFFER) if edition == "offer" else edition
     if name in settings.chapters:

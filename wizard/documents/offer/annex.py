@@ -1,4 +1,4 @@
-"""Annex chapters: findings, topology comparison, assumptions, calculations, rules and prices."""
+"""Chapters on request: advice, topology comparison, calculations, rules and prices."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from wizard.documents.offer.same_sites import split_site_key
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.source_urls import source_url
 from wizard.model.labels.names import VERDICT_LABELS, abbreviate_names
-from wizard.model.results.assessment import Assumption, JudgedTopology
+from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.findings import Reason
 from wizard.model.results.licence_notes import separate_licence_note
@@ -140,35 +140,6 @@ def _sizing_price_note(source: DocumentSource) -> Iterable[Paragraph]:
             offered=source.formatter.estimate(offer.total_net),
         )
         yield Paragraph(source.formatter.render(note), "small")
-
-
-def assumptions_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the chapter on assumptions and overridden rules."""
-    assessment = source.offer.assessment
-    render = source.formatter.render
-    yield Heading(1, render(Text("Assumptions and changed rules")), "assumptions")
-    if source.assumptions:
-        yield Paragraph(render(Text("The request left these points open, so the following was assumed:")))
-        rows = tuple(Row(_assumption_cells(source, assumption)) for assumption in source.assumptions)
-        yield Table((Column(render(Text("Assumption")), weight=4), Column(render(Text("Value")))), rows)
-    else:
-        yield Paragraph(render(Text("No assumptions: every question was answered.")))
-    yield Heading(2, render(Text("Changed rules")), "changed-rules")
-    if not assessment.rules_changed:
-        yield Paragraph(render(Text("No rules were changed for this project.")))
-        return
-    columns = (
-        Column(render(Text("Rule")), weight=3),
-        Column(render(Text("Value"))),
-        Column(render(Text("ID")), muted=True, weight=1.5),
-    )
-    rows = tuple(Row((*_assumption_cells(source, override), override.key)) for override in assessment.rules_changed)
-    yield Table(columns, rows)
-
-
-def _assumption_cells(source: DocumentSource, assumption: Assumption) -> tuple[str, str]:
-    """Return the text and the value of an assumption or a changed rule."""
-    return source.format_sentence(assumption.text), truncate_line(source.format_assumed_value(assumption.value), 120)
 
 
 def calculation_chapter(source: DocumentSource) -> Iterable[Block]:

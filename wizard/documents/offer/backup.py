@@ -5,53 +5,80 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from wizard.documents.blocks import Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table
+from wizard.documents.blocks import UNKNOWN_MARK, Block, Cell, Column, Fact, FactList, Heading, Paragraph, Row, Table
 from wizard.documents.formatting import truncate_line
 from wizard.documents.offer.source import DocumentSource
-from wizard.model.labels.names import BACKUP_MEDIA_LABELS, BACKUP_TARGET_LABELS, OFFSITE_LABELS, customer_backup_label
+from wizard.model.labels.names import BACKUP_MEDIA_LABELS, OFFSITE_LABELS
 from wizard.model.results.backup import BackupDesign, CopyRule, OffsiteCopy, OffsiteServers
 from wizard.model.values.text import Text
 from wizard.model.values.units import MINUTES_PER_HOUR
 
 _MAX_TEXT_LENGTH = 200
+_SERVERS = Text("Backup servers")
+_TYPICAL_SIZE = Text("Space used, typical")
+_USABLE = Text("Usable backup capacity")
+_LAYOUT = Text("Layout")
+_RESTORE_ALL = Text("Restore of all VMs")
+_NEEDED_BANDWIDTH = Text("Required bandwidth")
+_STATED_BANDWIDTH = Text("Specified bandwidth")
+_TAPE_DEVICE = Text("Tape device")
+_TAPE_SETS = Text("Tape sets")
+_DISK_SETS = Text("Removable disk sets")
+_CORES = Text("Cores required per server")
+_MEMORY = Text("Memory required per server")
+_METADATA = Text("Minimum metadata mirror for the hard disks")
+_NAMESPACES = Text("Namespaces, one per site")
+_DETAILS = (
+    _SERVERS,
+    _TYPICAL_SIZE,
+    _USABLE,
+    _LAYOUT,
+    _RESTORE_ALL,
+    _NEEDED_BANDWIDTH,
+    _STATED_BANDWIDTH,
+    _TAPE_DEVICE,
+    _TAPE_SETS,
+    _DISK_SETS,
+    _CORES,
+    _MEMORY,
+    _METADATA,
+    _NAMESPACES,
+)
+"""What the parts, the sizing or the prerequisites say already, and what only the installer needs."""
 RULES_ANCHOR = "rules"
 """Anchor of the chapter on rules and their sources."""
 
 
 def backup_chapter(source: DocumentSource) -> Iterable[Block]:
-    """Yield the backup chapter."""
+    """Yield what the sizing and the prerequisites do not say about the backup servers."""
     backup = source.offer.sized.backup
+    if backup is None:
+        return
     render = source.formatter.render
     yield Heading(1, render(Text("Backup")), "backup")
-    outside = source.offer.sized.outside_backup
-    if outside is not None:
-        yield Paragraph(render(Text("{target}.", target=BACKUP_TARGET_LABELS[outside.target])))
-        for finding in source.offer.sized.findings:
-            if finding.rule == "backup.target":
-                yield Paragraph(render(finding.text))
-        return
-    if backup is None:
-        product = source.offer.sized.backup_product
-        text = customer_backup_label(product) if product else Text("This offer does not include backup.")
-        yield Paragraph(render(text))
-        return
-    yield FactList(tuple(backup_server_facts(backup, source)))
+    yield _unstated_facts(backup_server_facts(backup, source), source)
     if backup.stored.high_bytes > backup.usable_bytes * backup.side_by_side:
         note = Text(
             "Capacity is sized for the typical case. If the change rate is high, keep fewer backups or add capacity."
         )
         yield Paragraph(render(note), "small")
     yield Heading(2, render(Text("Durations")), "backup-times")
-    yield FactList(tuple(backup_duration_facts(backup, source)))
-    if backup.copy_rule is not None:
+    yield _unstated_facts(backup_duration_facts(backup, source), source)
+    if backup.copy_rule is not None and not source.is_brief:
         yield from _copy_rule_section(backup, backup.copy_rule, source)
     if backup.offsite_copy is not None:
         yield Heading(2, render(Text("The off-site copy")), "offsite")
-        yield FactList(tuple(offsite_facts(backup.offsite_copy, source)))
-    media = tuple(media_facts(backup, source))
-    if media:
+        yield _unstated_facts(offsite_facts(backup.offsite_copy, source), source)
+    media = _unstated_facts(media_facts(backup, source), source)
+    if media.facts:
         yield Heading(2, render(Text("Tape, removable disks, object store")), "media")
-        yield FactList(media)
+        yield media
+
+
+def _unstated_facts(facts: Iterable[Fact], source: DocumentSource) -> FactList:
+    """Return the facts whose values are known; in a brief document, without the details."""
+    details = set(map(source.formatter.render, _DETAILS)) if source.is_brief else set()
+    return FactList(tuple(fact for fact in facts if fact.value != UNKNOWN_MARK and fact.label not in details))
 
 
 def _copy_rule_section(backup: BackupDesign, rule: CopyRule, source: DocumentSource) -> Iterable[Block]:
@@ -63,11 +90,6 @@ def _copy_rule_section(backup: BackupDesign, rule: CopyRule, source: DocumentSou
             "Figures are for the backup server’s site. For the other sites, it serves as the off-site location."
         )
         yield Paragraph(render(note))
-    if rule.missing:
-        note = Text("The warnings and advice explain what is missing and how to fix it.")
-        if source.edition == "annex":
-            note = Text("The warnings and advice in the offer explain what is missing and how to fix it.")
-        yield Paragraph(render(note), "small")
 
 
 def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
@@ -75,7 +97,7 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
     stored = backup.stored
     formatter = source.formatter
     render = source.formatter.render
-    servers = source.linked_fact(Text("Backup servers"), formatter.number(backup.servers), backup.servers)
+    servers = source.linked_fact(_SERVERS, formatter.number(backup.servers), backup.servers)
     yield replace(servers, link=source.link_to(backup.side_by_side))
     yield source.linked_fact(
         Text("Backups kept per VM"), formatter.number(backup.snapshots_kept), backup.snapshots_kept
@@ -85,12 +107,12 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
         yield source.linked_fact(Text("Age of the oldest backup"), days, backup.oldest_days)
     for title, size in (
         (Text("Space used, low change rate"), stored.low_bytes),
-        (Text("Space used, typical"), stored.typical_bytes),
+        (_TYPICAL_SIZE, stored.typical_bytes),
         (Text("Space used, high change rate"), stored.high_bytes),
-        (Text("Usable backup capacity"), backup.usable_bytes),
+        (_USABLE, backup.usable_bytes),
     ):
         yield source.linked_fact(title, formatter.size(size), size)
-    yield Fact(render(Text("Layout")), truncate_line(formatter.drive_layout(backup.layout), _MAX_TEXT_LENGTH))
+    yield Fact(render(_LAYOUT), truncate_line(formatter.drive_layout(backup.layout), _MAX_TEXT_LENGTH))
     yield from _server_requirement_facts(backup, source)
     yield Fact(render(Text("Off-site copy")), formatter.label_for(OFFSITE_LABELS, backup.offsite))
     if backup.offsite_servers is not None:
@@ -122,7 +144,7 @@ def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Itera
         (Text("Time between backups"), backup.interval_minutes),
         (window_title, backup.backup_window_minutes),
         (Text("Restore of the largest VM"), backup.restore_largest_minutes),
-        (Text("Restore of all VMs"), backup.restore_all_minutes),
+        (_RESTORE_ALL, backup.restore_all_minutes),
         (Text("Verification of all backups"), backup.verify_minutes),
     ):
         if minutes is not None:
@@ -132,12 +154,10 @@ def backup_duration_facts(backup: BackupDesign, source: DocumentSource) -> Itera
 def _server_requirement_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     formatter = source.formatter
     if backup.cores_needed is not None:
-        yield source.linked_fact(
-            Text("Cores required per server"), formatter.number(backup.cores_needed), backup.cores_needed
-        )
+        yield source.linked_fact(_CORES, formatter.number(backup.cores_needed), backup.cores_needed)
     for title, size in (
-        (Text("Memory required per server"), backup.memory_needed_bytes),
-        (Text("Minimum metadata mirror for the hard disks"), backup.special_needed_bytes),
+        (_MEMORY, backup.memory_needed_bytes),
+        (_METADATA, backup.special_needed_bytes),
     ):
         if size is not None:
             yield source.linked_fact(title, formatter.size(size), size)
@@ -189,7 +209,7 @@ def offsite_facts(copy: OffsiteCopy, source: DocumentSource) -> Iterable[Fact]:
         initiator = Text("the target server (pull)") if copy.sync == "pull" else Text("the source server (push)")
         yield Fact(render(Text("Initiated by")), render(initiator))
     if copy.namespaces > 1:
-        yield Fact(render(Text("Namespaces, one per site")), formatter.number(copy.namespaces))
+        yield Fact(render(_NAMESPACES), formatter.number(copy.namespaces))
     daily = formatter.size(copy.daily_bytes)
     yield source.linked_fact(Text("Daily data over the busiest link"), daily, copy.daily_bytes)
     yield from _bandwidth_facts(copy, source)
@@ -212,12 +232,12 @@ def _bandwidth_facts(copy: OffsiteCopy, source: DocumentSource) -> Iterable[Fact
     needed = copy.mbps_needed
     total_mbps = copy.mbps_everything
     window = render(Text("{mbps} Mbit/s for {hours:hour|hours} a day", mbps=needed, hours=copy.window_hours))
-    yield source.linked_fact(Text("Required bandwidth"), window, needed)
+    yield source.linked_fact(_NEEDED_BANDWIDTH, window, needed)
     if total_mbps != needed:
         total_text = f"{formatter.number(total_mbps)}\u00a0Mbit/s"
         yield source.linked_fact(Text("Bandwidth where all links converge"), total_text, total_mbps)
     stated = "–" if copy.mbps_stated is None else f"{formatter.number(copy.mbps_stated)}\u00a0Mbit/s"
-    yield Fact(render(Text("Specified bandwidth")), stated, link="request")
+    yield Fact(render(_STATED_BANDWIDTH), stated, link="request")
 
 
 def media_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
@@ -228,21 +248,21 @@ def media_facts(backup: BackupDesign, source: DocumentSource) -> Iterable[Fact]:
     removable = backup.removable
     store = backup.object_store
     if tape is not None:
-        yield Fact(render(Text("Tape device")), truncate_line(formatter.part_name(tape.device_text), _MAX_TEXT_LENGTH))
+        yield Fact(render(_TAPE_DEVICE), truncate_line(formatter.part_name(tape.device_text), _MAX_TEXT_LENGTH))
         sets = Text(
             "{sets:set|sets} of {n} × {media}",
             sets=tape.sets,
             n=tape.per_set,
             media=truncate_line(formatter.part_name(tape.media_text), _MAX_TEXT_LENGTH),
         )
-        yield source.linked_fact(Text("Tape sets"), render(sets), tape.per_set)
+        yield source.linked_fact(_TAPE_SETS, render(sets), tape.per_set)
         hours = formatter.minutes(tape.job_hours * MINUTES_PER_HOUR)
         yield source.linked_fact(Text("Time to write a tape set"), hours, tape.job_hours)
         yield Fact(render(Text("Manual cartridge changes during a job")), formatter.yes_no(tape.by_hand))
     if removable is not None:
         name = truncate_line(formatter.part_name(removable.part_text), _MAX_TEXT_LENGTH)
         sets = Text("{sets:set|sets} of {n} × {media}", sets=removable.sets, n=removable.per_set, media=name)
-        yield source.linked_fact(Text("Removable disk sets"), render(sets), removable.per_set)
+        yield source.linked_fact(_DISK_SETS, render(sets), removable.per_set)
         capacity = removable.usable_bytes
         yield source.linked_fact(Text("Backup capacity per removable disk set"), formatter.size(capacity), capacity)
     if store is not None:

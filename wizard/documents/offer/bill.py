@@ -12,7 +12,7 @@ from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
 from wizard.documents.offer.server_contents import printed_contents
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_rate_label
-from wizard.model.inputs.offer_terms import KEPT_HEADING
+from wizard.model.inputs.offer_terms import KEPT_HEADING, ROUNDING_ID
 from wizard.model.labels.names import (
     POSITION_KIND_LABELS,
     SALES_UNIT_LABELS,
@@ -59,7 +59,7 @@ _COLUMNS_WITHOUT_PRICES = 3
 
 
 def items_table(source: DocumentSource) -> Table:
-    """Return all items by section. A package price and a request to a supplier show no amounts."""
+    """Return all items by section. A package price, an annex and a request show no amounts."""
     offer = source.offer
     render = source.formatter.render
     anchors = {group.lines[0].position: group_anchor(group.key) for group in offer.groups}
@@ -144,11 +144,13 @@ def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping
     for block in section.blocks:
         title = block_title(source, block)
         each = block.net_per_server
-        if each and block.server is not None and block.server.count > 1:
+        if source.shows_amounts and each and block.server is not None and block.server.count > 1:
             title = source.formatter.render(Text("{machines} at {price:money} each", machines=title, price=each))
         once, yearly = amounts_of(block.lines)
         support = source.shared_support.get(block.heading, "")
-        lines = block.lines
+        lines = tuple(line for line in block.lines if source.shows_amounts or not _is_amount_only(line))
+        if not lines:
+            continue
         promises = {line.article.promise for line in lines}
         if len(lines) > 1 and len(promises) == 1 and (promise := promises.pop()):  # It is said once.
             support = _join_with_dots((support, source.format_sentence(promise)))
@@ -158,6 +160,10 @@ def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping
         for row in _line_rows(source, lines):
             line_anchor = anchors.get(str(row.cells[0]))
             yield replace(row, anchor=line_anchor, keep_with_previous=block.server is not None)
+
+
+def _is_amount_only(line: OfferLine) -> bool:
+    return line.kind == "subtotal" or line.key == ROUNDING_ID
 
 
 def has_own_title(source: DocumentSource, section: BillSection) -> bool:
@@ -221,7 +227,7 @@ def example_product(line: OfferLine) -> str:
 
 
 def _example_note(source: DocumentSource, line: OfferLine) -> str:
-    example = "" if source.shows_amounts else example_product(line)
+    example = example_product(line) if source.is_request else ""
     return example and source.formatter.render(Text("for example {product}", product=example))
 
 
@@ -229,7 +235,8 @@ def _excluded_line_note(source: DocumentSource, line: OfferLine) -> str:
     kind = line_kind_label(source, line)
     if has_options_table(source):
         return source.formatter.render(Text("{kind}: not included in the total, see below", kind=kind))
-    return _join_with_dots((kind if line.base else "", *_line_details(source, line)))
+    names_kind = line.base or not source.shows_amounts  # Otherwise it stands in place of the amount.
+    return _join_with_dots((kind if names_kind else "", *_line_details(source, line)))
 
 
 def has_options_table(source: DocumentSource) -> bool:
@@ -392,16 +399,22 @@ def _line_details(source: DocumentSource, line: OfferLine, *, columns: bool = Fa
         yield render(Text("included in the server"))
     if not columns:
         yield from part_number_texts(source, line)
+    if source.shows_amounts:
+        yield from _price_details(source, line, columns=columns)
+    yield from article_texts(source, line)
+    if not source.shared_support.get(line.group):
+        yield from source.support_terms(line)
+    yield truncate_line(line.note, _MAX_NOTE_LENGTH)
+
+
+def _price_details(source: DocumentSource, line: OfferLine, *, columns: bool) -> Iterator[str]:
+    render = source.formatter.render
     if line.discount_percent is not None and line.list_net is not None and not columns:
         text = Text("List price {price:money}, discount {percent:number} %")
         yield render(text.filled(price=line.list_net, percent=line.discount_percent))
     has_vat_column = columns and line.counted
     if line.priced and line.vat_percent != source.default_vat_rate and not has_vat_column:
         yield render(tax_rate_label(line.vat_percent))
-    yield from article_texts(source, line)
-    if not source.shared_support.get(line.group):
-        yield from source.support_terms(line)
-    yield truncate_line(line.note, _MAX_NOTE_LENGTH)
 
 
 def open_items_notice(source: DocumentSource) -> Iterator[str]:

@@ -9,9 +9,7 @@ from wizard.documents.blocks import Block, PageBreak, Paragraph
 from wizard.documents.offer.bill_overview import overview_table
 from wizard.documents.offer.crowding import Crowding, PageTest, fit_first_page
 from wizard.documents.offer.head import head_blocks
-from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
-from wizard.documents.offer.opening import system_blocks
-from wizard.documents.offer.picture import first_page_picture
+from wizard.documents.offer.opening import introduction_blocks
 from wizard.documents.offer.price import caveat_blocks, conditions_table, parts_chapter, price_box, price_note_blocks
 from wizard.documents.offer.request_document import request_blocks
 from wizard.documents.offer.sizing import sizing_chapter
@@ -38,10 +36,7 @@ def bill_blocks(source: DocumentSource, fits: PageTest | None) -> Iterator[Block
 
 def _first_page(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
     yield from head_blocks(source)
-    yield from blocker_notes(source)
-    yield from missed_requirement_notes(source)
-    yield from system_blocks(source)
-    yield from first_page_picture(source, crowding)
+    yield from introduction_blocks(source, crowding)
     yield from summary_blocks(source, crowding)
 
 

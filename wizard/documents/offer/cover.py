@@ -16,10 +16,9 @@ from wizard.model.values.text import Text
 
 def build_cover(source: DocumentSource, title: str) -> CoverBlock:
     offer = source.offer
-    is_annex = source.edition == "annex"
-    has_price = not (is_annex or offer.check_only)
+    has_price = not offer.check_only
     is_quote = has_price and not source.is_self_assessment
-    has_small_print = not (is_annex or source.is_self_assessment)
+    has_small_print = not source.is_self_assessment
     price = None
     if has_price:
         price = price_box(source, with_parts=True) if is_quote else estimated_price_box(source)
@@ -67,8 +66,6 @@ def _cover_facts(source: DocumentSource, *, with_validity: bool) -> Iterator[Fac
 
 
 def _cover_figures(source: DocumentSource) -> tuple[KeyFigure, ...]:
-    if source.edition == "annex":
-        return ()
     if source.offer.check_only:
         verdict = source.offer.assessment.existing
         if verdict is None or source.offer.is_specified:

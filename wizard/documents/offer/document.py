@@ -16,13 +16,14 @@ from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_NAME_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.annex import (
     advice_chapter,
-    assumptions_chapter,
     calculation_chapter,
     price_validity_chapter,
     rules_chapter,
     search_chapter,
     topologies_chapter,
 )
+from wizard.documents.offer.assumptions import assumptions_chapter
+from wizard.documents.offer.backup import backup_chapter
 from wizard.documents.offer.bill_document import bill_blocks, summary_blocks
 from wizard.documents.offer.branding import render_brand_text, text_blocks
 from wizard.documents.offer.business_case import case_blocks
@@ -39,10 +40,12 @@ from wizard.documents.offer.existing_servers import existing_servers_chapter, ex
 from wizard.documents.offer.exploration import exploration_chapter
 from wizard.documents.offer.first_page import first_page_blocks
 from wizard.documents.offer.growth import growth_chapter
+from wizard.documents.offer.head import head_blocks
+from wizard.documents.offer.opening import introduction_blocks
 from wizard.documents.offer.option_comparison import option_comparison_chapter
 from wizard.documents.offer.order_form import SELF_ASSESSMENT_NOTICE
 from wizard.documents.offer.parties import build_opening
-from wizard.documents.offer.price import parts_chapter
+from wizard.documents.offer.price import parts_chapter, unpriced_parts_chapter
 from wizard.documents.offer.requirements import requirements_chapter
 from wizard.documents.offer.running_costs import running_cost_chapters
 from wizard.documents.offer.same_sites import with_equal_sites_merged
@@ -70,7 +73,7 @@ def _select_chapters(
     has = source.has_chapter
     is_report = source.edition == "self-assessment"
     is_offer = source.document == "offer"
-    is_annex = source.edition == "annex"
+    is_annex = source.is_annex
     is_sale = is_offer and not offer.check_only
     has_existing_servers = not is_report and (has("design") or has("glance") or offer.check_only)
     has_extension_options = has("topologies") and not is_annex and not offer.check_only
@@ -80,6 +83,7 @@ def _select_chapters(
     return (
         (_summary_chapter, is_sale and not source.has_decision_pages),
         (partial(parts_chapter, crowding=crowding), is_sale),
+        (unpriced_parts_chapter, is_annex),
         (partial(sizing_chapter, crowding=crowding), True),
         (scope_chapter, is_sale and not source.has_decision_pages),
         (option_comparison_chapter, is_offer),
@@ -93,6 +97,8 @@ def _select_chapters(
         (existing_servers_chapter, has_existing_servers),
         (design_chapters, has("design")),
         (drill_chapter, has("drill")),
+        (backup_chapter, is_annex or has("design")),
+        (cabling_chapter, has("cabling")),
         (growth_chapter, has("growth")),
         (technical_data_chapter, is_offer),
         (extension_options_chapter, has_extension_options),
@@ -102,7 +108,6 @@ def _select_chapters(
         (assumptions_chapter, has_assumptions or offer.assessment.rules_changed),  # Changed rules are always disclosed.
         (calculation_chapter, has("calculations")),
         (rules_chapter, has("calculations")),
-        (cabling_chapter, has("cabling")),
         (price_validity_chapter, has_price_dates),
         (search_chapter, source.is_search_result and has("calculations")),
     )
@@ -110,6 +115,7 @@ def _select_chapters(
 
 def _summary_chapter(source: DocumentSource) -> Iterable[Block]:
     yield Heading(1, source.formatter.render(Text("Bill of materials")), "sums")
+    yield from introduction_blocks(source)
     yield from summary_blocks(source)
 
 
@@ -121,6 +127,8 @@ def _document_blocks(source: DocumentSource, brand: Brand | None, title: str, fi
         first_page, crowding = fit_first_page(lambda level: (opening, *first_page_blocks(source, title, level)), fits)
         yield from (opening, *letter, *first_page[1:])
         yield from second_page_blocks(source, has_terms=bool(render_brand_text(brand, "terms", source)))
+    elif source.is_annex:
+        yield from (*letter, *head_blocks(source), *introduction_blocks(source))
     else:
         yield from (build_cover(source, title), *letter)
     if source.has_chapter("contents"):
@@ -168,8 +176,8 @@ def offer_document(
 
 
 def _footer(source: DocumentSource, document_name: str) -> str:
-    has_cover = not (source.has_decision_pages or source.is_bill)
-    if not (has_cover or source.has_chapter("calculations")):
+    has_cover = not (source.has_decision_pages or source.is_bill or source.is_annex)
+    if not (has_cover or source.is_annex or source.has_chapter("calculations")):
         customer = truncate_line(source.offer.project.customer.name, 60)
         text = Text("{document} for {customer}", document=document_name, customer=customer)
         return source.formatter.render(text) if customer else document_name

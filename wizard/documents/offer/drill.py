@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 
-from wizard.documents.blocks import Block, Column, Heading, PageBreak, Paragraph, Row, Table
+from wizard.documents.blocks import Block, Column, Heading, Paragraph, Row, Table
 from wizard.documents.drill_labels import (
     CAUSE_HEADING,
     DOWNTIME_HEADING,
@@ -34,7 +34,6 @@ def drill_chapter(source: DocumentSource) -> Iterator[Block]:
     failures = source.failures
     if not failures:
         return
-    yield PageBreak()
     yield Heading(1, render(DRILL_TITLE), DRILL_ANCHOR)
     yield from (Paragraph(render(notice)) for notice in drill_notices(source.offer.design))
     rows = []

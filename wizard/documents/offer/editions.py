@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Literal, cast
 
-from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.values.text import Text
 
 DocumentKind = Literal["bill", "request", "offer", "annex", "self-assessment"]
@@ -58,9 +57,6 @@ INTERNAL_CHAPTERS = frozenset(("topologies", "imports"))
 """What no customer's file has unless the user includes it."""
 
 _OFFER_CHAPTERS = frozenset(("letter", "glance", "software"))
-_ANNEX_CHAPTERS = (
-    frozenset(OPTIONAL_CHAPTERS) - INTERNAL_CHAPTERS - {"letter", "running", "software", "prices", "calculations"}
-)
 PRICE_CHAPTERS = frozenset(("running", "topologies", "prices"))
 DEFAULT_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "bill": frozenset(("glance",)),
@@ -69,16 +65,9 @@ DEFAULT_CHAPTERS: Mapping[Edition, frozenset[str]] = {
     "short": _OFFER_CHAPTERS,
     "purchasing": frozenset(("letter", "glance", "running", "prices")),
     "complete": frozenset(OPTIONAL_CHAPTERS),
-    "annex": _ANNEX_CHAPTERS,
+    "annex": frozenset(("glance", "drill", "cabling", "assumptions")),
     "self-assessment": frozenset(("glance",)),
 }
-
-
-def default_chapters(edition: Edition, mode: OfferMode) -> frozenset[str]:
-    """Return the chapters unless the user chooses others. A bid's annex proves its figures with the calculations."""
-    if edition == "annex" and mode == "tender":
-        return _ANNEX_CHAPTERS | {"calculations"}
-    return DEFAULT_CHAPTERS[edition]
 
 
 def shows_amounts(edition: Edition, chapters: frozenset[str] | None) -> bool:

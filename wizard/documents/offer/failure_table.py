@@ -221,6 +221,8 @@ def _describe_downtime(designs: Sequence[Design], *, reserve: bool) -> Text:
     time = approximate_duration(max(minutes or 0 for minutes in times))
     if any(design.recovery.manual_restart for design in designs):
         return Text("An administrator starts its VMs on another server; this takes {time}.", time=time)
+    if any(design.recovery.site_loss_survived for design in designs):  # The time is that of a whole site.
+        return Text("Its VMs restart on another server, after {time} at the latest.", time=time)
     if reserve:
         return Text("Its VMs restart on another server in {time}.", time=time)
     return Text("It is repaired, and work resumes after {time}.", time=time)

@@ -8,9 +8,7 @@ from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.offer.business_case import case_summary_blocks
 from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.existing_servers import describe_replacement_price
-from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
-from wizard.documents.offer.opening import opening_blocks
-from wizard.documents.offer.picture import first_page_picture
+from wizard.documents.offer.opening import introduction_blocks
 from wizard.documents.offer.plain_language import ESTIMATE_NOTICE
 from wizard.documents.offer.price import budget_notes, caveat_blocks, licence_notes, price_box, price_note_blocks
 from wizard.documents.offer.scope import scope_lists
@@ -23,10 +21,7 @@ def first_page_blocks(source: DocumentSource, title: str, crowding: Crowding) ->
     """Yield the page below the letter head."""
     yield Paragraph(eyebrow_text(source), "eyebrow")
     yield Heading(1, title, "front", front_matter=True)
-    yield from blocker_notes(source)
-    yield from missed_requirement_notes(source)
-    yield from opening_blocks(source)
-    yield from first_page_picture(source, crowding)
+    yield from introduction_blocks(source, crowding)
     if source.offer.check_only:
         return
     if source.is_self_assessment:

@@ -144,7 +144,9 @@ def _recovery_facts(recovery: Recovery, source: DocumentSource) -> Iterable[Fact
     rpo_link = source.link_to(recovery.rpo_minutes)
     rto_link = source.link_to(recovery.rto_minutes)
     yield Fact(render(Text("Data loss on node failure")), formatter.minutes(recovery.rpo_minutes), rpo_link)
-    yield Fact(render(Text("Back in service after")), formatter.minutes(recovery.rto_minutes), rto_link)
+    # For a cluster across sites, the time is calculated for all nodes of one site.
+    restart = Text("Back in service after, at most") if recovery.site_loss_survived else Text("Back in service after")
+    yield Fact(render(restart), formatter.minutes(recovery.rto_minutes), rto_link)
     for objective, title, anchor in (
         ("rpo", Text("Data loss in detail"), rpo_link),
         ("rto", Text("Downtime in detail"), rto_link),

@@ -1,4 +1,4 @@
-"""The opening of an offer: the customer's situation and goal, and what is proposed."""
+"""The opening of every document: the customer's situation and goal, and what is proposed."""
 
 from __future__ import annotations
 
@@ -7,11 +7,14 @@ from fractions import Fraction
 
 from wizard.documents.blocks import Block, Paragraph
 from wizard.documents.formatting import MAX_SENTENCE_LENGTH, truncate_line
+from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.existing_servers import (
     describe_existing_verdict,
     describe_support_end,
 )
 from wizard.documents.offer.failure_table import count_vms_without_ha
+from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
+from wizard.documents.offer.picture import first_page_picture
 from wizard.documents.offer.plain_language import describe_uncovered_vms, lost_time
 from wizard.documents.offer.site_figures import short_cluster_name, short_site_name
 from wizard.documents.offer.source import DocumentSource
@@ -29,19 +32,23 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 
 
-def opening_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the partner's words on the goal, if any, and what is proposed."""
-    if goal := truncate_line(source.offer.project.offer.goal, MAX_SENTENCE_LENGTH):
-        yield Paragraph(goal, "lead")
-    yield from system_blocks(source, tuple(_describe_situation(source.offer)))
+def introduction_blocks(source: DocumentSource, crowding: Crowding = Crowding.NONE) -> Iterator[Block]:
+    """Yield what the system runs, how long it lasts and what a failure loses, and then its picture.
 
-
-def system_blocks(source: DocumentSource, situation: Sequence[Text] = ()) -> Iterator[Block]:
-    """Yield what the system runs, how long it lasts, and what a failure loses."""
+    An offer begins with the partner's words on the goal, and with the customer's situation.
+    """
     render = source.formatter.render
-    sentences = (*describe_existing_verdict(source), *map(render, situation), *map(render, _describe_design(source)))
+    yield from blocker_notes(source)
+    yield from missed_requirement_notes(source)
+    sentences = list(describe_existing_verdict(source))
+    if source.has_decision_pages:
+        if goal := truncate_line(source.offer.project.offer.goal, MAX_SENTENCE_LENGTH):
+            yield Paragraph(goal, "lead")
+        sentences += map(render, _describe_situation(source.offer))
+    sentences += map(render, _describe_design(source))
     if sentences:
         yield Paragraph(" ".join(sentences), "lead", render(_count_vms(source.offer)))
+    yield from first_page_picture(source, crowding)
 
 
 def _count_vms(offer: Offer) -> Text:

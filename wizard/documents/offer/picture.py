@@ -15,15 +15,16 @@ from wizard.documents.page_theme import TEXT_WIDTH
 _SMALL_WIDTH = 420
 
 
-def picture_blocks(source: DocumentSource, detail: Detail = "page", caption: str = "") -> Iterator[Block]:
+def picture_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield the picture in the width of the text, if any machine is known."""
+    detail: Detail = "page" if source.is_brief and not source.is_annex else "overview"
     # Each result of the drill says where the VMs run.
     view = View(
         detail, next(iter(source.offer.sized.failures), source.offer.placement), has_captions=not source.is_bill
     )
     picture = design_picture(source.offer.design, source.formatter, source.measure, view)
     if picture.scene.shapes:
-        yield Figure(scaled_scene(picture.scene, TEXT_WIDTH / WIDTH), caption, picture.description)
+        yield Figure(scaled_scene(picture.scene, TEXT_WIDTH / WIDTH), "", picture.description)
 
 
 def first_page_picture(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:

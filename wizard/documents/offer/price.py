@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from wizard.documents.blocks import Block, Column, Fact, Heading, KeyFigure, Paragraph, PriceBox, Row, Table
 from wizard.documents.formatting import truncate_line
@@ -119,9 +120,15 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
     if notes:
         yield Paragraph(" ".join(notes), "small")
     yield from options_section(source)
-    if itemised_licences(source):
+    if source.shows_amounts and itemised_licences(source):
         yield from licence_table(source)
         yield Paragraph(" ".join(licence_notes(source, with_amount=False)), "small")
+
+
+def unpriced_parts_chapter(source: DocumentSource) -> Iterator[Block]:
+    """Yield the items of an annex. They have no prices, even if one of its other chapters has."""
+    if source.offer.lines:
+        yield from parts_chapter(replace(source, chapters=frozenset()))
 
 
 def budget_notes(source: DocumentSource) -> Iterator[str]:

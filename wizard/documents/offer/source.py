@@ -15,10 +15,10 @@ from wizard.documents.drawings.scene import TextMeasurer
 from wizard.documents.formatting import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH, Formatter, truncate_line
 from wizard.documents.offer.bill_titles import BillTitles
 from wizard.documents.offer.editions import (
+    DEFAULT_CHAPTERS,
     OFFER_EDITIONS,
     DocumentKind,
     Edition,
-    default_chapters,
     document_of,
     is_bill,
     shows_amounts,
@@ -77,7 +77,7 @@ class DocumentSource:
         if chapter == "topologies" and self.is_bid:
             return False
         if self.chapters is None:
-            return chapter in default_chapters(self.edition, self.offer.mode)
+            return chapter in DEFAULT_CHAPTERS[self.edition]
         return chapter in self.chapters
 
     @property
@@ -93,6 +93,11 @@ class DocumentSource:
     @property
     def is_annex(self) -> bool:
         return self.edition == "annex"
+
+    @property
+    def is_server_check(self) -> bool:
+        """Whether the document is a report on existing servers in place of an offer, since nothing is sold."""
+        return self.document == "offer" and self.offer.check_only
 
     @property
     def numbers_chapters(self) -> bool:
@@ -111,7 +116,7 @@ class DocumentSource:
 
     @property
     def is_brief(self) -> bool:
-        """Whether the document leaves the technical detail to the annex."""
+        """Whether the document lacks the chapters on the design in detail."""
         return not self.has_chapter("design")
 
     @property

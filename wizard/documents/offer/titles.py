@@ -36,7 +36,7 @@ def format_document_name(source: DocumentSource) -> str:
         return render(DOCUMENTS["self-assessment"])
     if source.is_bill:
         return f"{render(DOCUMENTS['bill'])} {number}"
-    if source.edition == "annex":
+    if source.is_annex:
         return f"{render(DOCUMENTS['annex'])} {number}"
     if source.offer.check_only:
         return f"{render(_SERVER_CHECK_TITLE)} {number}"
@@ -71,8 +71,6 @@ def eyebrow_text(source: DocumentSource) -> str:
         return render(Text("Internal copy: do not distribute"))
     if source.is_self_assessment:
         return render(Text("Self-assessment, non-binding"))
-    if source.edition == "annex":
-        return render(DOCUMENTS["annex"])
     if source.offer.check_only:
         return render(_SERVER_CHECK_TITLE)
     return source.formatter.label_for(OFFER_MODE_LABELS, source.offer.mode)
@@ -88,7 +86,7 @@ def page_stamp(source: DocumentSource) -> str:
         return render(Text("Request for a quote"))
     if source.is_self_assessment:
         return render(Text("Self-assessment, non-binding"))
-    if source.edition == "annex" or offer.check_only or source.is_bill:
+    if source.is_annex or offer.check_only or source.is_bill:
         return ""
     if offer.mode == "indication" and not source.has_blockers:
         return ""  # Its name is in the footer.

@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QGridLayout, QVBoxLayout, QWidget
 
 from wizard.documents.line_layouts import bundled_layouts
-from wizard.documents.offer.editions import OPTIONAL_CHAPTERS, default_chapters, has_chapter_choice
+from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OPTIONAL_CHAPTERS, has_chapter_choice
 from wizard.documents.signing import can_sign
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
 from wizard.flow.export_options import DEFAULT_ORDER, FILE_KINDS, FileKind, Order, has_priced_files, kinds_of_document
@@ -129,7 +129,7 @@ class FileOptions(QWidget):
         self._change(chapters=frozenset(ticked))
 
     def _on_reset_chapters(self) -> None:
-        self._change(chapters=default_chapters(self._order.edition or "offer", self._mode))
+        self._change(chapters=DEFAULT_CHAPTERS[self._order.edition or "offer"])
 
     def _on_csv_layout_selected(self) -> None:
         if self.csv_layout_combo.currentData() is None:
