@@ -76,7 +76,7 @@ def _with_yielded_rpo(assessment: Assessment, rules: Rulebook) -> Assessment:
     if assessment.chosen is None or not _has_assumed_data_loss(assessment.chosen):
         return assessment
     minutes = rules("replication.interval_default")
-    text = Text("Acceptable data loss not specified: with replication, {minutes:minutes} are assumed.", minutes=minutes)
+    text = Text("With replication, a data loss of {minutes:minutes} is assumed to be acceptable.", minutes=minutes)
     yielded = Assumption("availability.rpo_minutes", str(minutes), text)
     assumptions = (yielded if assumption.key == yielded.key else assumption for assumption in assessment.assumptions)
     return replace(assessment, assumptions=tuple(assumptions))
@@ -85,7 +85,7 @@ def _with_yielded_rpo(assessment: Assessment, rules: Rulebook) -> Assessment:
 def _with_assumed_backup_copy(assessment: Assessment) -> Assessment:
     if assessment.chosen is None or assessment.chosen.backup_copy != "assumed":
         return assessment
-    text = Text("No off-site copy specified: a backup server at the second site keeps one.")
+    text = Text("A backup server at the second site keeps an off-site copy.")
     return replace(assessment, assumptions=(*assessment.assumptions, Assumption("backup.offsite", "one-way", text)))
 
 
