@@ -7,7 +7,7 @@ from functools import partial
 
 from wizard.documents.blocks import Block, PageBreak, Paragraph
 from wizard.documents.offer.bill_overview import overview_table
-from wizard.documents.offer.crowding import Crowding, PageTest, fit_first_page
+from wizard.documents.offer.crowding import BILL_STEPS, Crowding, PageTest, fit_first_page
 from wizard.documents.offer.head import head_blocks
 from wizard.documents.offer.opening import introduction_blocks
 from wizard.documents.offer.price import caveat_blocks, conditions_table, parts_chapter, price_box, price_note_blocks
@@ -24,7 +24,7 @@ def bill_blocks(source: DocumentSource, fits: PageTest | None) -> Iterator[Block
         yield from head_blocks(source)
         yield Paragraph(source.formatter.render(Text("Nothing needs to be ordered.")))
     elif source.shows_amounts:
-        first_page, crowding = fit_first_page(partial(_first_page, source), fits)
+        first_page, crowding = fit_first_page(partial(_first_page, source), BILL_STEPS, fits)
         yield from first_page
         yield PageBreak(soft=True)
         yield from parts_chapter(source, crowding)

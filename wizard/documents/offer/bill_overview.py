@@ -43,7 +43,7 @@ def overview_table(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
         located = []
     for section in located[: len(located) - len(further)]:
         name = source.bill_titles.location(max(section.lines, key=lambda line: line.location_count))
-        if crowding >= Crowding.ROW_PER_SITE:
+        if Crowding.ROW_PER_SITE in crowding:
             rows.append(_summary_row(source, name, section.blocks))
             continue
         rows.append(Row((name, "", "", ""), "subgroup"))
@@ -53,7 +53,7 @@ def overview_table(source: DocumentSource, crowding: Crowding = Crowding.NONE) -
     shared_rows = list(_block_rows(source, shared, crowding, others))
     if others:
         shared_rows.append(_summary_row(source, render(Text("Other items")), others))
-    if shared_rows and located and crowding < Crowding.ROW_PER_SITE:
+    if shared_rows and located and Crowding.ROW_PER_SITE not in crowding:
         rows.append(Row((render(Text("For all locations")), "", "", ""), "subgroup"))
     rows += shared_rows
     rows += (replace(row, cells=(row.cells[0], "", *row.cells[1:])) for row in sum_rows(source))
@@ -99,7 +99,7 @@ def _block_rows(
         if not lines:
             continue
         has_switch = any(isinstance(source.parts.get(line.part), Switch) for line in lines)
-        if crowding >= Crowding.ONE_OTHER_ROW and block.server is None and not has_switch:
+        if Crowding.ONE_OTHER_ROW in crowding and block.server is None and not has_switch:
             others.append(block)
             continue
         once, yearly = amounts_of(lines)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from enum import IntEnum
+from enum import Flag, auto
 
 from wizard.documents.blocks import Block
 
@@ -11,22 +11,43 @@ PageTest = Callable[[Sequence[Block]], bool]
 """Says whether some blocks fit on the first page."""
 
 
-class Crowding(IntEnum):
-    """The steps in their order; each includes the earlier ones."""
+class Crowding(Flag):
+    """What has left page 1, or is shortened there."""
 
     NONE = 0
-    NOTE_AFTER_PARTS = 1
-    ONE_OTHER_ROW = 2
-    SMALL_PICTURE = 3
-    PICTURE_IN_SIZING = 4
-    ROW_PER_SITE = 5
+    NOTE_AFTER_PARTS = auto()
+    LISTS_ON_NEXT_PAGE = auto()
+    ONE_OTHER_ROW = auto()
+    PICTURE_IN_SIZING = auto()
+    ROW_PER_SITE = auto()
+
+
+_SHORT_OFFER = Crowding.NOTE_AFTER_PARTS | Crowding.LISTS_ON_NEXT_PAGE
+_SHORT_BILL = Crowding.NOTE_AFTER_PARTS | Crowding.ONE_OTHER_ROW
+# Once something large has moved, the smaller things may return.
+OFFER_STEPS = (
+    Crowding.NONE,
+    Crowding.NOTE_AFTER_PARTS,
+    Crowding.LISTS_ON_NEXT_PAGE,
+    _SHORT_OFFER,
+    Crowding.PICTURE_IN_SIZING,
+    Crowding.PICTURE_IN_SIZING | _SHORT_OFFER,
+)
+BILL_STEPS = (
+    Crowding.NONE,
+    Crowding.NOTE_AFTER_PARTS,
+    _SHORT_BILL,
+    Crowding.PICTURE_IN_SIZING,
+    Crowding.PICTURE_IN_SIZING | _SHORT_BILL,
+    Crowding.PICTURE_IN_SIZING | _SHORT_BILL | Crowding.ROW_PER_SITE,
+)
 
 
 def fit_first_page(
-    build: Callable[[Crowding], Iterable[Block]], fits: PageTest | None
+    build: Callable[[Crowding], Iterable[Block]], steps: Sequence[Crowding], fits: PageTest | None
 ) -> tuple[Sequence[Block], Crowding]:
     """Return the fullest first page that fits, and what has yielded for it."""
-    for crowding in Crowding:
+    for crowding in steps:
         blocks = tuple(build(crowding))
         if fits is None or fits(blocks):
             break

@@ -32,7 +32,7 @@ from wizard.documents.offer.changes import changes_chapter
 from wizard.documents.offer.cost_chart import cost_chapter
 from wizard.documents.offer.costing import costing_chapters
 from wizard.documents.offer.cover import build_cover
-from wizard.documents.offer.crowding import Crowding, PageTest, fit_first_page
+from wizard.documents.offer.crowding import OFFER_STEPS, Crowding, PageTest, fit_first_page
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.drill import drill_chapter
 from wizard.documents.offer.editions import Edition
@@ -124,9 +124,11 @@ def _document_blocks(source: DocumentSource, brand: Brand | None, title: str, fi
     letter = tuple(_cover_letter(brand, source))
     if source.has_decision_pages:
         opening = build_opening(source)
-        first_page, crowding = fit_first_page(lambda level: (opening, *first_page_blocks(source, title, level)), fits)
+        first_page, crowding = fit_first_page(
+            lambda level: (opening, *first_page_blocks(source, title, level)), OFFER_STEPS, fits
+        )
         yield from (opening, *letter, *first_page[1:])
-        yield from second_page_blocks(source, has_terms=bool(render_brand_text(brand, "terms", source)))
+        yield from second_page_blocks(source, crowding, has_terms=bool(render_brand_text(brand, "terms", source)))
     elif source.is_annex:
         yield from (*letter, *head_blocks(source), *introduction_blocks(source))
     else:

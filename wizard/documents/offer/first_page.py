@@ -15,6 +15,7 @@ from wizard.documents.offer.scope import scope_lists
 from wizard.documents.offer.self_assessment import estimated_price_box
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import eyebrow_text
+from wizard.model.values.text import Text
 
 
 def first_page_blocks(source: DocumentSource, title: str, crowding: Crowding) -> Iterator[Block]:
@@ -27,7 +28,7 @@ def first_page_blocks(source: DocumentSource, title: str, crowding: Crowding) ->
     if source.is_self_assessment:
         yield estimated_price_box(source)
         yield from caveat_blocks(source)
-        yield scope_lists(source)
+        yield _lists_or_pointer(source, crowding)
         notes = (source.formatter.render(ESTIMATE_NOTICE), *licence_notes(source, with_amount=False))
         yield Paragraph(" ".join(notes), "small")
         return
@@ -37,5 +38,11 @@ def first_page_blocks(source: DocumentSource, title: str, crowding: Crowding) ->
     comparison = map(source.formatter.render, describe_replacement_price(source))
     if sentences := " ".join((*budget_notes(source), *comparison)):
         yield Paragraph(sentences, "lead")
-    yield scope_lists(source)
+    yield _lists_or_pointer(source, crowding)
     yield from price_note_blocks(source, crowding)
+
+
+def _lists_or_pointer(source: DocumentSource, crowding: Crowding) -> Block:
+    if Crowding.LISTS_ON_NEXT_PAGE not in crowding:
+        return scope_lists(source)
+    return Paragraph(source.formatter.render(Text("The next page lists what you get, and what is not included.")))

@@ -14,10 +14,11 @@ from wizard.documents.offer.existing_servers import (
 )
 from wizard.documents.offer.failure_table import count_vms_without_ha
 from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
-from wizard.documents.offer.picture import first_page_picture
+from wizard.documents.offer.picture import picture_blocks
 from wizard.documents.offer.plain_language import describe_uncovered_vms, lost_time
 from wizard.documents.offer.site_figures import short_cluster_name, short_site_name
 from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.storage_summary import describe_storage
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.labels.names import HYPERVISOR_NAMES, abbreviate_names
@@ -26,7 +27,6 @@ from wizard.model.results.current_clusters import current_clusters, plan_changes
 from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.existing import has_ended
 from wizard.model.results.findings import THIN_VOLUMES_KEY
-from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE
 from wizard.model.results.site_loss import describe_either_room, site_failovers, survives_loss_of_any_site
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
@@ -48,7 +48,8 @@ def introduction_blocks(source: DocumentSource, crowding: Crowding = Crowding.NO
     sentences += map(render, _describe_design(source))
     if sentences:
         yield Paragraph(" ".join(sentences), "lead", render(_count_vms(source.offer)))
-    yield from first_page_picture(source, crowding)
+    if Crowding.PICTURE_IN_SIZING not in crowding:
+        yield from picture_blocks(source)
 
 
 def _count_vms(offer: Offer) -> Text:
@@ -71,6 +72,7 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
     offer = source.offer
     design = source.offer.design
     if design.blockers:
+        yield from describe_storage(design)
         return
     if not design.has_nodes:
         if design.includes_backup:
@@ -81,6 +83,7 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
         yield Text("{n:more server stands by|more servers stand by} at another site.", n=standby)
     yield from _describe_other_vms(offer.project)
     yield from plan_changes(current_clusters(offer.project), design).describe()
+    yield from describe_storage(design)
     yield from _describe_lifetime(offer)
     yield from _describe_node_failure(offer)
     yield from _describe_site_loss(design)
@@ -130,13 +133,10 @@ def _describe_other_vms(project: Project) -> Iterator[Text]:
 
 
 def _describe_lifetime(offer: Offer) -> Iterator[Text]:
-    """Yield how long the capacity lasts, or that this depends on storage that we do not know."""
+    """Yield how long the capacity lasts, unless this depends on storage that we do not know."""
     if not offer.design.storage.specified:
-        unknown = [cluster for cluster in offer.design.clusters if not cluster.design.storage.specified]
-        needed = sum(cluster.count * cluster.design.storage.needed_bytes for cluster in unknown)
-        text = Text("You provide the storage for {size:size} of VM disks; it is not in the price, and not checked.")
-        yield text.filled(size=needed) if needed else UNSPECIFIED_STORAGE_NOTICE
-    elif not has_ended(offer.lasts_until, offer.date):
+        return
+    if not has_ended(offer.lasts_until, offer.date):
         yield from describe_first_limit(offer.design)
     elif offer.design.retained_nodes:
         yield Text("At the planned growth, this was sufficient only until {day:month}.", day=offer.lasts_until)

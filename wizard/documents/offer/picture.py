@@ -7,12 +7,9 @@ from collections.abc import Iterator
 from wizard.documents.blocks import Block, Figure
 from wizard.documents.drawings.scene import scaled_scene
 from wizard.documents.drawings.system.canvas import WIDTH, Detail
-from wizard.documents.drawings.system.picture import View, design_picture, small_picture
-from wizard.documents.offer.crowding import Crowding
+from wizard.documents.drawings.system.picture import View, design_picture
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.page_theme import TEXT_WIDTH
-
-_SMALL_WIDTH = 420
 
 
 def picture_blocks(source: DocumentSource) -> Iterator[Block]:
@@ -24,14 +21,4 @@ def picture_blocks(source: DocumentSource) -> Iterator[Block]:
     )
     picture = design_picture(source.offer.design, source.formatter, source.measure, view)
     if picture.scene.shapes:
-        yield Figure(scaled_scene(picture.scene, TEXT_WIDTH / WIDTH), "", picture.description)
-
-
-def first_page_picture(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
-    """Yield the picture as large as page 1 allows."""
-    if crowding < Crowding.SMALL_PICTURE:
-        yield from picture_blocks(source)
-    elif crowding < Crowding.PICTURE_IN_SIZING and source.offer.design.has_nodes:
-        vms = source.offer.assessment.demand.guests
-        picture = small_picture(source.offer.design, source.formatter, source.measure, _SMALL_WIDTH, vms)
         yield Figure(scaled_scene(picture.scene, TEXT_WIDTH / WIDTH), "", picture.description)

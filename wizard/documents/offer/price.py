@@ -91,7 +91,7 @@ def conditions_table(source: DocumentSource) -> Table:
 def price_note_blocks(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
     """Yield the grey note. On a crowded page, it only says that prices are examples."""
     notes = list(example_price_notes(source))
-    if crowding < Crowding.NOTE_AFTER_PARTS:
+    if Crowding.NOTE_AFTER_PARTS not in crowding:
         notes += further_price_notes(source)
     if notes:
         yield Paragraph(" ".join(notes), "small")
@@ -115,7 +115,7 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
     notes = list(grouped_branches_notice(source))
     if source.marks_examples:
         notes.insert(0, render(Text("{mark} Example price.", mark=EXAMPLE_MARK)))
-    if crowding >= Crowding.NOTE_AFTER_PARTS:
+    if Crowding.NOTE_AFTER_PARTS in crowding:
         notes += further_price_notes(source)
     if notes:
         yield Paragraph(" ".join(notes), "small")

@@ -6,20 +6,24 @@ from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, PageBreak
 from wizard.documents.offer.business_case import case_blocks
+from wizard.documents.offer.crowding import Crowding
 from wizard.documents.offer.extras import choice_blocks, list_choices
 from wizard.documents.offer.failure_table import failure_table_blocks
 from wizard.documents.offer.order_form import order_blocks
 from wizard.documents.offer.prerequisites import (
     prerequisite_blocks,
 )
+from wizard.documents.offer.scope import scope_lists
 from wizard.documents.offer.self_assessment import design_choice_blocks
 from wizard.documents.offer.source import DocumentSource
 
 
-def second_page_blocks(source: DocumentSource, *, has_terms: bool) -> Iterator[Block]:
+def second_page_blocks(source: DocumentSource, crowding: Crowding, *, has_terms: bool) -> Iterator[Block]:
     """Yield the page; ``has_terms`` is true if the partner's terms close the document."""
     choices = list_choices(source)
     yield PageBreak(soft=True)
+    if Crowding.LISTS_ON_NEXT_PAGE in crowding and not source.offer.check_only:
+        yield scope_lists(source)
     yield from failure_table_blocks(source)
     if source.is_self_assessment:
         yield from design_choice_blocks(source)

@@ -1,0 +1,44 @@
+"""What page 1 says about the storage, whether or not it has room for the picture."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.documents.drawings.system.words import storage_name
+from wizard.model.labels.names import POOL_LABELS, join_with_and
+from wizard.model.results.design import Design
+from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE, Storage, stated_pools
+from wizard.model.values.text import Text
+
+
+def describe_storage(design: Design) -> Iterator[Text]:
+    """Yield the kind and capacity of the main cluster's storage, and the need for any that is not known."""
+    if not design.has_nodes:
+        return
+    main = next((cluster for cluster in design.clusters if cluster.role == "main"), design.clusters[0])
+    storage = main.design.storage
+    if storage.specified and storage.usable_bytes:
+        text = Text("{storage:title} provides {capacity}.")
+        if len(design.clusters) > 1:
+            text = Text("In the main cluster, {storage} provides {capacity}.")
+        elif main.count > 1:
+            text = Text("At each site, {storage} provides {capacity}.")
+        name = storage_name(storage) if storage.array is None else Text("the new storage system")
+        pools = stated_pools(storage)
+        capacities = [_describe_pool(pool, is_named=len(pools) > 1) for pool in pools]
+        yield text.filled(storage=name, capacity=join_with_and(capacities))
+    if not design.storage.specified:
+        unknown = [cluster for cluster in design.clusters if not cluster.design.storage.specified]
+        needed = sum(cluster.count * cluster.design.storage.needed_bytes for cluster in unknown)
+        text = Text("You provide the storage for {size:size} of VM disks; it is not in the price, and not checked.")
+        yield text.filled(size=needed) if needed else UNSPECIFIED_STORAGE_NOTICE
+
+
+def _describe_pool(pool: Storage, *, is_named: bool) -> Text:
+    text = Text("{usable:capacity} usable of {raw:capacity} raw")
+    if pool.existing or not pool.raw_bytes:
+        text = Text("{usable:capacity} usable for a need of {needed:capacity}")
+    text = text.filled(usable=pool.usable_bytes, raw=pool.raw_bytes, needed=pool.needed_bytes)
+    if is_named:
+        return Text("{capacity} ({pool})", capacity=text, pool=POOL_LABELS[pool.medium])
+    return text
