@@ -18,8 +18,8 @@ def describe_power_cut(design: Design) -> Text | None:
     if not (supplies := [ups for _, ups in locations_with_ups(design)]):
         return None
     return Text(
-        "The UPS bridges {wait:minute|minutes}, then allows an orderly shutdown (estimated runtime: "
-        "{runtime:minute|minutes}).",
+        "Work goes on for {wait:minute|minutes}. Then the servers shut down in good order, before the UPS is "
+        "empty after an estimated {runtime:minute|minutes}.",
         wait=min(ups.wait_minutes for ups in supplies),
         runtime=min(ups.runtime_minutes for ups in supplies),
     )

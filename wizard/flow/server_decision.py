@@ -135,7 +135,7 @@ def _describe_keeping(project: Project, verdict: ExistingAssessment | None, desi
     if additions := describe_cluster_additions(design):
         text = Text("We keep {servers} and add {parts}.")
         if shortage := _describe_shortage(verdict, design, on):
-            text = Text("{shortage}, so we keep {servers} and add {parts}.", shortage=shortage)
+            text = Text("We keep {servers}. {shortage}, so we add {parts}.", shortage=shortage)
         return text.filled(servers=servers, parts=join_with_and(additions))
     if verdict is None or verdict.verdict != "enough" or design.blockers or count < total:
         return Text("We keep {servers}.", servers=servers)

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from wizard.documents.blocks import Block, Cell, Column, Heading, Paragraph, Row, Table, group_anchor, price_anchor
 from wizard.documents.formatting import MAX_NAME_LENGTH, NBSP, truncate_line
+from wizard.documents.offer.part_words import WITNESS_PURPOSE, is_witness
 from wizard.documents.offer.server_contents import printed_contents
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_rate_label
@@ -151,6 +152,10 @@ def _section_rows(source: DocumentSource, section: BillSection, anchors: Mapping
         lines = tuple(line for line in block.lines if source.shows_amounts or not _is_amount_only(line))
         if not lines:
             continue
+        if source.is_annex and is_witness(block.server):  # The other documents explain it on page 1.
+            support = _join_with_dots((support, source.formatter.render(WITNESS_PURPOSE)))
+        if source.shared_response is not None:
+            lines = tuple(replace(line, article=replace(line.article, response="")) for line in lines)
         promises = {line.article.promise for line in lines}
         if len(lines) > 1 and len(promises) == 1 and (promise := promises.pop()):  # It is said once.
             support = _join_with_dots((support, source.format_sentence(promise)))

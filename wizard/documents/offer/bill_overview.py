@@ -12,6 +12,7 @@ from wizard.documents.blocks import Column, Row, Table
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
 from wizard.documents.offer.bill import amounts_of, example_mark, printed_sections, quantity_with_unit, sum_rows
 from wizard.documents.offer.crowding import Crowding
+from wizard.documents.offer.part_words import WITNESS_PURPOSE, is_witness
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.labels.part_kinds import describe_ports, summarise_ports
@@ -110,7 +111,7 @@ def _block_rows(
 
 
 def _describe_block(source: DocumentSource, block: BillBlock, lines: Sequence[OfferLine]) -> tuple[str, str]:
-    """Return what a block contains, and the ports of its machines."""
+    """Return what a block contains, and the ports or the purpose of its machines."""
     titles = source.bill_titles
     render = source.formatter.render
     if block.server is None:
@@ -124,6 +125,8 @@ def _describe_block(source: DocumentSource, block: BillBlock, lines: Sequence[Of
         contents = render(Text("{contents} in addition", contents=contents))
     if block.server.count > 1:
         contents = render(Text("Each: {contents}", contents=contents))
+    if is_witness(block.server):
+        return contents, render(WITNESS_PURPOSE)
     ports = summarise_ports(titles.parts_per_server(block))
     return contents, "" if ports is None else render(Text("Ports: {ports}", ports=ports))
 
@@ -155,7 +158,8 @@ def _describe_items(source: DocumentSource, lines: Sequence[OfferLine]) -> str:
         return f"{days}: {_abbreviate(source, [name for name, _ in quantities])}"
     texts = [_describe_quantity(source, name, quantity, unit) for (name, unit), quantity in quantities.items()]
     if cables:
-        texts.append(render(Text("{n:cable|cables} for the cluster", n=cables)))
+        text = Text("{n:cable|cables} in all") if switches else Text("{n:cable|cables}")
+        texts.append(render(text.filled(n=cables)))
     return _abbreviate(source, texts)
 
 

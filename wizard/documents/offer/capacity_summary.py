@@ -56,11 +56,8 @@ def _capacity_cells(source: DocumentSource, row: CapacityRow) -> list[Cell]:
         shown = value if counts_cores else round_down(value, row.places)
         return source.formatter.language.number(shown, row.places, fixed=row.places > 1)
 
-    today = amount(row.today)
-    if row.today is not None and counts_cores:
-        today = source.formatter.render(Text("{n:vCPU|vCPUs}", n=row.today))
-    later = map(amount, (row.with_reserve, row.required, row.available))
-    return [source.formatter.render(row.label), today, *later, row.load]
+    amounts = map(amount, (row.today, row.with_reserve, row.required, row.available))
+    return [source.formatter.render(row.label), *amounts, row.load]
 
 
 def capacity_notes(source: DocumentSource, rows: Sequence[CapacityRow]) -> Iterator[Block]:
@@ -84,12 +81,10 @@ def _describe_ratio(source: DocumentSource, column: SizingColumn) -> Iterator[Te
     assessment = source.offer.assessment
     is_assumed = any(assumption.key == "workload.vcpus_per_core" for assumption in assessment.assumptions)
     is_assumed = is_assumed and assessment.demand.reserve_percent is None  # Otherwise it follows from the load.
-    text = (
-        Text("We assume that one core carries {n:vCPU|vCPUs}.")
-        if is_assumed
-        else Text("One core carries {n:vCPU|vCPUs}.")
-    )
-    yield text.filled(n=today.divisor)
+    text = Text("Today’s VMs have {vcpus:vCPU|vCPUs}, and one core carries {n:number}.")
+    if is_assumed:
+        text = Text("Today’s VMs have {vcpus:vCPU|vCPUs}; we assume {n:number} per core.")
+    yield text.filled(vcpus=today.value * today.divisor, n=today.divisor)
     if any(calculation.key == "demand.counted_vcpus" for calculation in assessment.calculations):
         yield Text("The vCPUs of VMs with another ratio are converted to this one.")
 

@@ -133,7 +133,10 @@ def _single_point_scenarios(design: Design) -> Iterator[FailureScenario]:
 
 def _describe_single_point(failure: Failure) -> Text:
     if failure.may_reset_all:
-        return Text("All servers may keep restarting until you switch off one site.")
+        return Text(
+            "The sites may not agree on which of them carries on. All VMs can then be down until you switch off "
+            "one site."
+        )
     if failure.state == "manual" and not failure.guests.down:
         return Text("All VMs may stop until an administrator powers off one site.")
     text = Text("{n:VM is|VMs are} down until an administrator steps in.")

@@ -166,7 +166,7 @@ def _describe_node_failure(offer: Offer) -> Iterator[Text]:
         event = _at_sites(event, with_spare)
     yield Text("{event}, {restart}, and {loss}.", event=event, restart=restart, loss=_describe_loss(lost))
     if without_spare:
-        event = _at_sites(Text("If a server without a spare fails"), without_spare)
+        event = _at_sites(Text("If a server fails that no other can stand in for"), without_spare)
         yield _describe_repair(event, [site.design for site in without_spare])
 
 

@@ -60,7 +60,8 @@ def _describe_schedule(schedule: Schedule) -> Iterator[Text]:
             trial=trial[0].day,
         )
     yield text.filled(ordered=ordered.day, installed=installed.day, finished=finished.day)
-    yield schedule.basis
+    if not schedule.follows_terms:
+        yield schedule.basis
     for contract_end in schedule.milestones:
         if contract_end.is_given and contract_end.day < finished.day:
             yield Text("Today’s contract ends before the migration does, on {day}.", day=contract_end.day)

@@ -20,9 +20,11 @@ from wizard.model.parts.catalogue import (
     TapeDrive,
     TapeMedia,
 )
+from wizard.model.results.bill import ServerType
 from wizard.model.sales.offer import OfferLine
 from wizard.model.values.text import Text
 
+WITNESS_PURPOSE: Final = Text("The witness decides which nodes carry on if they lose contact")
 _SELF_EVIDENT: Final = (Cable, Subscription, Switch, TapeDrive)
 """The parts outside a machine whose purpose goes without saying."""
 
@@ -41,6 +43,10 @@ class PartWords(NamedTuple):
         return ", ".join(filter(None, (self.kind, self.model)))
 
 
+def is_witness(server: ServerType | None) -> bool:
+    return server is not None and server.role in ("tie-breaker", "qdevice")
+
+
 def part_words(
     line: OfferLine, neighbours: Sequence[OfferLine], parts: Mapping[str, Part], formatter: Formatter
 ) -> PartWords:
@@ -48,7 +54,7 @@ def part_words(
     part = None if line.own else parts.get(line.part)
     purpose = ""
     if line.priced and _purpose_matters(line, part, [parts.get(other.part) for other in neighbours]):
-        purpose = truncate_line(formatter.render(line.because), MAX_SENTENCE_LENGTH)
+        purpose = truncate_line(formatter.render(_own_purpose(line)), MAX_SENTENCE_LENGTH)
     own_name = "" if part is None or line.article.short_name else part.full_name
     kind = None if part is None else describe_part_kind(part, own_name)
     if part is None or kind is None or line.text != Text("{name:part}", name=part.full_name):
@@ -61,6 +67,13 @@ def part_words(
             else Text("{model}, not mirrored", model=model)
         )
     return PartWords(formatter.render(kind), truncate_line(formatter.render(model), MAX_SENTENCE_LENGTH), purpose)
+
+
+def _own_purpose(line: OfferLine) -> Text:
+    """Return what a line is for, without the existing servers that the title of its block names."""
+    values = dict(line.because.values)
+    purpose = values.get("purpose")
+    return purpose if "servers" in values and isinstance(purpose, Text) else line.because
 
 
 def _purpose_matters(line: OfferLine, part: Part | None, neighbours: Sequence[Part | None]) -> bool:

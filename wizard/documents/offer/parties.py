@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
@@ -12,6 +13,8 @@ from wizard.documents.offer.titles import format_offer_number
 from wizard.model.values.text import Text
 
 _MAX_ADDRESS_LINES = 5
+_VAT_ID = re.compile(r"(?!CH)[A-Z]{2}[A-Z0-9]{0,2}\d{5}", re.IGNORECASE)
+"""The start of a VAT ID, which is a country's code: DE123456789, ATU12345678. A Swiss number is a company ID."""
 
 
 def build_sender(source: DocumentSource) -> LetterOpening:
@@ -42,8 +45,13 @@ def sender_lines(source: DocumentSource) -> tuple[str, ...]:
     lines = [truncate_line(source.offer.vendor, MAX_NAME_LENGTH), ", ".join(address_lines(particulars.address))]
     if particulars.tax_number:
         number = truncate_line(particulars.tax_number, MAX_NAME_LENGTH)
-        lines.append(source.formatter.render(Text("Tax number {number}", number=number)))
+        text = Text("VAT ID {number}") if _is_vat_id(number) else Text("Tax number {number}")
+        lines.append(source.formatter.render(text.filled(number=number)))
     return tuple(line for line in lines if line)
+
+
+def _is_vat_id(number: str) -> bool:
+    return _VAT_ID.match(re.sub(r"[\s.-]", "", number)) is not None
 
 
 def reference_facts(source: DocumentSource) -> Iterator[Fact]:
@@ -52,7 +60,7 @@ def reference_facts(source: DocumentSource) -> Iterator[Fact]:
     for label, value in (
         (Text("Customer number"), customer.number),
         (Text("Your reference"), customer.reference),
-        (Text("Your tax number"), customer.tax_number),
+        (Text("Your VAT ID") if _is_vat_id(customer.tax_number) else Text("Your tax number"), customer.tax_number),
     ):
         if value.strip():
             yield Fact(source.formatter.render(label), truncate_line(value, MAX_NAME_LENGTH))

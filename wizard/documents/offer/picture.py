@@ -12,9 +12,10 @@ from wizard.documents.offer.source import DocumentSource
 from wizard.documents.page_theme import TEXT_WIDTH
 
 
-def picture_blocks(source: DocumentSource) -> Iterator[Block]:
+def picture_blocks(source: DocumentSource, detail: Detail | None = None) -> Iterator[Block]:
     """Yield the picture in the width of the text, if any machine is known."""
-    detail: Detail = "page" if source.is_brief and not source.is_annex else "overview"
+    if detail is None:
+        detail = "page" if source.is_brief and not source.is_annex else "overview"
     # Each result of the drill says where the VMs run.
     view = View(
         detail, next(iter(source.offer.sized.failures), source.offer.placement), has_captions=not source.is_bill

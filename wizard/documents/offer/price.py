@@ -113,6 +113,8 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
     yield Heading(1, render(Text("Parts and services")), "bill")
     yield items_table(source)
     notes = list(grouped_branches_notice(source))
+    if source.shared_response is not None:
+        notes.append(render(Text("{text}.", text=source.shared_response)))
     if source.marks_examples:
         notes.insert(0, render(Text("{mark} Example price.", mark=EXAMPLE_MARK)))
     if Crowding.NOTE_AFTER_PARTS in crowding:

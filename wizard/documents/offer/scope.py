@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from wizard.documents.blocks import Block, Heading, Panel, SideBySide
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
+from wizard.documents.offer.part_words import WITNESS_PURPOSE, is_witness
 from wizard.documents.offer.prerequisites import prerequisite_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.inputs.offer_terms import KEPT_HEADING, LICENCE_HEADING, ROUNDING_ID
@@ -59,6 +60,8 @@ def _included_items(source: DocumentSource) -> Iterator[str]:
     ]
     if any(line.per == "once" and line.group not in _SERVICE_GROUPS for line in counted):
         yield render(_describe_hardware(source))
+    if any(is_witness(line.server) for line in counted) and source.has_decision_pages:
+        yield render(WITNESS_PURPOSE)
     yield from _shared_service_level(source, [line for line in counted if line.article.machine])
     yield from map(render, _describe_backup(source.offer.design))
     subscriptions = [line for line in counted if line.group == "subscriptions" and not is_gpu_licence(line.part)]
@@ -85,6 +88,9 @@ def _describe_backup(design: Design) -> Iterator[Text]:
     """Yield the copies of the backups, which the list of machines does not show."""
     copies = design.copy_rule
     if copies is None or not design.includes_backup:
+        return
+    if design.outside_backup is not None and design.outside_backup.target == "hosted":
+        yield Text("Backups at a provider")
         return
     places = [Text("off site")] if copies.offsite else []
     if "tape" in copies.media:

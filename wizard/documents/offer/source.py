@@ -384,6 +384,14 @@ class DocumentSource:
                 shared[group.key] = terms.pop()
         return shared
 
+    @cached_property
+    def shared_response(self) -> Text | None:
+        """The response time of Proxmox support, if several locations would each state the same."""
+        lines = [line for line in self.offer.lines if line.article.response]
+        promises = {line.article.promise for line in lines}
+        is_repeated = len(promises) == 1 and len({line.location for line in lines}) > 1
+        return promises.pop() if is_repeated else None
+
     def support_terms(self, line: OfferLine) -> Iterator[str]:
         """Yield a bill line's support level, support period and lead time."""
         render = self.formatter.render

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.sales.offer import Offer
+from wizard.model.values.exchange import DEFAULTS_CURRENCY
 from wizard.model.values.text import TAX, Text
 
 
@@ -45,7 +46,7 @@ def tax_notes(source: DocumentSource) -> Iterator[str]:
         yield render(Text("{tax:title} is added on the invoice where it applies.", tax=TAX))
     yield from (render(rate.describe()) for rate in offer.exchange_rates)
     if offer.exchange is not None:
-        rate = source.formatter.language.number(offer.exchange.rate, 8)
-        day = source.format_date(offer.exchange.date)
-        text = Text("Prices were converted at {rate} {currency} on {day}.", rate=rate, currency=offer.currency, day=day)
-        yield render(text)
+        own = offer.exchange
+        listed_in = offer.assessment.catalogue_currency or offer.project.catalogue_currency or DEFAULTS_CURRENCY
+        text = Text("Prices in {source} were converted at 1 {source} = {rate:exact} {target}, the rate of {day}.")
+        yield render(text.filled(source=listed_in, target=offer.currency, rate=own.rate, day=own.date))

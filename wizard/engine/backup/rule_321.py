@@ -125,7 +125,7 @@ def check_copy_rule(rule: CopyRule, central: bool, context: Context) -> Iterator
     }
     unmet = {cause.rule for cause in causes}
     missing = join_with_and([label for rule_id, label in labels.items() if rule_id in unmet])
-    text = Text("The backup lacks {missing} (3-2-1 rule).", missing=missing)
+    text = Text("The backup lacks {missing}.", missing=missing)
     yield replace(causes[0], text=text, combined=tuple(causes))
 
 
@@ -133,16 +133,16 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
     """Yield a finding for each unmet part of the copy rule."""
     if rule.copies < rule.copies_wanted:
         text = Text(
-            "The data exists in {n:copy|copies}, and the 3-2-1 rule asks for {wanted}. A second server off site, tape "
-            "or removable disks would add one.",
+            "The data exists in {n:copy|copies}; common practice is {wanted}. A second server off site, tape or "
+            "removable disks would add one.",
             n=rule.copies,
             wanted=rule.copies_wanted,
         )
         yield context.advice("limit", "backup.copies/too-few", text)
     if len(rule.media) < rule.media_wanted:
         text = Text(
-            "The backups are on {n:kind|kinds} of medium, and the 3-2-1 rule asks for {wanted}. Tape, removable disks "
-            "or an object store would add one.",
+            "The backups are on {n:kind|kinds} of medium. With {wanted}, such as disks and tape, a fault of one "
+            "kind could not reach all copies.",
             n=len(rule.media),
             wanted=rule.media_wanted,
         )
@@ -150,8 +150,8 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
     if rule.offsite < rule.offsite_wanted:
         key = "backup.offsite_copies/too-few"
         text = Text(
-            "The 3-2-1 rule asks for {wanted:off-site copy|off-site copies}. A fire at the backup location would "
-            "destroy both the backups and the data there."
+            "Common practice is to keep {wanted:off-site copy|off-site copies}. A fire at the backup location "
+            "would destroy both the backups and the data there."
         )
         if "tape" in rule.media or "removable" in rule.media:
             key = "backup.offsite_copies/media-on-site"

@@ -34,7 +34,7 @@ _VA = Formula("ceil(output / power_factor)")
 _MINUTES = Formula("max(minimum, round((on_battery + node_vms / vms_per_minute + node_shutdown) / aged_battery))")
 _KEPT_TYPICAL = Formula("equipment + stated_draw + unknown_sockets * socket_draw")
 _KEPT_MAXIMUM = Formula("equipment + ceil((stated_draw + unknown_sockets * socket_draw) * peak)")
-_PURPOSE = Text("Bridges short power cuts and allows an orderly shutdown; rating and runtime are estimates")
+_PURPOSE = Text("Rating and runtime are estimates")
 
 
 @dataclass(frozen=True, slots=True)

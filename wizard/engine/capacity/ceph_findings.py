@@ -170,7 +170,8 @@ def _check_osd_sizes(figures: CephFigures, rules: Rulebook) -> Iterator[RawFindi
     osds = all_osds(figures.sites)
     if osds and max(osds) > rules("ceph.capacity.osd_size_ratio") * min(osds):
         text = Text(
-            "OSD sizes range from {least:size} to {most:size}: the largest carry several times the load",
+            "Ceph’s drives range from {least:label} to {most:label}. The largest get several times the load, and "
+            "so limit the speed.",
             least=min(osds),
             most=max(osds),
         )

@@ -190,10 +190,14 @@ def _check_servers(cluster: ResolvedCluster, limits: Limits, context: Context) -
             nodes -= added_nodes
         if not limits.allows_platform(platform, nodes):
             most = limits.max_nodes_of(platform)
-            text = Text("{server} is an edge or tower server; we recommend these for up to {n:node|nodes}.")
+            text = Text(
+                "{server} is an edge or tower server. It has less room for upgrades than the data centre servers that"
+                " are usual above {n:node|nodes}."
+            )
             if most == 1:
                 text = Text(
-                    "{server} is an edge or tower server; we recommend it as a single server, not in a cluster."
+                    "{server} is an edge or tower server. It has less room for upgrades than the data centre servers that"
+                    " are usual in a cluster."
                 )
             yield text.filled(server=part_text(platform), n=most)
 

@@ -15,7 +15,7 @@ from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.rebuild import rebuild_reason
 from wizard.engine.upgrade_search.search import ExtensionSearch
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import join_texts, join_with_and
 from wizard.model.parts.topology import Topology
 from wizard.model.results.existing import TopologyTrial, has_ended
 from wizard.model.values.text import Text
@@ -106,16 +106,17 @@ def _verdict_reasons(plan: ExtensionPlan) -> list[Text]:
         return [explanation]
     shortfalls = [amount for _, amount in describe_shortfall(plan.shortfall)]
     if shortfalls:
-        summary = Text("At the end of the planning period, they are short of {what}.")
+        summary = Text("By the end of the planning period, the unchanged servers would lack {what}.")
         if max(required_capacity(plan.cluster, plan.context)):
             summary = Text(
-                "At the end of the planning period, allowing for the planned failure, they are short of {what}."
+                "By the end of the planning period, the unchanged servers would lack {what} to run the VMs after a "
+                "failure."
             )
         if not plan.context.answers.grows:
             summary = Text("This applies to the current VMs, without growth.")
             if max(required_capacity(plan.cluster, plan.context)):
                 summary = Text("This applies to the current VMs, allowing for the planned failure but not for growth.")
-        reasons[: len(shortfalls)] = [summary.filled(what=join_texts(shortfalls))]
+        reasons[: len(shortfalls)] = [summary.filled(what=join_with_and(shortfalls))]
     return reasons
 
 

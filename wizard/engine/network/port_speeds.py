@@ -17,6 +17,7 @@ from wizard.engine.cluster.shape import NetworkNeed, Shape, StorageKind
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import Limits, ceph_floor_reason
 from wizard.engine.storage.ceph_rebuild import link_recovery_rate, required_rebuild_rate
+from wizard.model.labels.part_kinds import SAS_LANES
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
 from wizard.model.values.units import BITS_PER_BYTE, GB, MB, ceil_exact, rounded_up_to_tenths
@@ -75,7 +76,10 @@ def _floor(network: NetworkNeed, limits: Limits, rules: Rulebook) -> SpeedNeed:
         gbps = limits.ceph_gbps or rules.whole("network.ceph_gbps")
         return SpeedNeed("floor", gbps, limits.ceph_gbps_reason or ceph_floor_reason(gbps, rules))
     if network.name == "storage" and network.connector == "SAS":
-        return SpeedNeed("floor", network.gbps, Text("The storage system’s SAS ports, with all their lanes."))
+        text = Text(
+            "Each SAS port has {lanes} lanes of {gbps:number} Gbit/s. This is the speed of the link, not of the drives."
+        )
+        return SpeedNeed("floor", network.gbps, text.filled(lanes=SAS_LANES, gbps=Fraction(network.gbps, SAS_LANES)))
     if network.name == "storage" and network.connector is not None:
         return SpeedNeed("floor", network.gbps, Text("The speed of the storage system’s ports."))
     return SpeedNeed("floor", network.gbps, _FLOOR_REASONS[network.name])

@@ -82,8 +82,8 @@ def _describe_benefit(design: Design) -> Text:
     if design.topology not in REPLICATED_TOPOLOGIES or design.storage.copies == 1 or not design.recovery.rpo_minutes:
         return Text("We use {topology}.")
     return Text(
-        "ZFS replication copies the VMs to another node, without shared storage. If a node fails, up to "
-        "{n:minute|minutes} of data may be lost.",
+        "ZFS replication copies the VMs to another node, without shared storage. The copy is at most "
+        "{n:minute|minutes} old.",
         n=ceil_exact(design.recovery.rpo_minutes),
     )
 
@@ -104,7 +104,10 @@ def fleet_reason(design: Design, *, is_searched: bool) -> DesignReason:
     """Return why a design has several clusters."""
     if design.standby is not None:
         method = REPLICATION_LABELS[design.standby.method]
-        text = Text("{method} keeps a copy of the VMs at the standby site.", method=method)
+        text = Text(
+            "The VMs’ disks are copied to the standby site, so that they can be started there (method: {method}).",
+            method=method,
+        )
         if is_searched and not design.missed_requirements:
             return DesignReason("topology", "price", text)
     elif design.active_site_count > max(1, len(design.failover_rooms)):

@@ -17,7 +17,7 @@ from wizard.model.values.units import floor_exact
 REDUNDANCY_TEXTS: Mapping[RedundancyScheme, Text] = {
     "lacp": Text("LACP bond across both switches, which act as one partner (MLAG)"),
     "active-backup": Text("active-backup bond across both switches: LACP across both would require MLAG"),
-    "lan-bond": Text("bond to two switches that you provide; active-backup unless they act as one LACP partner"),
+    "lan-bond": Text("bond across two of your switches: active-backup, or LACP if they have MLAG"),
     "vlan-bond": Text("active-backup bond to the existing switches, in a dedicated VLAN"),
     "direct-multipath": Text("multipath over two paths, one direct cable to each controller"),
     "switched-multipath": Text("multipath over two paths through separate switches, not bonded"),

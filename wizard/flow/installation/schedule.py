@@ -54,6 +54,7 @@ def estimate_schedule(offer: Offer, project: Project) -> Schedule | None:
     return Schedule(
         tuple(sorted(milestones, key=lambda milestone: milestone.day)),
         basis if delivery else Text("We agree the dates with you."),
+        follows_terms=str(delivery) in _STATED_WEEKS.findall(offer.particulars.delivery),
     )
 
 

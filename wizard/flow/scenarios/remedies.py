@@ -28,6 +28,7 @@ from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.labels.names import join_texts
+from wizard.model.labels.part_kinds import part_noun
 from wizard.model.parts.topology import Topology
 from wizard.model.results.change_pricing import ChangePricer, PricedChange, SizeFunction
 from wizard.model.results.design import Design
@@ -244,14 +245,16 @@ def _only_adds(before: Offer, after: Offer) -> bool:
 
 def _describe_side_effects(before: Design, after: Design) -> Iterator[Text]:
     """Yield that an alternative replaces hardware, and the risks that come with it."""
-    if after.node_count == before.node_count:
-        yield Text("Other parts replace some of those offered.")
-    else:
+    if after.node_count != before.node_count:
         yield Text(
-            "You get {n:node|nodes} instead of {before}, with other parts.",
+            "You get {n:node|nodes} instead of {before}.",
             n=after.node_count,
             before=before.node_count,
         )
+    remaining = after.configuration.parts()
+    replaced = [part_noun(part) for part in before.configuration.parts().values() if part.id not in remaining]
+    if nouns := dict.fromkeys(filter(None, replaced)):
+        yield Text("These parts change: {parts}.", parts=join_texts(nouns))
     known = {cause.key for finding in before.findings for cause in finding.causes}
     for finding in after.findings:
         is_risk = finding.level is Level.WARNING

@@ -147,9 +147,7 @@ def describe_other_nodes(before: Design, after: Design) -> Text:
     usable = {pool.medium: pool.usable_bytes for pool in pool_sizes(storage)}
     if all(usable.get(pool.medium, 0) >= pool.usable_bytes for pool in pool_sizes(old_storage)):
         return text
-    change = Text("{nodes} Usable storage falls from {old} to {new}.")
-    if len(storage.pools) > 1 or storage.usable_bytes >= old_storage.usable_bytes:
-        change = Text("{nodes} Usable storage is {new}, instead of {old}.")
+    change = Text("{nodes} The drives are chosen anew for your need, and give {new} usable instead of {old}.")
     return change.filled(nodes=text, old=describe_room(old_storage), new=describe_room(storage))
 
 

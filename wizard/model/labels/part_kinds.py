@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable
+from fractions import Fraction
 from typing import Final, NamedTuple
 
 from wizard.model.labels.names import BRIEF_DRIVE_KINDS, DRIVE_INTERFACES, join_texts, join_with_and
@@ -32,6 +33,8 @@ from wizard.model.parts.catalogue import (
 )
 from wizard.model.values.text import Text
 
+SAS_LANES = 4
+"""The lanes of an external SAS port (SFF-8644). Data sheets give the speed of one, the catalogue that of all."""
 _NUMBER: Final = re.compile(r"\d+(?:\.\d+)?")
 _DRIVE_KINDS: Final = {"nvme": Text("NVMe SSD"), "sata-ssd": Text("SATA SSD"), "hdd": Text("Hard disk")}
 _CARD_KINDS: Final = {"ethernet": Text("Network card"), "fc": Text("Fibre Channel card"), "sas": Text("SAS card")}
@@ -67,6 +70,12 @@ def describe_part_kind(part: Part, name: str = "") -> Text | None:
     if kind.figure is None or set(_NUMBER.findall(str(kind.figure))) <= set(_NUMBER.findall(name)):
         return kind.noun
     return Text("{kind}, {figure}", kind=kind.noun, figure=kind.figure)
+
+
+def part_noun(part: Part) -> Text | None:
+    """Return the kind of a part without any figure."""
+    kind = _server_part_kind(part) or _network_part_kind(part)
+    return _PLAIN_KINDS.get(type(part)) if kind is None else kind.noun
 
 
 def _server_part_kind(part: Part) -> _Kind | None:
@@ -119,7 +128,14 @@ def _drive_kind(noun: Text, size: int) -> _Kind:
 
 
 def describe_ports(ports: Iterable[Ports]) -> Text:
-    return join_with_and([Text("{n} × {gbps} Gbit/s", n=group.count, gbps=group.gbps) for group in ports])
+    return join_with_and([_describe_speed(group.count, group.gbps, group.connector) for group in ports])
+
+
+def _describe_speed(count: int, gbps: int, connector: str) -> Text:
+    if connector == "SAS":
+        text = Text("{n} × {lanes} lanes of {gbps:number} Gbit/s")
+        return text.filled(n=count, lanes=SAS_LANES, gbps=Fraction(gbps, SAS_LANES))
+    return Text("{n} × {gbps} Gbit/s", n=count, gbps=gbps)
 
 
 def summarise_machine(parts: Iterable[tuple[Part, int]]) -> Text:
@@ -162,6 +178,6 @@ def summarise_ports(parts: Iterable[tuple[Part, int]]) -> Text | None:
             counts[ports.gbps, "" if ports.medium == "ethernet" else ports.connector] += count * ports.count
     texts = []
     for (gbps, connector), count in sorted(counts.items(), reverse=True):
-        text = Text("{n} × {gbps} Gbit/s", n=count, gbps=gbps)
+        text = _describe_speed(count, gbps, connector)
         texts.append(Text("{ports} {connector}", ports=text, connector=connector) if connector else text)
     return join_with_and(texts) if texts else None

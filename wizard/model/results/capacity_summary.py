@@ -28,7 +28,7 @@ class CapacityRow(NamedTuple):
 
     label: Text
     today: Fraction | None
-    """What the customer has or measures. For the cores, these are vCPUs."""
+    """What the customer has or measures."""
     with_reserve: Fraction | None
     required: Fraction | None
     """At the end of the planning period."""
@@ -48,9 +48,7 @@ def capacity_rows(cluster: Design, assessment: Assessment) -> Iterator[CapacityR
         steps = {step.key: step for step in column.steps}
         amounts = {key: step.value / unit for key, step in steps.items()}
         today = amounts.get("today")
-        if column.resource == "cores" and today is not None:
-            today *= steps["today"].divisor
-        elif assessment.demand.reserve_percent is not None:
+        if column.resource != "cores" and assessment.demand.reserve_percent is not None:
             used = in_use[column.resource].pop(0) if in_use.get(column.resource) else None
             today = None if used is None else Fraction(used, unit)
         load = steps["load"].value if "load" in steps else None

@@ -48,7 +48,9 @@ def separate_licence_items(design: Design) -> tuple[BillLine, ...]:
     return lines if sum(term_net(line, design) for line in lines) == design.licences_to_buy_net else ()
 
 
-def windows_method_note(design: Design | None, format_money: MoneyFormatter) -> Text | None:
+def windows_method_note(
+    design: Design | None, format_money: MoneyFormatter, *, with_amount: bool = True
+) -> Text | None:
     """Return how Windows Server is licensed, what both methods cost and what SQL Server adds; None without it.
 
     If the licences are items, the seller may have changed their prices, so the bill alone states what they cost.
@@ -60,7 +62,7 @@ def windows_method_note(design: Design | None, format_money: MoneyFormatter) -> 
             "Each cluster licenses Windows Server by its cheaper method; all per host would cost an estimated "
             "{per_host}, all per VM {per_vm}."
         )
-    elif _has_licence_items(design):
+    elif _has_licence_items(design) or not with_amount:
         text = Text("Windows Server is licensed per VM; per host, it would cost an estimated {per_host}.")
         if windows.method == "per-host":
             text = Text("Windows Server is licensed per host; per VM, it would cost an estimated {per_vm}.")
@@ -86,7 +88,7 @@ def licence_note(
     transfer = transfer_note(design) if with_methods else None
     if note is None:
         return transfer
-    methods = transfer or (windows_method_note(design, format_money) if with_methods else None)
+    methods = transfer or (windows_method_note(design, format_money, with_amount=with_amount) if with_methods else None)
     is_per_vm = design.windows_licensing is not None and design.windows_licensing.method != "per-host"
     condition = Text("Licensing per VM needs Software Assurance, also for the CALs.") if is_per_vm else None
     return join_texts(filter(None, (note if with_amount else None, methods, LICENCE_CAVEAT, condition)), " ")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -128,7 +129,9 @@ def _deductions_of(pool: Storage, figures: Mapping[str, Calculation], plain: _De
         return _ceph_deductions(usable, figures["nominal_bytes"].inputs)
     if "held" in usable:
         return _zfs_deductions(pool, figures, plain)
-    parity = _ratio("parity", _PARITY, Fraction(pool.nominal_bytes, pool.raw_bytes))
+    level = re.match(r"RAID(\d+)", pool.layout)
+    label = _PARITY if level is None else Text("RAID {level}", level=level[1])
+    parity = _ratio("parity", label, Fraction(pool.nominal_bytes, pool.raw_bytes))
     return replace(
         plain,
         factors=(parity, _fill_limit(usable)),

@@ -25,3 +25,5 @@ class Schedule:
 
     milestones: tuple[Milestone, ...]
     basis: Text
+    follows_terms: bool = False
+    """Whether the delivery time of the basis is the one in the offer's terms."""

@@ -54,8 +54,8 @@ def _assumed_hardware(inputs: CaseInputs) -> tuple[list[Payment], Text]:
     wait_months = inputs.whole("refresh_month")
     if early_net and wait_months:
         note = Text(
-            "If you stay, we assume that you buy the same {n:month|months} later. Hardware lasts {life:month|months}, "
-            "so we deduct {early}/{life} of {amount:number}, {what}.",
+            "If you stay, we assume that you buy the same {n:month|months} later. At the end, it then has {early}"
+            " more of its {life:month|months} of life left. We credit that share of {amount:number}, {what}.",
             what=Text("its price without a UPS") if inputs.has_backup_cost else Text("its price without backup or UPS"),
             n=wait_months,
             early=inputs.early_months,
@@ -109,7 +109,8 @@ def _describe_purchase(inputs: CaseInputs, purchase: _Purchase) -> Text:
     if _is_due_date_assumed(inputs):
         bought = Text("If you stay, we assume that you buy hardware for {amount:number} in {n:month|months}.")
     note = Text(
-        "{purchase} It lasts {life:month|months}, so we deduct {early}/{life} of that.",
+        "{purchase} At the end, it has {early} more of its {life:month|months} of life left than if bought "
+        "now, so we credit that share.",
         purchase=bought.filled(amount=amount, n=purchase.wait_months),
         early=min(purchase.wait_months, inputs.whole("months"), life),
         life=life,
