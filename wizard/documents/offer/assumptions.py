@@ -16,6 +16,7 @@ _STATED_ELSEWHERE = frozenset(
         "backup.offsite",
         "backup.wanted",
         "budget.net",
+        "budget.subscription_years",
         "existing.quorum_host",
         "existing.storage",
         "existing.switch_gbps",

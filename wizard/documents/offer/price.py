@@ -113,6 +113,8 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
     yield Heading(1, render(Text("Parts and services")), "bill")
     yield items_table(source)
     notes = list(grouped_branches_notice(source))
+    if source.is_annex and any(line.counted and line.per == "year" for line in source.offer.lines):
+        notes.append(render(Text("Yearly items are included for {n:year|years}.", n=source.offer.years)))
     if source.shared_response is not None:
         notes.append(render(Text("{text}.", text=source.shared_response)))
     if source.marks_examples:

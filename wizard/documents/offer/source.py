@@ -134,6 +134,11 @@ class DocumentSource:
         supplies = {ups.units.part.id: ups.units.part for _, ups in locations_with_ups(design)}
         return design.configuration.parts() | supplies
 
+    @cached_property
+    def part_models(self) -> Mapping[str, str]:
+        """The name of each part in the bill, without its kind, by id."""
+        return {line.part: self.bill_titles.item(line).model for line in self.offer.lines}
+
     @property
     def is_bid(self) -> bool:
         """Whether the document answers a tender, and so names no solution but the offered one."""

@@ -196,8 +196,8 @@ def _check_servers(cluster: ResolvedCluster, limits: Limits, context: Context) -
             )
             if most == 1:
                 text = Text(
-                    "{server} is an edge or tower server. It has less room for upgrades than the data centre servers that"
-                    " are usual in a cluster."
+                    "{server} is an edge or tower server. It has less room for upgrades than the data centre servers "
+                    "that are usual in a cluster."
                 )
             yield text.filled(server=part_text(platform), n=most)
 
