@@ -10,7 +10,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.features import SIZER, project_with
 from tests.support.flow.secrets import extract_all_texts
-from wizard.documents.offer.editions import default_chapters
+from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
@@ -29,7 +29,7 @@ def files_of(features, **order):
 
 @pytest.mark.parametrize("feature", ["licences", "branches"])
 def test_the_annex_has_no_amount_even_with_its_calculations(feature):
-    offer, files = files_of([feature], edition="annex", chapters=default_chapters("annex", "tender"))
+    offer, files = files_of([feature], edition="annex", chapters=DEFAULT_CHAPTERS["annex"] | {"calculations", "design"})
     for name, content in files.items():
         text = " ".join(extract_all_texts(name, content))
         assert "Calculations" in text

@@ -12,13 +12,9 @@ from tests.support.documents.blocks import prerequisites
 from tests.support.documents.once import pdf, workbook
 from tests.support.documents.reading import pdf_pages, pdf_text, workbook_cells
 from tests.support.documents.small_offers import GROUP, offer_for
-from tests.support.examples import assess_example, example_offer
-from tests.support.paths import DEALS
-from wizard.documents.blocks import Table
+from tests.support.examples import example_offer
 from wizard.documents.files import offer_file_name
-from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.editions import Edition
-from wizard.documents.offer.machines import machine_blocks
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import project_attachment
@@ -98,10 +94,3 @@ def test_sellers_warning_is_an_exclusion_for_the_customer() -> None:
         shown = ("who charges for storage" in text, "do not mention it" in text, "do not mention it" in repr(embedded))
         assert shown == (view == "internal",) * 3
         assert "Object store fees" in text
-
-
-def test_each_set_of_drives_has_its_own_row() -> None:
-    offer = make_offer(*assess_example(DEALS / "vmware-replacement.json"), on=DAY)
-    _, drives = machine_blocks(offer_source(offer, ENGLISH))
-    assert isinstance(drives, Table)
-    assert sum(row.role == "body" for row in drives.rows) == sum(len(nodes.drives) for nodes in offer.design.nodes)

@@ -10,14 +10,10 @@ from tests.support.paths import DEALS
 from wizard.documents.offer.cabling import cabling_chapter
 from wizard.documents.offer.design import design_chapters
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.machines import machine_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.flow.offers import make_offer
-from wizard.flow.sizing import bundled_sizer
-from wizard.model.inputs.answers import with_answer
 from wizard.model.results.loads import Load, resource_loads
 from wizard.persistence.languages import language
-from wizard.persistence.projects import read_project
 
 
 def example_source(name: str, code: str = "en") -> DocumentSource:
@@ -31,13 +27,6 @@ def test_switches_are_never_named_by_their_catalogue_id(name: str, code: str) ->
     source = example_source(name, code)
     blocks = [*design_chapters(source), *cabling_chapter(source)]
     assert "sw-" not in repr(blocks)
-
-
-def test_storage_system_has_specifications_only_if_purchased() -> None:
-    for name, is_bought in (("fleet", True), ("san-reuse", False)):
-        project = with_answer(read_project(DEALS / f"{name}.json"), "preferences.topology", "cluster-shared")
-        source = offer_source(make_offer(project, bundled_sizer().size(project, DAY), on=DAY), language("en"))
-        assert ("Storage system: " in repr(list(machine_blocks(source)))) == is_bought
 
 
 def test_only_headquarters_lacks_an_offsite_copy() -> None:

@@ -15,7 +15,7 @@ from wizard.documents.input_labels import input_label
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.failure_table import WORK_CONTINUES, WORK_STOPS, failure_scenarios
 from wizard.documents.offer.notices import missed_requirement_notes
-from wizard.documents.offer.opening import opening_blocks
+from wizard.documents.offer.opening import introduction_blocks
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.offer.services import estimate_service_days
 from wizard.flow.offers import make_offer
@@ -79,7 +79,7 @@ def test_first_page_states_the_loss_of_a_site(name, outcome, phrases):
 def test_standby_servers_are_named_and_not_counted():
     offer = offer_of("rbd")
     main, standby = (site.design for site in offer.design.per_site)
-    opening = next(opening_blocks(offer_source(offer, ENGLISH))).text
+    opening = next(introduction_blocks(offer_source(offer, ENGLISH))).text
     assert f"Proxmox VE cluster of {main.nodes[0].count} servers (nodes). {standby.nodes[0].count} more" in opening
     assert "Each site" not in opening
     assert scenario("rbd", "A server fails")[0] == WORK_CONTINUES
@@ -180,7 +180,7 @@ def test_a_remedy_for_one_site_does_not_change_the_others():
 
 
 def test_the_opening_counts_the_vms_that_the_standby_site_lacks():
-    opening = next(opening_blocks(offer_source(offer_of("partial"), ENGLISH))).text
+    opening = next(introduction_blocks(offer_source(offer_of("partial"), ENGLISH))).text
     assert "does not apply to 10 VMs (Main)" in opening
 
 

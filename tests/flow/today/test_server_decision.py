@@ -13,7 +13,7 @@ from tests.support.importers.imported_projects import draft_project
 from tests.support.property_runs import example_count
 from wizard.cli.summary import build_summary
 from wizard.documents.formatting import Formatter
-from wizard.documents.offer.opening import system_blocks
+from wizard.documents.offer.opening import introduction_blocks
 from wizard.documents.offer.source import DocumentSource
 from wizard.flow.costs.business_case.inputs import month_date
 from wizard.flow.guided.steps import StepId, shown_step
@@ -56,7 +56,7 @@ def estate(storage="san", vms=12, **server):
 
 
 def page_one(offer):
-    [paragraph] = system_blocks(DocumentSource(offer, Formatter(ENGLISH, offer.currency), None))
+    paragraph = next(introduction_blocks(DocumentSource(offer, Formatter(ENGLISH, offer.currency), None, "bill")))
     return " ".join(paragraph.text.split())
 
 
