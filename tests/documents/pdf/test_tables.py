@@ -28,6 +28,15 @@ def test_last_page_has_at_least_three_rows(rows: int) -> None:
             assert first.wrap(TEXT_WIDTH, height)[1] <= height - missing + 0.01
 
 
+def test_no_item_is_parted_from_all_others_of_its_group() -> None:
+    group = (Row(("Network",), "subgroup"), *(Row((f"Cable {number}",)) for number in range(5)))
+    block = Table((Column("Part"),), group * 4)
+    whole = build_table(block, ENGLISH, THEME, StructElement("Table"), LinkResolver())
+    splits = filter(None, (whole.split(TEXT_WIDTH, height) for height in range(0, 600, 5)))
+    # A page ends between groups, or after a title and two or three of its five items.
+    assert {len(first.rows) % len(group) for first, _ in splits} == {0, 3, 4}
+
+
 def test_short_table_is_not_split() -> None:
     short = build_parts_table(4)
     assert short.split(TEXT_WIDTH, sum(row.height for row in short.visible_rows) - 1) == []

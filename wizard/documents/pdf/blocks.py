@@ -38,10 +38,8 @@ from wizard.documents.pdf.contents import ContentsLine, tighten_to_fit
 from wizard.documents.pdf.facts import build_facts_table
 from wizard.documents.pdf.front import FrontPageLayout
 from wizard.documents.pdf.keep_together import (
-    closing_section,
     heading_level,
     is_closing_note,
-    keep_last_rows_together,
     required_height,
 )
 from wizard.documents.pdf.paragraphs import TaggedParagraph, build_paragraph
@@ -127,13 +125,10 @@ class StoryBuilder:
                 preceding_rows = flowables[index - 1][0]
                 preceding_rows.append_closing_note(note)  # type: ignore[attr-defined]
             self.progress.advance(_progress_steps(block))
-        closing = closing_section(blocks, flowables)
-        if not closing:
-            keep_last_rows_together(flowables)
         story: list[Flowable] = []
         for index, block in enumerate(blocks):
             if heading_level(block) is not None:
-                height = closing.get(index) or required_height(blocks[index:], flowables[index:])
+                height = required_height(blocks[index:], flowables[index:])
                 story.append(CondPageBreak(min(height, self.look.page.text_height - 1)))
             story += flowables[index]
         return story

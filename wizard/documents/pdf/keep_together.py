@@ -11,8 +11,6 @@ from reportlab.platypus import Flowable
 
 from wizard.documents.blocks import (
     Block,
-    ContentsBlock,
-    CoverBlock,
     Figure,
     Heading,
     LetterOpening,
@@ -33,9 +31,6 @@ _STRONG_LEVEL = 9
 _KEPT_ROWS = 3
 _MAX_KEPT_ROWS_HEIGHT = 150.0
 """Number of table rows kept with a heading, and their maximum total height."""
-_MIN_LAST_PAGE_HEIGHT = TEXT_HEIGHT * 0.3
-_MAX_MOVED_HEIGHT = TEXT_HEIGHT * 0.78
-"""The least content of the last page, and the most that is moved there to reach it."""
 _MAX_CLOSING_HEIGHT = 42.0
 """Maximum height of a closing note: three lines."""
 
@@ -112,38 +107,6 @@ def _ends_section(blocks: Sequence[Block], index: int, *, has_content: bool) -> 
         return True
     # A subheading before any content belongs to the section, but only one strong paragraph does.
     return level == _STRONG_LEVEL and any(heading_level(earlier) == _STRONG_LEVEL for earlier in blocks[:index])
-
-
-def closing_section(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]]) -> dict[int, float]:
-    """Return the index of the heading from which the document's end stays on one page, with the height of that end.
-
-    This prevents a last page with only a few lines. The result is empty if no heading is suitable.
-    """
-    height = 0.0
-    for index in reversed(range(len(blocks))):
-        height += _occupied_height(flowables[index])
-        if isinstance(blocks[index], PageBreak | CoverBlock | ContentsBlock) or height > _MAX_MOVED_HEIGHT:
-            break
-        starts_section = isinstance(blocks[index], Heading) and heading_level(blocks[index - 1]) is None
-        if starts_section and height >= _MIN_LAST_PAGE_HEIGHT:
-            return {index: height}
-    return {}
-
-
-def keep_last_rows_together(flowables: Sequence[Sequence[Flowable]]) -> None:
-    """Prevent the document's last table from leaving only a few rows on the last page."""
-    height = 0.0
-    for flowable in reversed(list(chain(*flowables))):
-        if isinstance(flowable, RowsFlowable):
-            for row in reversed(flowable.rows[1:]):
-                height += row.height
-                if height >= _MIN_LAST_PAGE_HEIGHT:
-                    break
-                row.keep_with_previous = True
-        else:
-            height += _occupied_height([flowable])
-        if height >= _MIN_LAST_PAGE_HEIGHT:
-            return
 
 
 def is_closing_note(blocks: Sequence[Block], flowables: Sequence[Sequence[Flowable]], index: int) -> bool:

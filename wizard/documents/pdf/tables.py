@@ -123,7 +123,7 @@ class _TableLayout:
             if row.is_heading and not (index and self.block.rows[index - 1].is_heading):
                 layout_row.space_above += _HEADING_GAP if index else _HEADING_GAP / 2
                 layout_row.add_padding(0)
-            layout_row.keep_with_previous = index > 0 and row.stays_with(self.block.rows[index - 1])
+            layout_row.keep_with_previous = not _may_start_page(self.block.rows, index)
             rows.append(layout_row)
         is_short = sum(row.height for row in (*header_rows, *rows)) <= _MAX_UNSPLIT_HEIGHT
         return RowsFlowable(
@@ -215,6 +215,19 @@ class _TableLayout:
             spans.append((column, x, width - 2 * CELL_PADDING))
             x += width
         return spans
+
+
+def _may_start_page(rows: Sequence[Row], index: int) -> bool:
+    """Return whether a page may begin with a row. Neither the first nor the last item of a group stands alone."""
+    if index == 0:
+        return True
+    if rows[index].stays_with(rows[index - 1]):
+        return False
+    if rows[index].is_heading:
+        return True
+    is_second = index == 1 or rows[index - 2].is_heading
+    is_last = index + 1 == len(rows) or rows[index + 1].role != "body"
+    return not (is_second or is_last)
 
 
 def _cell_style(row: Row, column: Column, text: str, *, is_title: bool) -> str:
