@@ -66,14 +66,14 @@ def test_the_sizing_sheet_recalculates_and_follows_a_changed_factor(name, tmp_pa
     rows = {}
     for cell in book["Sizing"]["A"]:
         rows.setdefault(cell.value, cell.row)
-    book["Sizing"].cell(rows["3 copies"], 6).value = 2
+    book["Sizing"].cell(rows["3 copies"], 2).value = 2
     changed = io.BytesIO()
     book.save(changed)
     sheet = openpyxl.load_workbook(io.BytesIO(recalculate_workbook(changed.getvalue(), tmp_path)), data_only=True)[
         "Sizing"
     ]
     with_two_copies = stated_pools(offer.design.clusters[0].design.storage)[0].usable_bytes * 1.5 / 2**40
-    assert 0 <= with_two_copies - sheet.cell(rows["Available"], 7).value < 0.01
+    assert 0 <= with_two_copies - sheet.cell(rows["Usable"], 3).value < 0.01
 
 
 def test_a_request_has_no_amount_no_customer_and_no_project(tmp_path):

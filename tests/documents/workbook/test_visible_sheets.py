@@ -27,6 +27,7 @@ def test_the_offer_hides_the_technical_sheets_that_the_annex_shows():
     assert book.active.title == visible[0] == "Summary"
     assert len(visible) <= 5
     assert {"Capacity", "Network", "Calculations"} <= set(book.sheetnames) - set(visible)
+    assert [sheet.title for sheet in book if sheet.print_area] == visible
     assert visible_sheets(annex) == annex.sheetnames
     targets = {
         cell.hyperlink.location.partition("!")[0].strip("'")

@@ -41,7 +41,7 @@ def write_backup_sheet(book: WorkbookWriter) -> None:
             book.write_text(sheet, row, 0, source.format_sentence(text))
             row += 1
     row = _write_space_usage(sheet, book, backup, row + 1)
-    sheet.print_area(0, 0, row, 4)
+    book.set_print_area(sheet, row, 4)
     sheet.fit_to_pages(width=1, height=1)
     book.protect_sheet(sheet)
 
@@ -53,7 +53,7 @@ def write_replication_sheet(book: WorkbookWriter) -> None:
         return
     sheet = book.add_sheet(Text("Replication"), (44, 60, 14, 10))
     row = _write_facts(sheet, book, list(replication_facts(book.source, standby)))
-    sheet.print_area(0, 0, row, 3)
+    book.set_print_area(sheet, row, 3)
     sheet.fit_to_pages(width=1, height=0)
     book.protect_sheet(sheet)
 

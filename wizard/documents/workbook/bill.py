@@ -188,10 +188,9 @@ def write_bill_sheet(sheet: Worksheet, book: WorkbookWriter) -> BillReferences:
     watch_server_quantities(sheet, book, rows.server_rows, rows.next_row - 1)
     bill_refs = _write_totals(sheet, book, rows)
     last_row = _write_footnotes(sheet, book, rows.next_row + 1)
-    sheet.set_portrait()
     has_servers = any(line.server for line in offer.lines)
     last_column = BillColumn.PER_SERVER if has_servers else BillColumn.VAT
-    sheet.print_area(0, 0, last_row, last_column)
+    book.set_print_area(sheet, last_row, last_column)
     sheet.protect("", PROTECTION_OPTIONS)
     return bill_refs
 

@@ -64,7 +64,7 @@ def write_business_case_sheet(book: WorkbookWriter, costs: YearlyCosts, staying:
     sheet = book.add_sheet(CASE_TITLE, _WIDTHS)
     total_row = _write_table(book, sheet, costs, staying, moving)
     book.write_across(sheet, total_row + 1, range(len(_WIDTHS)), case_notes(costs, book.source.formatter))
-    sheet.print_area(0, 0, total_row + 1, len(_WIDTHS) - 1)
+    book.set_print_area(sheet, total_row + 1, len(_WIDTHS) - 1)
     write_titles(book, sheet, total_row + 3, (Text("Assumptions"), Text("Value")))
     results_row = write_inputs(book, sheet, costs.inputs, case_input_labels(costs), total_row + 4) + 1
     header = results_row + 4

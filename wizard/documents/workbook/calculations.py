@@ -53,7 +53,7 @@ def write_calculations(sheet: Worksheet, book: WorkbookWriter) -> None:
         book.progress.advance()
     last = max(book.cell_index.end_row - 1, HEADER_ROW + 1)
     sheet.autofilter(HEADER_ROW, 0, last, _RULES_COLUMN)
-    sheet.print_area(0, 0, last, _RULES_COLUMN)
+    book.set_print_area(sheet, last, _RULES_COLUMN)
     book.protect_sheet(sheet)
 
 
@@ -74,7 +74,7 @@ def write_rules_sheet(book: WorkbookWriter) -> None:
             sheet.write_url(row, 1, url, book.wrapped_format, origin)
     last = HEADER_ROW + max(len(rows), 1)
     sheet.autofilter(HEADER_ROW, 0, last, 1)
-    sheet.print_area(0, 0, last, 1)
+    book.set_print_area(sheet, last, 1)
     book.protect_sheet(sheet)
 
 

@@ -42,9 +42,9 @@ def write_capacity_sheet(book: WorkbookWriter) -> None:
     row = _write_storage(sheet, book, 2)
     row = _write_compute(sheet, book, row + 1)
     row = _write_gpus(sheet, book, row)
+    sheet.set_h_pagebreaks([row + 1])  # So that no page ends within the growth chart.
     row = _write_growth(sheet, book, row + 1)
-    sheet.print_area(0, 0, row, len(_WIDTHS) - 1)
-    sheet.fit_to_pages(width=1, height=1)
+    book.set_print_area(sheet, row, len(_WIDTHS) - 1)
     book.protect_sheet(sheet)
 
 

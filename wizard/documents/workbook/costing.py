@@ -153,4 +153,4 @@ def _write_remarks(sheet: Worksheet, book: WorkbookWriter, costing: Costing, row
     for remark in book.source.offer.remarks:
         book.write_text(sheet, row, _DESCRIPTION, book.render(remark.text), style)
         row += 1
-    sheet.print_area(0, 0, row, _PERIOD)
+    book.set_print_area(sheet, row, _PERIOD)

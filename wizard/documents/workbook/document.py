@@ -38,7 +38,6 @@ from wizard.documents.workbook.cost_inputs import write_unused_case_names
 from wizard.documents.workbook.costing import write_costing_sheet
 from wizard.documents.workbook.drill import write_drill_sheets
 from wizard.documents.workbook.existing_servers import write_existing_server_sheets
-from wizard.documents.workbook.locations import write_locations_sheet
 from wizard.documents.workbook.network import write_network_sheets
 from wizard.documents.workbook.option_comparison import write_option_comparison_sheet
 from wizard.documents.workbook.options import OPTION_WIDTHS, write_options_sheet
@@ -52,7 +51,12 @@ from wizard.documents.workbook.sheets import (
 )
 from wizard.documents.workbook.sizing import write_sizing_sheet
 from wizard.documents.workbook.supplier_request import write_request_sheet
-from wizard.documents.workbook.writer import Workbook, WorkbookWriter
+from wizard.documents.workbook.text_sheets import (
+    PREREQUISITES_SHEET_TITLE,
+    write_parts_sheet,
+    write_prerequisites_sheet,
+)
+from wizard.documents.workbook.writer import FONT, Workbook, WorkbookWriter
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language, Text
 
@@ -61,11 +65,13 @@ _WORKBOOK_OPTIONS = {
     "strings_to_urls": False,
     "strings_to_numbers": False,
     "in_memory": True,
+    # Column widths count characters of this font. A wider substitute for a missing one would shrink the print.
+    "default_format_properties": {"font_name": FONT, "font_size": 10},
 }
 
 
-_BILL_SHEETS = 4
-_OFFER_SHEETS = 12
+_BILL_SHEETS = 5
+_OFFER_SHEETS = 13
 """Estimates for the progress report, in which each sheet and each calculation is one step."""
 _WRITING_SHARE = 0.5
 """Share of the total time spent before the file is compressed."""
@@ -119,8 +125,9 @@ def workbook(
 ) -> bytes:
     """Return the offer as a workbook: summary, bill, order list, technical sheets, calculations and prices.
 
-    The ``bill`` edition has only the bill and its sizing. An offer hides the technical sheets, and leaves out those
-    without a named cell. ``annex`` has only the technical sheets, unless ``chapters`` has one about prices.
+    The ``bill`` edition has only the bill, its sizing and its prerequisites. An offer hides the technical sheets, and
+    leaves out those without a named cell. ``annex`` has the parts and the technical sheets, and no amount unless
+    ``chapters`` has one about prices.
     """
     target = io.BytesIO()
     book = create_workbook(target, offer, language, edition, chapters, palette)
@@ -130,13 +137,14 @@ def workbook(
     progress.begin_stage(_WRITING_SHARE, steps)
     if book.source.is_request:
         write_request_sheet(book)
-        write_sizing_sheet(book)
     elif book.source.is_bill:
         _write_bill_sheets(book)
         write_sizing_sheet(book)
+        write_prerequisites_sheet(book)
     elif book.source.shows_amounts:
         _write_offer_sheets(book, shows_all=edition in ("annex", "complete"))
     else:
+        write_parts_sheet(book)
         _write_technical_sheets(book, with_unnamed=True)
         write_calculations(add_calculation_sheet(book), book)
         write_rules_sheet(book)
@@ -178,7 +186,8 @@ def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool) -> None:
     source = book.source
     # A customer gets a hidden sheet only because scripts read its named cells.
     with_unnamed = shows_all or source.is_internal
-    summary = book.add_sheet(Text("Summary"), (46, 24, 60))
+    summary = book.add_sheet(Text("Summary"), (46, 20, 38))
+    summary.set_portrait()
     bill_refs = _write_bill_sheets(book, with_options=with_unnamed)
     write_option_comparison_sheet(book)
     _write_technical_sheets(book, with_unnamed=with_unnamed)
@@ -200,11 +209,11 @@ def _write_offer_sheets(book: WorkbookWriter, *, shows_all: bool) -> None:
 def _write_technical_sheets(book: WorkbookWriter, *, with_unnamed: bool) -> None:
     """Write the sheets without amounts; ``with_unnamed`` includes those that have no named cell."""
     write_sizing_sheet(book)
+    write_prerequisites_sheet(book)
     write_capacity_sheet(book)
     write_network_sheets(book)
     write_backup_sheet(book)
     if with_unnamed:
-        write_locations_sheet(book)
         write_drill_sheets(book)
         write_existing_server_sheets(book)
         write_replication_sheet(book)
@@ -215,11 +224,11 @@ def _hide_technical_sheets(book: WorkbookWriter) -> list[str]:
     """Leave the commercial sheets visible, and return the names of the others."""
     offer = book.source.offer
     titles = [Text("Summary"), Text("Bill"), Text("Order list"), Text("Sizing"), Text("Internal costing")]
-    titles += (COMPARISON_TITLE, CASE_TITLE)
+    titles += (PREREQUISITES_SHEET_TITLE, COMPARISON_TITLE, CASE_TITLE)
     if _has_items_outside_total(offer):
         titles.append(Text("Options"))
     visible_names = set(map(book.sheet_name, titles))
     hidden = [sheet for sheet in book.file.worksheets() if sheet.get_name() not in visible_names]
     for sheet in hidden:
-        sheet.hide()
+        book.hide_sheet(sheet)
     return [sheet.get_name() for sheet in hidden]

@@ -58,7 +58,7 @@ def _write_failures(book: WorkbookWriter, failures: tuple[Failure, ...]) -> None
             book.write_number(sheet, row, column, figure, INTEGER_FORMAT, bottom=4)
     last_row = HEADER_ROW + len(failures)
     sheet.autofilter(HEADER_ROW, 0, last_row, len(titles) - 1)
-    sheet.print_area(0, 0, last_row, len(titles) - 1)
+    book.set_print_area(sheet, last_row, len(titles) - 1)
     book.protect_sheet(sheet)
 
 
@@ -82,5 +82,5 @@ def _write_downtime(book: WorkbookWriter, downtime: Downtime) -> None:
     book.write_text(sheet, exclusions_row, 0, book.render(EXCLUDED_HEADING), book.header_format())
     for row, text in enumerate(downtime.left_out, start=exclusions_row + 1):
         book.write_text(sheet, row, 0, book.render(text))
-    sheet.print_area(0, 0, exclusions_row + len(downtime.left_out), 1)
+    book.set_print_area(sheet, exclusions_row + len(downtime.left_out), 1)
     book.protect_sheet(sheet)

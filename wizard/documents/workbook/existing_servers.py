@@ -44,7 +44,7 @@ def _write_outlook(book: WorkbookWriter, runways: tuple[ResourceRunway, ...]) ->
         for pool in runway.stated_pools:
             row += 1
             _write_runway(sheet, book, row, pool)
-    sheet.print_area(0, 0, row, len(RUNWAY_HEADINGS) - 1)
+    book.set_print_area(sheet, row, len(RUNWAY_HEADINGS) - 1)
     book.protect_sheet(sheet)
 
 
@@ -73,5 +73,5 @@ def _write_extension_options(book: WorkbookWriter) -> None:
                         book.write_calculated(sheet, row, column, cell, MONEY_FORMAT)
                     else:
                         book.write_text(sheet, row, column, str(cell))
-            sheet.print_area(0, 0, _HEADER_ROW + len(rows), last)
+            book.set_print_area(sheet, _HEADER_ROW + len(rows), last)
             book.protect_sheet(sheet)

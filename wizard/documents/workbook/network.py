@@ -39,7 +39,7 @@ def write_network_sheets(book: WorkbookWriter) -> None:
 
 def _write_network_sheet(book: WorkbookWriter) -> None:
     source = book.source
-    sheet = book.add_sheet(Text("Network"), (24, 10, 10, 12, 14, 12, 44, 60, 44))
+    sheet = book.add_sheet(Text("Network"), (24, 10, 10, 12, 14, 12, 44))
     titles = [
         Text("Network"),
         Text("Ports"),
@@ -47,8 +47,6 @@ def _write_network_sheet(book: WorkbookWriter) -> None:
         Text("Total Gbit/s"),
         Text("Connector"),
         Text("Dedicated"),
-        Text("Redundancy"),
-        Text("Reason"),
     ]
     if source.offer.design.per_site:
         titles.append(Text("Site"))
@@ -65,7 +63,7 @@ def _write_network_sheet(book: WorkbookWriter) -> None:
     ports = source.offer.design.ports_per_node
     book.write_calculated(sheet, row + 1, 1, ports, INTEGER_FORMAT, bold=True)
     book.define_name(sheet, "Ports_per_node", row + 1, 1)
-    sheet.print_area(0, 0, row + 1, len(titles) - 1)
+    book.set_print_area(sheet, row + 1, len(titles) - 1)
     book.protect_sheet(sheet)
 
 
@@ -86,12 +84,7 @@ def _write_network(sheet: Worksheet, book: WorkbookWriter, row: int, network: Ne
         book.write_formula(sheet, row, 3, total_formula, network.links * network.gbps, num_format=INTEGER_FORMAT)
     else:
         book.write_text(sheet, row, 2, formatter.render(Text("not known")))
-    texts = [
-        network.connector,
-        formatter.yes_no(network.dedicated),
-        formatter.render(network.redundancy),
-        formatter.render(network.because),
-    ]
+    texts = [network.connector, formatter.yes_no(network.dedicated)]
     if book.source.offer.design.per_site:
         texts.append(", ".join(sites.values()))
     for column, text in enumerate(texts, start=4):
@@ -117,7 +110,7 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     by_site = cable_runs_by_site(book.source)
     if not by_site:
         return
-    sheet = book.add_sheet(Text("Cabling"), (8, 24, 10, 24, 40, 40, 30, 4, 30, 12))
+    sheet = book.add_sheet(Text("Cabling"), (6, 18, 8, 18, 34, 34, 26, 2, 26, 8))
     titles = (Text("No."), Text("Network"), Text("Gbit/s"), Text("Site"), Text("From"), Text("To"), Text("Cable"))
     book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], numeric_columns=(0, 2))
     row = _HEADER_ROW
@@ -139,7 +132,7 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     if notices:
         book.write_text(sheet, 1, 0, " ".join(notices), book.cell_format())
     total_row = _write_cable_counts(sheet, book, counts, last_cable_row=row)
-    sheet.print_area(0, 0, max(row, total_row), _COUNT_COLUMN)
+    book.set_print_area(sheet, max(row, total_row), _COUNT_COLUMN)
     book.protect_sheet(sheet)
 
 

@@ -39,7 +39,7 @@ def write_option_comparison_sheet(book: WorkbookWriter) -> None:
     for note in (COMPARISON_LEGEND, Text("Changes on other sheets do not affect these totals."), *comparison.problems):
         last += 1
         book.write_text(sheet, last, 0, book.render(note), book.cell_format(indent=1))
-    sheet.print_area(0, 0, last, len(comparison.columns))
+    book.set_print_area(sheet, last, len(comparison.columns))
     book.protect_sheet(sheet)
 
 

@@ -63,7 +63,7 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
         book.write_text(sheet, row, BillColumn.DESCRIPTION, render(Text("This offer has no options.")))
         row += 1
     _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
-    sheet.print_area(0, 0, row + 4, _OPTION_CHANGE)
+    book.set_print_area(sheet, row + 4, _OPTION_CHANGE)
     sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, options={"hidden": True})
     sheet.protect("", PROTECTION_OPTIONS)
 

@@ -17,13 +17,13 @@ _COLUMNS = (
     (BillColumn.PART_NUMBER.title, 20),
     (BillColumn.EAN.title, 16),
     (BillColumn.PART.title, 20),
-    (BillColumn.DESCRIPTION.title, 56),
-    (BillColumn.QUANTITY.title, 10),
+    (BillColumn.DESCRIPTION.title, 48),
+    (BillColumn.QUANTITY.title, 9),
     (BillColumn.UNIT_LABEL.title, 10),
     (BillColumn.ONCE.title, 14),
     (BillColumn.YEAR.title, 14),
-    (Text("Items in the bill"), 24),
-    (Text("For example"), 42),
+    (Text("Items in the bill"), 18),
+    (Text("For example"), 30),
 )
 _NUMBER, _PART_NUMBER, _EAN, _PART, _DESCRIPTION, _QUANTITY, _UNIT, _ONCE, _YEAR, _POSITIONS, _EXAMPLE = range(
     len(_COLUMNS)
@@ -58,7 +58,7 @@ def write_order_list_sheet(book: WorkbookWriter, bill_refs: BillReferences) -> N
     sheet.autofilter(_HEADER_ROW, 0, last, _EXAMPLE)
     if not book.source.offer.packaged:
         _write_totals(sheet, book, items, last + 2)
-    sheet.print_area(0, 0, last + 2, _EXAMPLE)
+    book.set_print_area(sheet, last + 2, _EXAMPLE)
     book.protect_sheet(sheet)
 
 

@@ -91,8 +91,7 @@ def write_running_costs_sheet(book: WorkbookWriter, bill_refs: BillReferences) -
         staying = _write_side(cost_sheet, Text("Total, status quo"), costs.today, staying_payments, today_row)
         _write_savings(cost_sheet, today_row, total_row)
         write_business_case_sheet(book, costs, staying, moving)
-    sheet.print_area(0, 0, end - 1, costs.years + 5)
-    sheet.fit_to_pages(width=1, height=1)
+    book.set_print_area(sheet, end - 1, costs.years + 5)
     sheet.freeze_panes(header + 1, 1)
     sheet.protect("", _PROTECTION_OPTIONS)
 

@@ -52,7 +52,7 @@ def write_summary_sheet(
     if hidden_sheets:
         note = Text("This file also has these hidden sheets: {names}.", names=", ".join(hidden_sheets))
         book.write_across(sheet, row, range(3), book.render(note), font_color=PALETTE["quiet"])
-    sheet.print_area(0, 0, row, 2)
+    book.set_print_area(sheet, row, 2)
 
 
 def _summary_facts(book: WorkbookWriter) -> list[tuple[Text, str]]:
@@ -241,7 +241,7 @@ def write_table(
                 book.write_number(sheet, row, column, cell, number_format)
     if rows:
         sheet.autofilter(2, 0, len(rows) + 2, len(titles) - 1)
-    sheet.print_area(0, 0, max(len(rows) + 2, 3), len(titles) - 1)
+    book.set_print_area(sheet, max(len(rows) + 2, 3), len(titles) - 1)
     if input_column is None:
         book.protect_sheet(sheet)
 

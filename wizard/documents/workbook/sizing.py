@@ -1,4 +1,4 @@
-"""The sizing sheet: the basis, the table from installed to required with live formulas, and the ports."""
+"""The sizing sheet: the basis, cores and memory, the steps from raw to usable storage as formulas, and the ports."""
 
 from __future__ import annotations
 
@@ -6,22 +6,29 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
+from wizard.documents.blocks import Heading, Paragraph
 from wizard.documents.drawings.scene import PALETTE
+from wizard.documents.offer.capacity_summary import at_sites
 from wizard.documents.offer.sizing import cluster_types, describe_redundancy, ports_table
+from wizard.documents.workbook.blocks import BlockWriter
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INPUT_STYLE, WorkbookWriter, Worksheet, cell_ref
+from wizard.model.results.capacity_summary import capacity_title
 from wizard.model.results.design import Design
 from wizard.model.results.sizing_basis import sizing_basis
 from wizard.model.results.sizing_steps import sizing_tables
 from wizard.model.results.sizing_table import SIZING_LEGEND, SIZING_TITLE, UNITS, SizingColumn, SizingStep, SizingTable
 from wizard.model.values.text import Text
+from wizard.model.values.units import TB, TIB
 
-_WIDTHS = (34, 16, 11, 16, 11, 20, 11)
+_WIDTHS = (36, 20, 13, 20, 15)
+_PORTS_EDGES = (0, 1, 2, len(_WIDTHS))
 _LAST_COLUMN = len(_WIDTHS) - 1
 _OPERATORS = {"+": "+", "−": "-", "×": "*", "÷": "/"}
 _FACTOR_FORMAT = "0.0###"
 _AMOUNT_FORMAT = "#,##0.0#"
-_VALUE_FORMATS = {"cores": "#,##0.0", "memory": "#,##0.0", "storage": "#,##0.00"}
+_VALUE_FORMAT = "#,##0.0"
+_RESULT_STYLE: dict[str, Any] = {"bold": True, "bg_color": PALETTE["accent-soft"]}
 
 
 def write_sizing_sheet(book: WorkbookWriter) -> None:
@@ -37,11 +44,9 @@ def write_sizing_sheet(book: WorkbookWriter) -> None:
         row += 1
     if offer.design.has_nodes:
         for sites, cluster in cluster_types(source, with_standby=True):
-            for table in sizing_tables(cluster, offer.assessment):
-                row = _write_table(sheet, book, table, sites, row + 1)
-            row = _write_ports(sheet, book, cluster, row + 1)
+            row = _write_cluster(sheet, book, cluster, sites, row)
     book.write_across(sheet, row + 1, range(len(_WIDTHS)), book.render(SIZING_LEGEND))
-    sheet.print_area(0, 0, row + 1, _LAST_COLUMN)
+    book.set_print_area(sheet, row + 1, _LAST_COLUMN)
     sheet.set_portrait()
     book.protect_sheet(sheet)
 
@@ -50,9 +55,39 @@ def _quiet(book: WorkbookWriter) -> Any:
     return book.cell_format(font_color=PALETTE["quiet"], indent=1, align="left")
 
 
-def _write_table(sheet: Worksheet, book: WorkbookWriter, table: SizingTable, sites: str, top: int) -> int:
+def _write_cluster(sheet: Worksheet, book: WorkbookWriter, cluster: Design, sites: str, top: int) -> int:
+    """Write cores and memory, each storage pool and the ports, and return the next free row."""
+    source = book.source
+    columns = [column for table in sizing_tables(cluster, source.offer.assessment) for column in table.columns]
+    compute = SizingTable(tuple(column for column in columns if column.resource != "storage"))
+    writer = BlockWriter(sheet, book, _PORTS_EDGES, top)
+    writer.write([Heading(2, book.render(at_sites(sites, capacity_title(cluster))), "capacity")])
+    writer.row = _write_table(sheet, book, compute, SIZING_TITLE, writer.row)
+    for column in columns:
+        if column.resource == "storage":
+            writer.row = _write_pool(sheet, book, column, writer.row + 1)
+    heading = Heading(2, book.render(at_sites(sites, Text("Network ports of each node"))), "ports")
+    writer.write([heading, ports_table(source, cluster), Paragraph(describe_redundancy(source, cluster))])
+    return writer.row
+
+
+def _write_pool(sheet: Worksheet, book: WorkbookWriter, pool: SizingColumn, top: int) -> int:
+    """Write a pool from raw to usable, then what the VMs require of it, and return the next free row."""
+    title = Text("Storage")
+    labels = {"available": Text("Usable")}
+    first = pool.steps[0]
+    if first.key == "installed" and not pool.is_existing_array:
+        title = Text("From raw to usable storage")
+        drives = pool.format_operation(first, book.source.formatter.language)
+        labels["installed"] = Text("Raw: {drives}", drives=drives) if drives else Text("Raw")
+    steps = tuple(replace(step, label=labels.get(step.key, step.label)) for step in pool.steps)
+    table = SizingTable((replace(pool, steps=steps),))
+    return _write_table(sheet, book, table, title, top)
+
+
+def _write_table(sheet: Worksheet, book: WorkbookWriter, table: SizingTable, title: Text, top: int) -> int:
     """Write a table and return the next free row."""
-    book.write_text(sheet, top, 0, sites or book.render(SIZING_TITLE), book.header_format())
+    book.write_text(sheet, top, 0, book.render(title), book.header_format())
     # After the label, each resource has two columns on the sheet: the operand and the result.
     sheet_columns = 1 + 2 * len(table.columns)
     operand_columns = range(1, sheet_columns, 2)
@@ -64,14 +99,18 @@ def _write_table(sheet: Worksheet, book: WorkbookWriter, table: SizingTable, sit
     result_cells: list[dict[str, str]] = [{} for _ in table.columns]
     table_rows = list(table.rows)
     for row, table_row in enumerate(table_rows, start=top + 1):
-        style = {"bold": True, "bg_color": PALETTE["accent-soft"]} if table_row.is_result else {}
+        style = _RESULT_STYLE if table_row.is_result else {}
         for position in range(sheet_columns):
             sheet.write_blank(row, position, None, book.cell_format(**style))
         book.write_text(sheet, row, 0, book.render(table_row.label), book.cell_format(indent=1, align="left", **style))
         for left, column, step, cells in zip(
             operand_columns, table.columns, table_row.steps, result_cells, strict=True
         ):
-            if step is not None:
+            if step is None:
+                continue
+            if column.resource == "storage" and step.operator != "load":
+                _write_storage_step(sheet, book, (row, left), step, cells, style)
+            else:
                 _write_step(sheet, book, (row, left), column, step, cells, style)
     return top + len(table_rows) + 1
 
@@ -91,17 +130,14 @@ def _write_step(
     above = next(reversed(cells.values()), "")
     cells[step.key] = cell_ref(row, left + 1)
     if step.operator == "load":
-        formula = f"={cells['required']}/{cells['available']}" if step.key == "load" else f"={float(step.value)!r}"
+        formula = f"={float(step.value)!r}"
+        if step.key == "load":
+            formula = f"=({cells['required']})/({cells['available']})"
         book.write_formula(sheet, row, left + 1, formula, step.value, num_format="0 %", **style)
         return
-    style = {"num_format": _VALUE_FORMATS[column.resource], **style}
+    style = {"num_format": _VALUE_FORMAT, **style}
     if step.operator in _OPERATORS:
-        operand = step.operand if step.is_factor else step.operand / unit
-        operand_format = _FACTOR_FORMAT if step.is_factor else _AMOUNT_FORMAT
-        # The operator is part of the number format, so that the cell stays a number that can be edited.
-        number_format = f'"{step.operator} "{operand_format}'
-        book.write_number(sheet, row, left, operand, number_format, **INPUT_STYLE)
-        formula = f"={above}{_OPERATORS[step.operator]}{cell_ref(row, left)}"
+        formula = f"={above}{_write_operand(sheet, book, place, step, unit)}"
         book.write_formula(sheet, row, left + 1, formula, step.value / unit, **style)
         return
     operation = column.format_operation(step, book.source.formatter.language)
@@ -110,26 +146,45 @@ def _write_step(
     book.write_text(sheet, row, left, operation, operation_format)
     if step.operator == "=":
         book.write_number(sheet, row, left + 1, Fraction(step.value) / unit, **{**style, **INPUT_STYLE})
-    elif column.resource == "storage":
-        book.write_size(sheet, row, left + 1, above, step.value / unit, **style)
-        cells[step.key] = above  # The load follows from the exact figures.
     else:
         formula = f"=ROUNDUP(ROUND({above},6),0)" if step.operator == "round up" else f"={above}"
         book.write_formula(sheet, row, left + 1, formula, step.value / unit, **style)
 
 
-def _write_ports(sheet: Worksheet, book: WorkbookWriter, cluster: Design, top: int) -> int:
-    table = ports_table(book.source, cluster)
-    for position in range(_LAST_COLUMN + 1):
-        sheet.write_blank(top, position, None, book.header_format())
-    titles = [column.title for column in table.columns]
-    for position, title in ((0, titles[0]), (1, titles[1]), (3, titles[2])):
-        book.write_text(sheet, top, position, title, book.header_format())
-    for row, table_row in enumerate(table.rows, start=top + 1):
-        name, ports, reason = table_row.cells
-        book.write_text(sheet, row, 0, str(name))
-        book.write_text(sheet, row, 1, str(ports), book.cell_format(indent=1, align="left"))
-        book.write_across(sheet, row, range(3, len(_WIDTHS)), str(reason or ""))
-    row = top + len(table.rows) + 1
-    book.write_across(sheet, row, range(len(_WIDTHS)), describe_redundancy(book.source, cluster))
-    return row + 1
+def _write_storage_step(
+    sheet: Worksheet,
+    book: WorkbookWriter,
+    place: tuple[int, int],
+    step: SizingStep,
+    expressions: dict[str, str],
+    style: dict[str, Any],
+) -> None:
+    """Write a step of a pool. ``expressions`` has the exact earlier results by row, and gets this one.
+
+    Each result is rounded down as in the PDF, so the next one is calculated from the operands, and not from that cell.
+    """
+    row, left = place
+    expression = next(reversed(expressions.values()), "")
+    if step.counts_drives:
+        book.write_number(sheet, row, left, step.value / TB, f'{_AMOUNT_FORMAT}" TB"', **style, **INPUT_STYLE)
+        expression = f"{cell_ref(row, left)}*10^12/2^40"
+    elif step.operator == "=":
+        book.write_number(sheet, row, left, step.value / TIB, _FACTOR_FORMAT, **style, **INPUT_STYLE)
+        expression = cell_ref(row, left)
+    elif step.operator in _OPERATORS:
+        expression += _write_operand(sheet, book, place, step, TIB)
+        if not step.is_factor:
+            expression = f"({expression})"
+    expressions[step.key] = expression
+    book.write_size(sheet, row, left + 1, expression, step.value / TIB, **style)
+
+
+def _write_operand(sheet: Worksheet, book: WorkbookWriter, place: tuple[int, int], step: SizingStep, unit: int) -> str:
+    """Write a step's operand, and return its operation for a formula, such as ``*B7``."""
+    row, column = place
+    operand = step.operand if step.is_factor else step.operand / unit
+    operand_format = _FACTOR_FORMAT if step.is_factor else _AMOUNT_FORMAT
+    # The operator is part of the number format, so that the cell stays a number that can be edited.
+    number_format = f'"{step.operator} "{operand_format}'
+    book.write_number(sheet, row, column, operand, number_format, **INPUT_STYLE)
+    return f"{_OPERATORS[step.operator]}{cell_ref(row, column)}"

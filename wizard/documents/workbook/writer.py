@@ -61,6 +61,8 @@ _MAX_CELL_LENGTH = 32_000
 _PAPER_CODES = {"letter": 1, "a4": 9}
 _MAX_FOOTER_NUMBER_LENGTH = 40
 _MAX_ROW_LINES = 12
+_MAX_PAGE_WIDTH = 180
+"""The sum of the column widths that a landscape page holds in type of 7 points."""
 _BRAND_ROLES: tuple[ColourRole, ...] = ("accent", "accent-mid", "accent-soft")
 PLACEHOLDER_NUMBER = 987_654_321
 """Placeholder used to locate a number in a translated sentence."""
@@ -144,6 +146,19 @@ class WorkbookWriter:
         self._widths[sheet.get_name()] = widths
         return sheet
 
+    def set_print_area(self, sheet: Worksheet, last_row: int, last_column: int) -> None:
+        """Print a sheet up to a cell. Columns continue on a further page before the type gets too small to read."""
+        sheet.print_area(0, 0, last_row, last_column)
+        width = sum(self._widths[sheet.get_name()][: last_column + 1])
+        if width > _MAX_PAGE_WIDTH:
+            sheet.fit_to_pages(width=ceil(width / _MAX_PAGE_WIDTH), height=0)
+            sheet.repeat_columns(0)
+
+    def hide_sheet(self, sheet: Worksheet) -> None:
+        """Hide a finished sheet, on screen and in print."""
+        sheet.hide()
+        sheet.print_area_range = ""  # LibreOffice prints every sheet that has one.
+
     def _footer(self) -> str:
         """Return the footer in Excel's codes: &L left, &R right, &8 font size, &P page, &N pages, && an ampersand."""
         offer = self.source.offer
@@ -167,7 +182,8 @@ class WorkbookWriter:
     def write_across(self, sheet: Worksheet, row: int, columns: range, text: str, **style: Any) -> None:
         """Write wrapped text in merged cells, and make the row high enough for it."""
         cell_format = self.cell_format(text_wrap=True, indent=1, align="left", **style)
-        sheet.merge_range(row, columns[0], row, columns[-1], "", cell_format)
+        if len(columns) > 1:
+            sheet.merge_range(row, columns[0], row, columns[-1], "", cell_format)
         sheet.write_string(row, columns[0], _UNWRITABLE_CHARACTERS.sub("", text)[:_MAX_CELL_LENGTH], cell_format)
         width = sum(self._widths[sheet.get_name()][column] for column in columns)
         lines = sum(ceil(len(line) / width) for line in text.splitlines())
@@ -185,8 +201,7 @@ class WorkbookWriter:
         """Size a row for its longest text, because not every spreadsheet program does so itself."""
         widths = self._widths.get(sheet.get_name())
         if widths is not None and column < len(widths) and widths[column]:
-            # A line is taken to hold 24 characters for every 20 units of column width.
-            self._set_line_count(sheet, row, ceil(20 * length / (24 * widths[column])))
+            self._set_line_count(sheet, row, ceil(length / widths[column]))
 
     def _set_line_count(self, sheet: Worksheet, row: int, lines: int) -> None:
         key = (sheet.get_name(), row)

@@ -1,0 +1,53 @@
+"""The sheets that consist of the PDF's blocks: the prerequisites, and the parts without prices."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from wizard.documents.blocks import Block, Table
+from wizard.documents.offer.bill import items_table
+from wizard.documents.offer.notices import before_order_section, blocker_notes, missed_requirement_notes
+from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.workbook.blocks import BlockWriter
+from wizard.documents.workbook.writer import WorkbookWriter
+from wizard.model.values.text import Text
+
+PREREQUISITES_SHEET_TITLE = Text("Prerequisites")
+_PARTS_WIDTHS = (10, 80, 12)
+_LABEL_WIDTH = 26
+_STATEMENTS_WIDTH = 78
+
+
+def write_parts_sheet(book: WorkbookWriter) -> None:
+    """Write the items of a document that shows no amounts."""
+    if book.source.offer.lines:
+        _write_sheet(book, Text("Parts and services"), _PARTS_WIDTHS, [items_table(book.source)])
+
+
+def write_prerequisites_sheet(book: WorkbookWriter) -> None:
+    """Write what the customer provides, and what to know before ordering."""
+    source = book.source
+    if source.has_decision_pages:
+        # The offer's PDF leaves some limits to its second page. Like the bill, a workbook has no such page.
+        source = replace(source, edition="bill")
+    blocks = [
+        *blocker_notes(source),
+        *missed_requirement_notes(source),
+        *prerequisite_blocks(source),
+        *before_order_section(source),
+    ]
+    if not blocks:
+        return
+    statement_columns = max((len(block.columns) - 1 for block in blocks if isinstance(block, Table)), default=1)
+    statement_widths = [_STATEMENTS_WIDTH / statement_columns] * statement_columns
+    _write_sheet(book, PREREQUISITES_SHEET_TITLE, (_LABEL_WIDTH, *statement_widths), blocks)
+
+
+def _write_sheet(book: WorkbookWriter, title: Text, widths: Sequence[float], blocks: Sequence[Block]) -> None:
+    sheet = book.add_sheet(title, widths)
+    writer = BlockWriter(sheet, book, edges=range(len(widths) + 1), row=1)
+    writer.write(blocks)
+    sheet.set_portrait()
+    book.set_print_area(sheet, writer.row - 1, len(widths) - 1)
+    book.protect_sheet(sheet)
