@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from wizard.documents.bill_files import csv_content
 from wizard.documents.offer.bill import block_title, example_product, line_location, unit_label
+from wizard.documents.offer.request_document import describe_request_terms
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.sales.bill_sections import bill_sections
 from wizard.model.values.text import Text
@@ -43,20 +44,25 @@ class RequestRow(NamedTuple):
     example: str
 
 
-def request_rows(source: DocumentSource) -> Iterator[RequestRow]:
-    """Yield a row for each line."""
+def request_rows(source: DocumentSource, device_terms: str = "") -> Iterator[RequestRow]:
+    """Yield a row for each line. Those of servers and other devices end with ``device_terms``."""
     for block in (block for section in bill_sections(source.offer) for block in section.blocks):
         title = block_title(source, block)
         for line in block.lines:
             words = source.bill_titles.item(line)
             place = "" if block.location else line_location(source, line)
+            notes = [words.purpose, *source.support_terms(line), line.note]
+            if line.article.promise is not None:
+                notes.append(source.formatter.render(line.article.promise))
+            if line.article.machine:
+                notes.append(device_terms)
             yield RequestRow(
                 line.position,
                 " · ".join(filter(None, (place, title))),
                 words.kind,
                 "; ".join(filter(None, (words.model, *line.article.contents))),
                 line.article.number,
-                "; ".join(filter(None, (words.purpose, line.note))),
+                "; ".join(filter(None, notes)),
                 line.server.count if line.server and line.per_server is not None else None,
                 line.per_server,
                 line.quantity,
@@ -68,4 +74,5 @@ def request_rows(source: DocumentSource) -> Iterator[RequestRow]:
 def request_csv(source: DocumentSource) -> bytes:
     """Return the rows as CSV, in the dialect of the bill."""
     titles = [source.formatter.render(title) for title in REQUEST_TITLES]
-    return csv_content(titles, request_rows(source), source.formatter.language)
+    rows = request_rows(source, describe_request_terms(source))  # The file has no place above its rows.
+    return csv_content(titles, rows, source.formatter.language)

@@ -8,14 +8,36 @@ from wizard.documents.blocks import Block, Paragraph
 from wizard.documents.offer.bill import items_table
 from wizard.documents.offer.head import head_blocks
 from wizard.documents.offer.source import DocumentSource
+from wizard.model.labels.names import join_with_and
+from wizard.model.parts.article import ACCESSORIES
 from wizard.model.values.text import Text
-
-_ESSENTIAL_ACCESSORIES = Text("Please quote each server with power supplies, rails, remote management and warranty.")
 
 
 def request_blocks(source: DocumentSource) -> Iterator[Block]:
-    """Yield the items alone: a finding may name the customer's sites and VMs."""
+    """Yield the terms and the items alone: a finding may name the customer's sites and VMs."""
     yield from head_blocks(source)
+    if terms := describe_request_terms(source):
+        yield Paragraph(terms, "lead")
     yield items_table(source)
-    if any(line.server is not None and not line.server.is_existing for line in source.offer.lines):
-        yield Paragraph(source.formatter.render(_ESSENTIAL_ACCESSORIES), "small")
+
+
+def describe_request_terms(source: DocumentSource) -> str:
+    """Return what the supplier's prices must include, because the offer promises it."""
+    devices = [line for line in source.offer.lines if line.article.machine]
+    if not devices:
+        return ""
+    needed = set[str]()
+    for line in devices:
+        # The line no longer lacks what an estimate covers, so its part is asked.
+        if line.part in source.parts:
+            needed.update(source.parts[line.part].needs)
+        needed.update(line.article.includes, line.article.lacks)
+    texts = []
+    if accessories := [label for accessory, label in ACCESSORIES.items() if accessory in needed]:
+        text = Text("Please include these accessories wherever a device needs them: {things}.")
+        texts.append(text.filled(things=join_with_and(accessories)))
+    if warranty := source.offer.particulars.warranty.strip().removesuffix("."):
+        texts.append(Text("Please quote each device with at least this warranty: {warranty}.", warranty=warranty))
+    else:
+        texts.append(Text("Please quote each device with a warranty, and state its period and response time."))
+    return " ".join(map(source.formatter.render, texts))

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 
 from wizard.model.inputs.offer_terms import KEPT_HEADING
 from wizard.model.inputs.project import Customer
+from wizard.model.results.bill import UNNAMED_SERVER
 from wizard.model.results.design import Design
 from wizard.model.sales.offer import PACKAGE_HEADING, BillGroup, Offer, OfferLine
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Language, Text
+
+_SERVER_MODEL = re.compile(r"[^.]+ [A-Z-]*\d{3}[^.]*", re.IGNORECASE)
+"""A product line and a model number, as in "ProLiant DL380 Gen10". A host name is one word."""
 
 
 def supplier_request(offer: Offer, language: Language) -> Offer:
@@ -59,12 +64,17 @@ def _requested_group(group: BillGroup, names: Mapping[str, str], term: str) -> B
 
 def _is_ordered(line: OfferLine) -> bool:
     """Return whether a line is a part to buy. Services, texts and estimates are the vendor's own business."""
+    if line.is_array_support:  # Only its price is an estimate: the manufacturer sells it.
+        return line.counted
     is_part = not (line.own or line.completes_server or line.group == KEPT_HEADING)
     return line.counted and line.priced and (is_part or line.goods)
 
 
 def _without_price(line: OfferLine, names: Mapping[str, str], term: str) -> OfferLine:
     """Return a line without its amounts and notes. A yearly one says its ``term``, which only the total had shown."""
+    if line.is_array_support:
+        line = replace(line, text=Text("Support contract for the storage system"))
+    line = _without_host_name(line)
     server = line.server
     if server is not None:
         server = replace(server, cluster=names.get(server.cluster or ""))
@@ -79,6 +89,15 @@ def _without_price(line: OfferLine, names: Mapping[str, str], term: str) -> Offe
         location=_numbered_site(line.location, names),
         server=server,
     )
+
+
+def _without_host_name(line: OfferLine) -> OfferLine:
+    """Return a line without the name of its existing servers, unless that is the model which the part must fit."""
+    server = line.server
+    if server is None or not server.is_existing or _SERVER_MODEL.fullmatch(str(server.name)):
+        return line
+    unnamed = replace(server, name=UNNAMED_SERVER)
+    return replace(line, server=unnamed, because=line.because.filled(servers=unnamed.label))
 
 
 def _numbered_site(site: str | None, names: Mapping[str, str]) -> str | None:

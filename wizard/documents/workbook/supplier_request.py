@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from wizard.documents.offer.parties import sender_lines
+from wizard.documents.offer.request_document import describe_request_terms
 from wizard.documents.offer.titles import format_number_and_date
 from wizard.documents.request_files import REQUEST_TITLES, RequestRow, request_rows
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.values.text import Text
 
-_WIDTHS = (9, 26, 26, 44, 18, 40, 8, 8, 9, 10, 40)
+_WIDTHS = (9, 18, 18, 27, 17, 30, 8, 7, 9, 10, 24)
 _SERVERS = RequestRow._fields.index("servers")
 _PER_SERVER = RequestRow._fields.index("per_server")
 _QUANTITY = RequestRow._fields.index("quantity")
@@ -20,7 +21,8 @@ def write_request_sheet(book: WorkbookWriter) -> None:
     sheet = book.add_sheet(Text("Bill"), _WIDTHS)
     book.write_text(sheet, 0, 0, book.render(Text("Request for a quote")), book.title_format)
     sender = " · ".join((*sender_lines(book.source), format_number_and_date(book.source)))
-    book.write_across(sheet, 1, range(_SERVERS), sender)
+    head = f"{sender}\n{describe_request_terms(book.source)}".strip()
+    book.write_across(sheet, 1, range(len(_WIDTHS)), head)
     titles = [book.render(title) for title in REQUEST_TITLES]
     book.write_header_row(sheet, _HEADER_ROW, titles, (_SERVERS, _PER_SERVER, _QUANTITY))
     server_cells: dict[str, str] = {}
