@@ -29,7 +29,8 @@ def write_backup_sheet(book: WorkbookWriter) -> None:
     source = book.source
     if backup is None:
         return
-    sheet = book.add_sheet(Text("Backup"), (52, 44, 14, 10, 40))
+    sheet = book.add_sheet(Text("Backup"), (40, 34, 12, 10, 20))
+    sheet.set_portrait()
     facts = [*backup_server_facts(backup, source), *backup_duration_facts(backup, source), *media_facts(backup, source)]
     if backup.offsite_copy is not None:
         facts += offsite_facts(backup.offsite_copy, source)

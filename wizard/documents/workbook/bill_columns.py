@@ -32,7 +32,7 @@ class BillColumn(IntEnum):
 
     POSITION = Text("Item"), 9
     KIND = Text("Kind"), 11
-    DESCRIPTION = Text("Description"), 60
+    DESCRIPTION = Text("Description"), 54
     PART = Text("Part"), 13
     QUANTITY = Text("Quantity"), 8, True
     UNIT_LABEL = Text("Unit"), 9

@@ -35,7 +35,7 @@ _FORMULA_COLUMN = 3
 _RULES_COLUMN = 4
 _LIST_COLUMN = 6
 """Column indexes; list values start in the last one."""
-_WIDTHS = (46, 20, 10, 60, 44, 3)
+_WIDTHS = (42, 20, 10, 54, 40, 3)
 _MAX_LIST_LENGTH = 4_000
 """Longest list that is written with one cell per value."""
 

@@ -28,7 +28,7 @@ from wizard.model.values.calculation import with_site_prefix
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB, TIB
 
-_WIDTHS = (52, 24, 18, 18, 18, 44)
+_WIDTHS = (34, 19, 12, 12, 11, 28)
 _PERCENT_FORMAT = "0.0 %"
 _COPIES_COLOUR = "#B9C2CE"
 _CHART_OFFSETS = {"x_offset": 6, "y_offset": 10}
@@ -42,9 +42,10 @@ def write_capacity_sheet(book: WorkbookWriter) -> None:
     row = _write_storage(sheet, book, 2)
     row = _write_compute(sheet, book, row + 1)
     row = _write_gpus(sheet, book, row)
-    sheet.set_h_pagebreaks([row + 1])  # So that no page ends within the growth chart.
     row = _write_growth(sheet, book, row + 1)
     book.set_print_area(sheet, row, len(_WIDTHS) - 1)
+    sheet.set_portrait()
+    sheet.fit_to_pages(width=1, height=1)
     book.protect_sheet(sheet)
 
 

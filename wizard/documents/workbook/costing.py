@@ -33,7 +33,7 @@ from wizard.model.values.text import Text
     _MARKUP_PERCENT,
     _PERIOD,
 ) = range(12)
-_WIDTHS = (11, 52, 9, 13, 14, 14, 15, 15, 15, 12, 12, 10)
+_WIDTHS = (11, 38, 9, 13, 14, 14, 15, 15, 15, 12, 12, 10)
 _HEADER_ROW = 2
 
 

@@ -110,7 +110,7 @@ def _write_cabling_sheet(book: WorkbookWriter) -> None:
     by_site = cable_runs_by_site(book.source)
     if not by_site:
         return
-    sheet = book.add_sheet(Text("Cabling"), (6, 18, 8, 18, 34, 34, 26, 2, 26, 8))
+    sheet = book.add_sheet(Text("Cabling"), (6, 18, 8, 18, 31, 31, 24, 2, 24, 8))
     titles = (Text("No."), Text("Network"), Text("Gbit/s"), Text("Site"), Text("From"), Text("To"), Text("Cable"))
     book.write_header_row(sheet, _HEADER_ROW, [book.render(title) for title in titles], numeric_columns=(0, 2))
     row = _HEADER_ROW

@@ -17,13 +17,13 @@ _COLUMNS = (
     (BillColumn.PART_NUMBER.title, 20),
     (BillColumn.EAN.title, 16),
     (BillColumn.PART.title, 20),
-    (BillColumn.DESCRIPTION.title, 48),
+    (BillColumn.DESCRIPTION.title, 44),
     (BillColumn.QUANTITY.title, 9),
     (BillColumn.UNIT_LABEL.title, 10),
     (BillColumn.ONCE.title, 14),
     (BillColumn.YEAR.title, 14),
     (Text("Items in the bill"), 18),
-    (Text("For example"), 30),
+    (Text("For example"), 28),
 )
 _NUMBER, _PART_NUMBER, _EAN, _PART, _DESCRIPTION, _QUANTITY, _UNIT, _ONCE, _YEAR, _POSITIONS, _EXAMPLE = range(
     len(_COLUMNS)

@@ -9,7 +9,7 @@ from wizard.documents.request_files import REQUEST_TITLES, RequestRow, request_r
 from wizard.documents.workbook.writer import INPUT_STYLE, INTEGER_FORMAT, WorkbookWriter, cell_ref
 from wizard.model.values.text import Text
 
-_WIDTHS = (9, 18, 18, 27, 17, 30, 8, 7, 9, 10, 24)
+_WIDTHS = (9, 18, 18, 25, 17, 24, 8, 7, 9, 10, 22)
 _SERVERS = RequestRow._fields.index("servers")
 _PER_SERVER = RequestRow._fields.index("per_server")
 _QUANTITY = RequestRow._fields.index("quantity")

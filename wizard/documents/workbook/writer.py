@@ -62,7 +62,7 @@ _PAPER_CODES = {"letter": 1, "a4": 9}
 _MAX_FOOTER_NUMBER_LENGTH = 40
 _MAX_ROW_LINES = 12
 _MAX_PAGE_WIDTH = 180
-"""The sum of the column widths that a landscape page holds in type of 7 points."""
+"""The sum of the column widths that a landscape page holds in type of about 7 points."""
 _BRAND_ROLES: tuple[ColourRole, ...] = ("accent", "accent-mid", "accent-soft")
 PLACEHOLDER_NUMBER = 987_654_321
 """Placeholder used to locate a number in a translated sentence."""
