@@ -18,6 +18,7 @@ DOCUMENTS: Mapping[DocumentKind, Text] = {
     "annex": Text("Technical annex"),
     "self-assessment": Text("Self-assessment"),
 }
+DOCUMENT_TITLES: Mapping[DocumentKind, Text] = {**DOCUMENTS, "request": Text("Request for a quote")}
 OFFER_EDITIONS: tuple[Edition, ...] = ("offer", "short", "purchasing", "complete")
 EDITIONS: tuple[Edition, ...] = (*DOCUMENTS, "short", "purchasing", "complete")
 """The values of ``--document``."""

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from wizard.documents.blocks import Block, Heading, Paragraph
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.documents.offer.editions import DOCUMENTS
+from wizard.documents.offer.editions import DOCUMENT_TITLES
 from wizard.documents.offer.parties import build_sender
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.titles import format_number_and_date
@@ -16,9 +16,10 @@ from wizard.model.values.text import Text
 def head_blocks(source: DocumentSource) -> Iterator[Block]:
     render = source.formatter.render
     project = source.offer.project
-    name = DOCUMENTS["bill" if source.is_bill else "annex"]
     yield build_sender(source)
-    yield Heading(1, render(name), "front", front_matter=True, aside=format_number_and_date(source))
+    yield Heading(
+        1, render(DOCUMENT_TITLES[source.document]), "front", front_matter=True, aside=format_number_and_date(source)
+    )
     customer = truncate_line(project.customer.name, MAX_NAME_LENGTH)
     title = truncate_line(project.title, MAX_NAME_LENGTH)
     if customer and title:

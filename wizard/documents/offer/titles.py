@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.documents.offer.editions import DOCUMENTS
+from wizard.documents.offer.editions import DOCUMENT_TITLES, DOCUMENTS
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.labels.names import HYPERVISOR_NAMES, OFFER_MODE_LABELS, SOLUTION_LABELS
 from wizard.model.sales.offer import EXTENSION_SOLUTION
@@ -34,10 +34,8 @@ def format_document_name(source: DocumentSource) -> str:
     if source.edition == "self-assessment":
         # A self-assessment is not an offer, so it has no offer number.
         return render(DOCUMENTS["self-assessment"])
-    if source.is_bill:
-        return f"{render(DOCUMENTS['bill'])} {number}"
-    if source.is_annex:
-        return f"{render(DOCUMENTS['annex'])} {number}"
+    if source.is_bill or source.is_annex:
+        return f"{render(DOCUMENT_TITLES[source.document])} {number}"
     if source.offer.check_only:
         return f"{render(_SERVER_CHECK_TITLE)} {number}"
     match source.offer.mode:
@@ -83,7 +81,7 @@ def page_stamp(source: DocumentSource) -> str:
     if source.is_internal:
         return render(Text("Internal copy: do not distribute"))
     if source.is_request:
-        return render(Text("Request for a quote"))
+        return ""
     if source.is_self_assessment:
         return render(Text("Self-assessment, non-binding"))
     if source.is_annex or offer.check_only or source.is_bill:

@@ -6,10 +6,10 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any
 
-from wizard.documents.blocks import Heading, Paragraph
+from wizard.documents.blocks import Heading
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.capacity_summary import at_sites
-from wizard.documents.offer.sizing import cluster_types, describe_redundancy, ports_table
+from wizard.documents.offer.sizing import cluster_types, ports_table
 from wizard.documents.workbook.blocks import BlockWriter
 from wizard.documents.workbook.server_blocks import write_changed_servers_warning
 from wizard.documents.workbook.writer import INPUT_STYLE, WorkbookWriter, Worksheet, cell_ref
@@ -67,7 +67,7 @@ def _write_cluster(sheet: Worksheet, book: WorkbookWriter, cluster: Design, site
         if column.resource == "storage":
             writer.row = _write_pool(sheet, book, column, writer.row + 1)
     heading = Heading(2, book.render(at_sites(sites, Text("Network ports of each node"))), "ports")
-    writer.write([heading, ports_table(source, cluster), Paragraph(describe_redundancy(source, cluster))])
+    writer.write([heading, ports_table(source, cluster)])
     return writer.row
 
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.documents.blocks import Block, Table
-from wizard.documents.offer.bill import items_table
 from wizard.documents.offer.notices import before_order_section, blocker_notes, missed_requirement_notes
 from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.offer.price import unpriced_parts_chapter
 from wizard.documents.workbook.blocks import BlockWriter
 from wizard.documents.workbook.writer import WorkbookWriter
 from wizard.model.values.text import Text
@@ -21,8 +21,8 @@ _STATEMENTS_WIDTH = 78
 
 def write_parts_sheet(book: WorkbookWriter) -> None:
     """Write the items of a document that shows no amounts."""
-    if book.source.offer.lines:
-        _write_sheet(book, Text("Parts and services"), _PARTS_WIDTHS, [items_table(book.source)])
+    if blocks := list(unpriced_parts_chapter(book.source))[1:]:  # The sheet's title replaces the heading.
+        _write_sheet(book, Text("Parts and services"), _PARTS_WIDTHS, blocks)
 
 
 def write_prerequisites_sheet(book: WorkbookWriter) -> None:
