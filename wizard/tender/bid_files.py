@@ -36,7 +36,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import ANSWER_FIELDS, Answer, RequirementList
 from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.results.change_pricing import SizeFunction
-from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer import Offer, Remark
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import MB
@@ -55,6 +55,7 @@ from wizard.tender.answers import (
 from wizard.tender.buyer_files.workbook_writer import FilledFile
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.tender.importer.read import read_requirements
+from wizard.tender.limits import describe_limits
 from wizard.tender.sections import describe_section, find_sections
 from wizard.tender.unprinted import describe_unprinted
 
@@ -174,6 +175,10 @@ def _render_bid(
     # The folder, not a stamp, tells a draft from the bid.
     offer, locale = offer_with_drill_results(replace(offer, draft=False)), regional(offer, language)
     answers = answer_requirements(requirement_list, offer, bid)
+    offer_blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
+    answer_blockers = tuple(check_answers(answers))
+    # A bid that its answers block is a draft, and so keeps the note on example prices.
+    offer = replace(offer, remarks=(*offer.remarks, *(Remark("blocker", text) for text in answer_blockers)))
     document, content = _render_offer_pdf(offer, locale, brand, lambda share: progress(40 + round(40 * share)))
     stem = f"{ascii_name(offer.number, 40) or 'bid'}_Rev{offer.revision}"
     pdf_name = f"{stem}_01_{_file_label('offer', language)}.pdf"
@@ -196,11 +201,11 @@ def _render_bid(
         for name, further_content in order_contents(offer, language, further_files).items():
             portal_name = f"{stem}_{len(files) + 1:02}_{_file_label('offer', language)}{Path(name).suffix}"
             files += (BidFile(portal_name, further_content),)
-    offer_blockers = group_remarks_by_reason(remark for remark in offer.remarks if remark.level == "blocker")
-    blockers = (*offer_blockers, *check_answers(bid_answers))
+    blockers = (*offer_blockers, *answer_blockers)
     missing = (
         *_check_unrecorded(requirement_list, bid),
         *(describe_section(section) for section in find_sections(requirement_list, bid) if section.is_open),
+        *describe_limits(offer),
         *describe_unprinted(offer, language),
         *_remaining_tasks(offer, requirement_list, bid_answers, filled, files, language),
     )

@@ -6,7 +6,8 @@ The bid prints them in a separate chapter, so that a reviewer finds an answer's 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from wizard.documents.proofs.backup_server import backup_server_proofs
@@ -36,7 +37,8 @@ from wizard.model.inputs.project import Keep
 from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
 from wizard.model.inputs.tender import Amount, Proof
-from wizard.model.parts.configuration import BackupConfiguration, unowned
+from wizard.model.labels.names import join_texts
+from wizard.model.parts.configuration import BackupConfiguration, NodeGroup, unowned
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Design
 from wizard.model.results.gpu import is_gpu_licence
@@ -46,6 +48,7 @@ from wizard.model.sales.selling_price import missing_subscriptions
 from wizard.model.values.text import Text
 from wizard.model.values.units import MONTHS_PER_YEAR, SECONDS_PER_DAY
 
+_PRODUCT_NAMES = {"pve": "Proxmox VE", "pbs": "Proxmox Backup Server"}
 _MIN_HA_VOTES = 3
 """With fewer votes there is no majority after a failure, so HA restarts nothing."""
 
@@ -282,7 +285,7 @@ def _operating_proofs(offer: Offer) -> Iterator[Proof]:
 
 
 def _subscription_proofs(offer: Offer) -> Iterator[Proof]:
-    """Yield the term and level of the subscriptions; a level includes those below it."""
+    """Yield the term and each product's level. They prove only the lowest level, and those below it."""
     label = Text("Years of Proxmox subscription included")
     groups = [group for cluster in offer.design.configuration.clusters for group in cluster.groups]
     if (backup := offer.design.configuration.backup) is not None:
@@ -292,8 +295,22 @@ def _subscription_proofs(offer: Offer) -> Iterator[Proof]:
     yield replace(_years_proof("subscription", label, offer.years), kinds=frozenset(levels))
     if levels:
         key = f"subscription/{levels[-1]}"
-        name = Text("{name}", name=levels[-1].capitalize())
-        yield Proof("subscription", "running", Text("Subscription level"), name, kinds=frozenset(levels), key=key)
+        value = join_texts(_product_levels(groups), "; ")
+        yield Proof("subscription", "running", Text("Subscription level"), value, kinds=frozenset(levels), key=key)
+
+
+def _product_levels(groups: Sequence[NodeGroup]) -> Iterator[Text]:
+    """Yield each product with its level, and with the number of servers if it has several levels."""
+    for product, name in _PRODUCT_NAMES.items():
+        servers = Counter[str]()
+        for group in groups:
+            if group.subscription and group.subscription.part.product == product:
+                servers[group.subscription.part.level] += group.count
+        for level, count in servers.items():
+            text = Text("{name}", name=f"{name} {level.capitalize()}")
+            if len(servers) > 1:
+                text = Text("{subscription} for {n:server|servers}", subscription=text, n=count)
+            yield text
 
 
 def _years_proof(subject: str, label: Text, years: int) -> Proof:

@@ -38,6 +38,7 @@ _UNCONFIRMED_SERVER_TEXTS: Mapping[PriceOrigin, Text] = {
     "shares": _CHANGED_SERVER,
     "changed": _CHANGED_SERVER,
 }
+BINDING_EXAMPLE_PRICE = Text("{item}: the price is an example, but it binds you. The customer is not told.")
 VENDOR_MISSING = Text("Your company name is missing: enter it in the offer terms or in the branding.")
 
 
@@ -105,7 +106,9 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
         level = "note"
     elif is_at_list_price(line, offer):
         return
-    if offer.has_example_price(line):
+    if offer.has_example_price(line) and is_cable(line, offer):
+        yield level, BINDING_EXAMPLE_PRICE
+    elif offer.has_example_price(line):
         yield level, Text("{item}: the price is an example. Type your own, or load a quote or a price list.")
     elif line.price_estimated:
         yield level, Text("{item}: the price is an estimate, not a quoted price.")

@@ -604,6 +604,12 @@ class Offer:
         return line.price_indicative or (self.assessment.catalogue_indicative and is_from_catalogue)
 
     @property
+    def hides_example_prices(self) -> bool:
+        """Whether the customer gets binding prices, so that only the seller is told which came from the examples."""
+        can_be_sent = self.sendable and all(remark.level != "blocker" for remark in self.remarks)
+        return self.view == "customer" and self.mode != "indication" and can_be_sent
+
+    @property
     def example_price_note(self) -> Text | None:
         """Which prices are examples, and from when they date."""
         sentences = list(describe_example_prices(self.example_items))
@@ -613,6 +619,8 @@ class Offer:
     def example_items(self) -> ExampleItems:
         """The dates of the example prices. The estimates for accessories have a note of their own."""
         hardware = [line for line in self.lines if is_catalogue_hardware(line)]
+        if self.hides_example_prices:
+            return ExampleItems((), len(hardware), ())
         subscriptions = [line for line in self.lines if line.quoted and line.group == "subscriptions"]
 
         def dates(lines: list[OfferLine]) -> list[tuple[datetime.date, Decimal]]:
