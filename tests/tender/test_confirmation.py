@@ -56,7 +56,7 @@ def answered(project: Project = PROJECT) -> Project:
 def test_only_a_change_of_hardware_needs_a_confirmation(path: str, value: object, changes_hardware: bool) -> None:
     project = with_answer(answered(), path, value)
     assert is_unconfirmed(project) == changes_hardware
-    assert not is_unconfirmed(confirm_answers(project, [ROW], design_digest(offer_of(project).design)))
+    assert not is_unconfirmed(confirm_answers(project, [ROW], design_digest(offer_of(project).design), ()))
 
 
 def test_fewer_parts_in_the_bill_need_a_confirmation() -> None:

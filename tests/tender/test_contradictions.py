@@ -12,12 +12,23 @@ from tests.support.deals import SIZER, deal_of
 from tests.support.importers.books import write_workbook
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.server_contents import printed_contents
+from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.workbook.document import price_sheet
 from wizard.flow.offer.bid_terms import check_binding_date
+from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offers import make_offer
-from wizard.model.inputs.tender import Requirement
+from wizard.model.inputs.tender import ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
-from wizard.tender.answers import answer_as_shown, change_bidder_answer, check_answers, describe_unread_parts
+from wizard.persistence.languages import language
+from wizard.tender.answers import (
+    answer_as_shown,
+    change_bidder_answer,
+    check_answers,
+    confirm_answers,
+    copy_shown_figures,
+    describe_unread_parts,
+)
+from wizard.tender.limits import describe_limits
 from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.service import TenderService
 from wizard.tender.unprinted import describe_unprinted
@@ -47,6 +58,8 @@ def test_a_yes_against_the_design_blocks_until_it_is_explained(tmp_path, text):
     [blocker] = check_answers(SERVICE.refresh_answers(project, draft))
     assert "you answered yes, but the design has" in str(blocker)
     assert project.tender[0].figures == ()
+    project = copy_shown_figures(project, draft.proposed[0])
+    assert list(check_answers(SERVICE.refresh_answers(project, draft))) == [blocker]
     explained = change_bidder_answer(project, draft.proposed[0].requirement, comment="With the customer’s NAS")
     assert list(check_answers(SERVICE.refresh_answers(explained, draft))) == []
 
@@ -117,3 +130,44 @@ def test_a_suppliers_shorter_service_moves_to_the_checklist():
     offer = replace(offer, groups=(replace(offer.groups[0], lines=(line,)),))
     assert printed_contents(line, offer) == [contents[0]]
     assert any("on-site service" in str(text) for text in describe_unprinted(offer, ENGLISH))
+
+
+def test_a_copied_figure_follows_the_design_and_is_confirmed_again(tmp_path):
+    project, draft, listed = answered_with_yes(tmp_path, "Warranty from the maker")
+    [row] = listed.requirements
+    project = change_bidder_answer(copy_shown_figures(project, draft.proposed[0]), row, comment="By the maker.")
+    [answer] = SERVICE.refresh_answers(project, draft)
+    assert str(answer.comment) == f"By the maker. {answer.hint}"
+    assert not answer.is_unconfirmed
+    project = change_terms(project, warranty="2 years")
+    changed = SERVICE.draft_answers(project, listed, DAY)
+    [answer] = SERVICE.refresh_answers(project, changed)
+    assert changed.hardware == draft.hardware
+    assert answer.is_unconfirmed
+    assert "24" in str(answer.comment)
+    project = confirm_answers(project, [row], changed.hardware, changed.proofs)
+    assert not SERVICE.refresh_answers(project, changed)[0].is_unconfirmed
+
+
+def test_a_copied_figure_in_a_filled_list_is_no_explanation(tmp_path):
+    project, draft, _ = answered_with_yes(tmp_path, "At least 300 TB usable backup capacity")
+    [shown] = draft.proposed
+    comment = shown.hint.render(language(project.customer.language))
+    row = replace(shown.requirement, written=ManualEntry({"comment": comment}, frozenset(), "fulfilled", open=False))
+    filled = replace(draft, proposed=(replace(shown, requirement=row),))
+    assert SERVICE.refresh_answers(copy_shown_figures(project, shown), filled)[0].is_contradicted
+
+
+def test_the_checklist_has_limits_and_response_times():
+    offer = deal_of(30, preferences__topology="hci-ceph", preferences__nodes_per_site=3).offer
+    checklist = " ".join(map(str, describe_limits(offer)))
+    assert "does not rebuild" in checklist
+    assert "Proxmox support responds within" in checklist
+
+
+def test_each_product_has_its_own_subscription_level():
+    offer = deal_of(60, backup__offsite="one-way").offer
+    [proof] = (proof for proof in collect_proofs(offer) if proof.key == "subscription/basic")
+    assert str(proof.value).startswith("Proxmox VE Standard; ")
+    assert "Proxmox Backup Server Basic for 1" in str(proof.value)
+    assert "standard" not in proof.kinds

@@ -156,6 +156,7 @@ def _run_quote(options: argparse.Namespace) -> int:
     from wizard.flow.export_options import EVERYTHING
     from wizard.flow.offer.missing_glyphs import check_glyphs
     from wizard.flow.offer.revision_labels import with_next_revision
+    from wizard.flow.offer.send_checks import describe_binding_examples
     from wizard.flow.offer.validity import price_age_warnings
     from wizard.flow.offers import make_offer
     from wizard.flow.quoting import brand_of, write_order
@@ -223,7 +224,8 @@ def _run_quote(options: argparse.Namespace) -> int:
         print_warnings(questions)
     for path in paths:
         print(path)
-    print_warnings(text.render(locale) for text in price_age_warnings(offer) if not options.no_prices)
+    price_warnings = (*price_age_warnings(offer), *describe_binding_examples(offer))
+    print_warnings(text.render(locale) for text in price_warnings if not options.no_prices)
     if options.topology is None and not options.no_prices:
         print_warnings(text.render(locale) for text in _misses(project, assessment, sizer.size))
     if "pdf" in order.kinds:

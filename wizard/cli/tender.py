@@ -62,8 +62,25 @@ def _add_decision_arguments(tender: argparse.ArgumentParser) -> None:
         action="append",
         default=[],
         metavar="NUMBER",
-        help="confirm that your answer to this requirement, or all, applies to the bid's hardware; "
+        help="confirm that your answer to this requirement, or all, applies to the bid's design; "
         "saved in the project file; write SHEET/NUMBER if several sheets have the number",
+    )
+    tender.add_argument(
+        "--class",
+        dest="marks",
+        type=parse_name_value,
+        action="append",
+        default=[],
+        metavar="MARK=CLASS",
+        help="say what an unknown mark in the class column means (exclusion, evaluated, information); "
+        "saved in the project file",
+    )
+    tender.add_argument(
+        "--copy-figure",
+        action="append",
+        default=[],
+        metavar="NUMBER",
+        help="copy the design's figure for this requirement into its explanation; saved in the project file",
     )
     tender.add_argument(
         "--section",

@@ -11,15 +11,22 @@ from typing import Final, get_args
 from wizard.flow.export_options import Order
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.tender import Requirement, RequirementList, StatedScope
+from wizard.model.inputs.tender import SHEET_SEPARATOR, Answer, MarkClass, Requirement, RequirementList, StatedScope
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.persistence.projects import write_project
 from wizard.persistence.versions import file_version
 from wizard.tender.advice_text import describe_fix, describe_miss, describe_question
-from wizard.tender.answers import change_bidder_answer, confirm_answers
+from wizard.tender.answers import (
+    change_bidder_answer,
+    confirm_answers,
+    copy_shown_figures,
+    describe_proposed_column,
+    shown_figures,
+)
 from wizard.tender.confirmation import needs_hardware
 from wizard.tender.fit_design import DesignFitter, apply_fix
+from wizard.tender.marks import choose_mark_class, mark_questions, normalise_mark, open_mark_questions
 from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.sections import (
     MACHINE_LABELS,
@@ -32,7 +39,7 @@ from wizard.tender.sections import (
 from wizard.tender.service import TenderService, usual_particulars, with_answers_of
 
 _ALL: Final = "all"
-_PLAIN_HEADING: Final = re.compile(r"\w[\w .,:()/&+-]{0,59}")
+_PLAIN_HEADING: Final = re.compile(r"\w[\w .,:'()/&+-]{0,59}")
 """A heading that can be typed between quotation marks in any shell."""
 
 
@@ -40,21 +47,26 @@ def prepare_project(
     project: Project, requirement_list: RequirementList, sizer: Sizer, options: argparse.Namespace, locale: Language
 ) -> Project:
     """Return the project to bid with. The bidder's decisions are saved in its file, but not the fitted pins."""
-    is_saved = bool(options.scope or options.confirm or options.section)
+    is_saved = bool(options.scope or options.confirm or options.section or options.marks or options.copy_figure)
     version = file_version(options.project)
     if is_saved and options.project.suffix.casefold() == ".pdf":
         raise InputFault(
             Text(
-                "--confirm, --scope and --section write to the project file: "
+                "--class, --confirm, --copy-figure, --scope and --section write to the project file: "
                 "open the PDF in the wizard and save its project first"
             )
         )
     confirmed = _rows_to_confirm(project, requirement_list, options.confirm)
     decided = _with_scopes(_with_machines(project, requirement_list, options.section), requirement_list, options.scope)
+    decided = _with_marks(decided, requirement_list, options.marks)
     bid = _fit_and_report(decided, requirement_list, sizer, options, locale)
-    if confirmed:
-        draft = TenderService(sizer.size).draft_answers(bid, requirement_list, options.on)
-        bid = confirm_answers(bid, confirmed, draft.hardware)
+    if confirmed or options.copy_figure:
+        service = TenderService(sizer.size)
+        draft = service.draft_answers(
+            bid, requirement_list, options.on, Order(brand=options.brand, plain=options.plain)
+        )
+        bid = confirm_answers(bid, confirmed, draft.hardware, draft.proofs)
+        bid = _with_copies(bid, requirement_list, service.refresh_answers(bid, draft), options.copy_figure)
     if is_saved and (answered := with_answers_of(bid, project)) != project:
         write_project(answered, options.project, version)
     return bid
@@ -83,6 +95,57 @@ def _rows_to_confirm(project: Project, requirement_list: RequirementList, names:
             raise InputFault(Text("--confirm: requirement {name} has no manual answer", name=name))
         confirmed += rows
     return confirmed
+
+
+def _with_marks(project: Project, requirement_list: RequirementList, choices: list[tuple[str, str]]) -> Project:
+    marks = mark_questions(requirement_list.all_requirements)
+    classes: tuple[MarkClass, ...] = get_args(MarkClass)
+    for name, choice in choices:
+        mark = normalise_mark(name)
+        if mark not in marks:
+            raise InputFault(Text("--class: the list has no unknown mark {name}", name=name))
+        klass = next((klass for klass in classes if klass == choice), None)
+        if klass is None:
+            raise InputFault(Text("--class {name}: choose from {known}", name=name, known=", ".join(classes)))
+        project = choose_mark_class(project, mark, klass)
+    return project
+
+
+def _with_copies(
+    project: Project, requirement_list: RequirementList, answers: Sequence[Answer], names: list[str]
+) -> Project:
+    with_figures = {answer.requirement.position: answer for answer in answers if shown_figures(answer)}
+    for name in names:
+        rows = _rows_named(requirement_list, name, lambda row: row.position in with_figures)
+        if not rows:
+            raise InputFault(Text("--copy-figure: requirement {name} has no figure to copy", name=name))
+        for row in rows:
+            project = copy_shown_figures(project, with_figures[row.position])
+    return project
+
+
+def _list_questions(project: Project, requirement_list: RequirementList) -> Iterator[Text]:
+    """Yield the questions about unknown marks and empty columns, with the options that answer them."""
+    for mark, question in open_mark_questions(requirement_list.all_requirements, project).items():
+        yield Text(
+            "{question} Answer with --class {argument}, where CLASS is exclusion, evaluated or information.",
+            question=question,
+            argument=f'"{_typeable(mark, "MARK")}=CLASS"',
+        )
+    for sheet in requirement_list.sheets:
+        if sheet.proposed_field is None:
+            continue
+        prefix = _typeable(sheet.sheet, "SHEET") + SHEET_SEPARATOR if requirement_list.others else ""
+        heading = _typeable(sheet.empty_columns[0], "HEADING")
+        yield Text(
+            "{question} If so, add --map {argument}.",
+            question=describe_proposed_column(sheet),
+            argument=f'"{prefix}{sheet.proposed_field}={heading}"',
+        )
+
+
+def _typeable(text: str, placeholder: str) -> str:
+    return text if _PLAIN_HEADING.fullmatch(text) else placeholder
 
 
 def _with_machines(project: Project, requirement_list: RequirementList, choices: list[tuple[str, str]]) -> Project:
@@ -141,7 +204,7 @@ def _fit_and_report(
 ) -> Project:
     """Return the project with the proposal if it was asked for, and print what was changed or is not met."""
     parts = sizer.catalogue.parts
-    lines = []
+    lines = list(_list_questions(project, requirement_list))
     usual = usual_particulars(locale.code, Order(brand=options.brand, plain=options.plain))
     advice = DesignFitter(project, sizer, options.on, usual).advise(requirement_list)
     if options.fit and advice.proposal is not None:

@@ -21,6 +21,7 @@ from wizard.model.inputs.tender import (
     Amount,
     Answer,
     AnswerStatus,
+    CopiedFigure,
     FigureLink,
     Proof,
     Requirement,
@@ -34,11 +35,13 @@ from wizard.model.inputs.tender import (
 from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
+from wizard.model.values.text import Language, Text
+from wizard.persistence.languages import language
 from wizard.tender.condition_checks import misses_condition, proves_condition
-from wizard.tender.confirmation import design_digest, needs_hardware, recorded_hardware
+from wizard.tender.confirmation import copied_proofs, design_digest, needs_hardware, record_figures, recorded_hardware
 from wizard.tender.feature_statements import bundled_statements, find_statement
 from wizard.tender.figure_links import answer_from_link
+from wizard.tender.marks import mark_questions, with_chosen_class
 from wizard.tender.parsing.conditions import RequirementCondition
 from wizard.tender.parsing.rows import ParsedRow, parse_requirement_row
 from wizard.tender.periods import shorter_periods
@@ -57,7 +60,7 @@ REQUIREMENT_CLASS_LABELS: Mapping[RequirementClass, Text] = {
     "information": Text("information"),
     "unknown": Text("class unknown"),
 }
-AnswerField = str | tuple[str, ...] | FigureLink | None
+AnswerField = str | tuple[str, ...] | tuple[CopiedFigure, ...] | FigureLink | None
 _TEXT_FIELDS: tuple[RequirementField, ...] = ("comment", "value", "evidence")
 _MAX_ANSWER_LENGTH = 80
 """Number of characters of the bidder's answer shown in the checklist."""
@@ -86,23 +89,30 @@ def apply_bidder_answers(
     """Replace proposed answers with the bidder's own; linked ones are checked against ``proofs``.
 
     For each field, the answer stored in the project takes precedence over the one written in the list. Answers that
-    were given for other hardware than the digest ``hardware`` are marked as unconfirmed.
+    were given for other hardware than the digest ``hardware``, or with other copied figures, are marked as unconfirmed.
     """
     by_row: dict[int, list[TenderAnswer]] = defaultdict(list)
     for stored in project.tender:
         by_row[stored.row].append(stored)
 
     def apply(answer: Answer) -> Answer:
-        requirement = answer.requirement
+        requirement = with_chosen_class(answer.requirement, project)
+        answer = replace(answer, requirement=requirement)
         own = requirement.own_answer(by_row[requirement.row])
         scope = None if own is None else own.scope
         machine = chosen_machine(requirement, project)
         if (scope or machine) and proofs is not None:
             answer = propose_answer(requirement, proofs, scope, machine)
         answer = answer_from_link(_merge_answer(answer, own, proofs or ()), own, proofs)
+        has_other_figures = False
+        if own is not None and own.copied and (answer.own or answer.status is None):
+            copied = copied_proofs(own, proofs or ())
+            has_other_figures = record_figures(copied) != own.copied
+            answer = _with_copy(answer, copied, language(project.customer.language))
         if hardware is None or not needs_hardware(requirement, own):
             return answer
-        return replace(answer, is_unconfirmed=recorded_hardware(own, project) not in (None, hardware))
+        has_other_hardware = recorded_hardware(own, project) not in (None, hardware)
+        return replace(answer, is_unconfirmed=has_other_hardware or has_other_figures)
 
     return tuple(map(apply, proposed))
 
@@ -132,7 +142,7 @@ def _merge_answer(proposed: Answer, stored: TenderAnswer | None, proofs: Sequenc
         value=Text("{text}", text=texts["value"]) if "value" in texts else proposed.value,
         evidence=texts.get("evidence", proposed.evidence),
         own=True,
-        is_explained=bool(texts.get("comment", "").strip()),
+        own_words=texts.get("comment", ""),
         asks_scope=proposed.asks_scope and status is None,
         asks_machine=proposed.asks_machine and status is None,
         kept=frozenset(from_list.keys() - from_project.keys() - ({"answer"} if status_changed else set())),
@@ -146,6 +156,33 @@ def _with_attachments(answer: Answer, stored: TenderAnswer, proofs: Sequence[Pro
     if quoted := tuple({proof.key: proof for proof in proofs if proof.key in stored.figures}.values()):
         return replace(answer, comment=_format_proofs(quoted), value=_format_values(quoted), proofs=quoted)
     return answer
+
+
+def _with_copy(answer: Answer, copied: tuple[Proof, ...], locale: Language) -> Answer:
+    """Return an answer whose comment has the copied figures after the bidder's own words."""
+    answer = replace(answer, has_copy=True)
+    if not copied:
+        return answer
+    words = answer.own_words.strip()
+    # A list that was filled in earlier already has the figures in its comment.
+    before, label, _ = words.partition(f"{copied[0].label.render(locale)}:")
+    if label and "comment" in answer.kept:
+        return replace(answer, own_words=before)
+    comment = _format_proofs(copied)
+    if words:
+        comment = join_texts((Text("{text}", text=words), comment), " " if words.endswith(".") else "; ")
+    value = answer.value or _format_values(copied)
+    return replace(answer, comment=comment, value=value, proofs=copied, kept=answer.kept - {"comment"})
+
+
+def shown_figures(answer: Answer) -> tuple[Proof, ...]:
+    """Return the figures shown beside a requirement; a statement on Proxmox takes their place."""
+    return answer.hinted if find_statement(answer.requirement) is None else ()
+
+
+def copy_shown_figures(project: Project, answer: Answer) -> Project:
+    """Copy the shown figures into the explanation. That neither answers the requirement nor confirms its answer."""
+    return change_bidder_answer(project, answer.requirement, copied=record_figures(shown_figures(answer)))
 
 
 def answer_as_shown(project: Project, answer: Answer, hardware: str, *, is_met: bool) -> Project:
@@ -208,7 +245,7 @@ def change_bidder_answer(project: Project, requirement: Requirement, **changes: 
     if "status" in changes or changes.get("link"):
         current |= {"figures": None, "statement": None}
     if changes.get("link"):
-        current |= {"status": None, "value": None}
+        current |= {"status": None, "value": None, "copied": None}
     elif changes.get("status"):
         current["link"] = None
     try:
@@ -217,10 +254,13 @@ def change_bidder_answer(project: Project, requirement: Requirement, **changes: 
         raise InputFault(Text("requirement {name}: the answer is too long", name=requirement.name)) from error
 
 
-def confirm_answers(project: Project, requirements: Iterable[Requirement], hardware: str) -> Project:
-    """Record that the manual answers to some requirements apply to the hardware with this digest."""
+def confirm_answers(
+    project: Project, requirements: Iterable[Requirement], hardware: str, proofs: Sequence[Proof]
+) -> Project:
+    """Record that the manual answers to some requirements apply to the hardware with this digest, and its figures."""
     for requirement in requirements:
-        project = change_bidder_answer(project, requirement, hardware=hardware)
+        copied = copied_proofs(requirement.own_answer(project.tender), proofs)
+        project = change_bidder_answer(project, requirement, hardware=hardware, copied=record_figures(copied))
     return project
 
 
@@ -306,7 +346,7 @@ def check_answers(answers: tuple[Answer, ...]) -> Iterator[Text]:
             )
     if names := [answer.requirement.name for answer in answers if answer.is_unconfirmed]:
         yield Text(
-            "The hardware has changed since you answered requirement {names}. Check each answer and confirm it, "
+            "The design has changed since you answered requirement {names}. Check each answer and confirm it, "
             "either in the window or with --confirm NUMBER.",
             names=", ".join(names),
         )
@@ -326,7 +366,9 @@ def check_exclusion_criteria(answers: tuple[Answer, ...]) -> Iterator[Text]:
                 yield Text("Exclusion criterion {name}: not answered", name=name)
             else:
                 yield Text("Exclusion criterion {name}: not met", name=name)
-    unclassified = [answer.requirement for answer in answers if answer.requirement.klass == "unknown"]
+    unknown = [answer.requirement for answer in answers if answer.requirement.klass == "unknown"]
+    yield from mark_questions(unknown).values()
+    unclassified = [requirement for requirement in unknown if not requirement.unknown_mark]
     if unclassified:
         names = abbreviate_names([requirement.name for requirement in unclassified])
         if labels := sorted({requirement.class_words for requirement in unclassified if requirement.class_words}):
@@ -339,11 +381,20 @@ def check_exclusion_criteria(answers: tuple[Answer, ...]) -> Iterator[Text]:
         )
 
 
-def describe_unread_parts(requirement_list: RequirementList) -> Iterator[Text]:
+def describe_proposed_column(sheet: RequirementList) -> Text:
+    """Return the question whether to fill in a sheet's only empty column."""
+    text = Text("The buyer’s column “{heading}” is empty. Is it for your answers?")
+    if sheet.proposed_field == "comment":
+        text = Text("The buyer’s column “{heading}” is empty. Is it for your explanations?")
+    return text.filled(heading=" ".join(sheet.empty_columns[0].split()))
+
+
+def describe_unread_parts(requirement_list: RequirementList, *, with_proposed: bool = True) -> Iterator[Text]:
     """Yield a sentence on the parts of the buyer's file that were not read as requirements."""
     if requirement_list.has_other_text:
         yield Text("Only the document’s requirement tables were answered: check the rest of it.")
-    if columns := dict.fromkeys(heading for sheet in requirement_list.sheets for heading in sheet.empty_columns):
+    sheets = [sheet for sheet in requirement_list.sheets if with_proposed or sheet.proposed_field is None]
+    if columns := dict.fromkeys(heading for sheet in sheets for heading in sheet.empty_columns):
         yield Text(
             "These columns of the buyer stay empty: {columns}. Fill them in, or assign them under “Map columns”.",
             columns=", ".join(columns),

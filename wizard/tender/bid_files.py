@@ -56,6 +56,7 @@ from wizard.tender.buyer_files.workbook_writer import FilledFile
 from wizard.tender.confirmation import needs_hardware, recorded_hardware
 from wizard.tender.importer.read import read_requirements
 from wizard.tender.limits import describe_limits
+from wizard.tender.marks import open_mark_questions
 from wizard.tender.sections import describe_section, find_sections
 from wizard.tender.unprinted import describe_unprinted
 
@@ -202,7 +203,9 @@ def _render_bid(
             portal_name = f"{stem}_{len(files) + 1:02}_{_file_label('offer', language)}{Path(name).suffix}"
             files += (BidFile(portal_name, further_content),)
     blockers = (*offer_blockers, *answer_blockers)
+    questions = open_mark_questions(requirement_list.all_requirements, bid).values()
     missing = (
+        *(question for question in questions if question not in blockers),
         *_check_unrecorded(requirement_list, bid),
         *(describe_section(section) for section in find_sections(requirement_list, bid) if section.is_open),
         *describe_limits(offer),
@@ -301,7 +304,8 @@ def _remaining_tasks(
         name = answer.requirement.name
         if unmet and answer.requirement.klass in ("evaluated", "unknown"):
             yield Text("Requirement {name}: {status}", name=name, status=describe_answer_status(answer))
-        if answer.is_explained and answer.is_missed and "comment" not in _columns_for(answer, requirement_list):
+        needs_comment = answer.has_copy or (answer.is_explained and answer.is_missed)
+        if needs_comment and "comment" not in _columns_for(answer, requirement_list):
             yield Text("Requirement {name}: the buyer’s file has no column for your explanation.", name=name)
     yield from (Text("Buyer’s file, {text}", text=reason) for reason in filled.refused)
     if not all(sheet.is_fillable for sheet in requirement_list.sheets):
@@ -326,7 +330,7 @@ def _remaining_tasks(
 
 def _columns_for(answer: Answer, requirement_list: RequirementList) -> Container[str]:
     """Return the fields of an answer that reach the buyer."""
-    sheet = next(sheet for sheet in requirement_list.sheets if answer.requirement in sheet.requirements)
+    sheet = next(sheet for sheet in requirement_list.sheets if answers_on([sheet], [answer]))
     return sheet.columns if sheet.is_fillable else ANSWER_FIELDS
 
 

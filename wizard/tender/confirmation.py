@@ -13,7 +13,14 @@ from typing import Final
 from pydantic import BaseModel
 
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.tender import MAX_ANSWERS, MAX_REQUIREMENT_LENGTH, Requirement, TenderAnswer
+from wizard.model.inputs.tender import (
+    MAX_ANSWERS,
+    MAX_REQUIREMENT_LENGTH,
+    CopiedFigure,
+    Proof,
+    Requirement,
+    TenderAnswer,
+)
 from wizard.model.parts.configuration import NO_HARDWARE, Configuration
 from wizard.model.results.design import Design
 
@@ -28,6 +35,18 @@ def hardware_digest(configuration: Configuration) -> str:
 def design_digest(design: Design | None) -> str:
     """Return the digest of a design's hardware, or that of no hardware."""
     return hardware_digest(NO_HARDWARE if design is None else design.configuration)
+
+
+def record_figures(proofs: Iterable[Proof]) -> tuple[CopiedFigure, ...]:
+    """Return figures with the digests of their values. Some change without the hardware, such as the retention."""
+    digests = {proof.key: sha256(str(proof.value).encode()).hexdigest()[:_DIGEST_LENGTH] for proof in proofs}
+    return tuple(CopiedFigure(key=key, digest=digest) for key, digest in sorted(digests.items()))
+
+
+def copied_proofs(stored: TenderAnswer | None, proofs: Iterable[Proof]) -> tuple[Proof, ...]:
+    """Return an answer's copied figures as the design has them now."""
+    keys = set() if stored is None else {figure.key for figure in stored.copied}
+    return tuple({proof.key: proof for proof in proofs if proof.key in keys}.values())
 
 
 def _canonical_text(value: object) -> str:

@@ -154,8 +154,10 @@ class TenderService:
         is_shared = list(map(_table_headings, opened.tables)).count(mapping.headings) > 1
         return self.open_list(opened.path, opened.chosen) if is_shared else opened
 
-    def draft_answers(self, project: Project, requirement_list: RequirementList, on: date) -> BidDraft:
-        """Propose answers to a list from the design.
+    def draft_answers(
+        self, project: Project, requirement_list: RequirementList, on: date, order: Order = DEFAULT_ORDER
+    ) -> BidDraft:
+        """Propose answers to a list from the design, with the terms of the branding of ``order``.
 
         Raises
         ------
@@ -170,7 +172,7 @@ class TenderService:
         from wizard.tender.confirmation import design_digest
 
         bid = change_terms(project, mode="tender")
-        usual = usual_particulars(project.customer.language)
+        usual = usual_particulars(project.customer.language, order)
         offer = offer_with_drill_results(make_offer(bid, self._size(bid, on), on=on, usual=usual, size=self._size))
         proposed = propose_answers(requirement_list, offer)
         return BidDraft(offer, proposed, collect_proofs(offer), project, design_digest(offer.design))
@@ -199,7 +201,7 @@ class TenderService:
         source = (project.customer.name or project.title or "–")[:200]
         answers = [
             EarlierAnswer(
-                answer=answer.model_copy(update={**dict.fromkeys(_OF_ONE_BID), "figures": ()}),
+                answer=answer.model_copy(update={**dict.fromkeys(_OF_ONE_BID), "figures": (), "copied": ()}),
                 source=source,
             )
             for answer in project.tender
@@ -261,8 +263,10 @@ class TenderService:
 
 
 def with_answers_of(source: Project, project: Project) -> Project:
-    """Return a project with the tender answers and sections of another."""
-    return project.model_copy(update={"tender": source.tender, "tender_sections": source.tender_sections})
+    """Return a project with the tender answers, sections and marks of another."""
+    return project.model_copy(
+        update={"tender": source.tender, "tender_sections": source.tender_sections, "tender_marks": source.tender_marks}
+    )
 
 
 def usual_particulars(language: str, order: Order = DEFAULT_ORDER) -> Particulars:

@@ -7,8 +7,7 @@ from collections.abc import Iterator
 from wizard.documents.offer.document import offer_source
 from wizard.documents.offer.scope import excluded_items
 from wizard.documents.offer.server_contents import shorter_warranties
-from wizard.flow.offer.order_checks import is_cable
-from wizard.flow.offer.send_checks import BINDING_EXAMPLE_PRICE
+from wizard.flow.offer.send_checks import describe_binding_examples
 from wizard.model.labels.names import join_texts
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Language, Text
@@ -22,9 +21,7 @@ def describe_unprinted(offer: Offer, language: Language) -> Iterator[Text]:
         for row in shorter_warranties(line, offer):
             text = Text("{item}: your supplier quotes “{stated}”. Check that your price covers the promised warranty.")
             yield text.filled(item=line.text, stated=row)
-    cables = [line for line in offer.lines if line.quoted and is_cable(line, offer) and offer.has_example_price(line)]
-    if cables:
-        yield BINDING_EXAMPLE_PRICE.filled(item=join_texts(dict.fromkeys(line.text for line in cables), "; "))
+    yield from describe_binding_examples(offer)
     for deviation in offer.sized.deviations:
         yield Text("Deviation: {text}", text=deviation.text)
     changes = [*offer.changed_answers]

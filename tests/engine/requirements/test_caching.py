@@ -88,6 +88,7 @@ def test_fingerprint_equals_hash_of_the_whole_project(names, title, customer, gr
             "revisions",
             "tender",
             "tender_sections",
+            "tender_marks",
             "handover",
             "inventory",
             "options",

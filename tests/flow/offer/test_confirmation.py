@@ -1,5 +1,6 @@
 """One confirmation settles accessories, warranty and subscriptions."""
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -9,7 +10,7 @@ from tests.support.prices.configured_servers import configured, offer_of
 from wizard.flow.offer.confirmation import confirm_prices
 from wizard.flow.offer.order_checks import UNCONFIRMED_SCOPE, is_at_list_price, is_cable
 from wizard.flow.offer.position_edits import change_position, change_terms
-from wizard.flow.offer.send_checks import group_remarks_by_reason
+from wizard.flow.offer.send_checks import describe_binding_examples, group_remarks_by_reason
 from wizard.flow.offer.server_prices import has_example_prices
 from wizard.model.sales.offer import Remark
 from wizard.model.values.text import Text
@@ -51,3 +52,18 @@ def test_a_confirmation_names_every_item():
     texts = [UNCONFIRMED_SCOPE.filled(things="rails", item=Text.of(name)) for name in "ABCD"]
     (request,) = group_remarks_by_reason(Remark("blocker", text) for text in texts)
     assert str(request).endswith("A; B; C; D.")
+
+
+def test_only_the_seller_learns_that_binding_cable_prices_are_examples(priced):
+    unconfirmed = offer_of(priced)
+    cables = {line.key for line in unconfirmed.lines if is_cable(line, unconfirmed)}
+    project = confirm_prices(priced, unconfirmed, DAY)
+    edits = tuple(edit for edit in project.offer.edits if edit.key not in cables)
+    offer = replace(offer_of(change_terms(project, edits=edits)), view="customer")
+    assert offer.indicative
+    assert offer.example_price_note is None
+    assert not offer.example_items.is_mixed
+    assert "binds you" in " ".join(map(str, describe_binding_examples(offer)))
+    blocker = Remark("blocker", Text("not answered"))
+    for change in ({"view": "internal"}, {"mode": "indication"}, {"sendable": False}, {"remarks": (blocker,)}):
+        assert replace(offer, **change).example_price_note is not None

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.faults import FileFault
 from wizard.tender.importer.read import read_requirements
 
@@ -98,3 +99,20 @@ def test_answer_columns_are_detected_in_a_two_row_header(tmp_path: Path) -> None
     assert [(requirement.id, requirement.text, requirement.klass) for requirement in requirement_list.requirements] == [
         ("1", "a", E)
     ]
+
+
+@pytest.mark.parametrize(
+    ("cells", "marks"), [(("M", "d"), ["", "D"]), (("1", "2"), ["1", "2"]), (("Server", "Speicher"), ["", ""])]
+)
+def test_only_an_unknown_mark_is_asked_about(cells: tuple[str, str], marks: list[str], tmp_path: Path) -> None:
+    path = tmp_path / "list.csv"
+    path.write_text(f"Nr;Kategorie;Anforderung;Antwort\n1;{cells[0]};a;\n2;{cells[1]};b;\n", encoding="utf-8")
+    assert [row.unknown_mark for row in read_requirements(path).requirements] == marks
+
+
+def test_a_column_of_mostly_unknown_marks_is_found_and_keeps_its_answers(tmp_path: Path) -> None:
+    path = tmp_path / "list.csv"
+    path.write_text("Ref;Requirement;M/D;Compliant\n1;a;D;\n2;b;D;\n3;c;M;\n", encoding="utf-8")
+    rows = read_requirements(path).requirements
+    assert [row.unknown_mark for row in rows] == ["D", "D", ""]
+    assert rows[0].own_answer([TenderAnswer(row=2, requirement="a · M/D: D")])

@@ -271,6 +271,7 @@ def _leaf_field_paths(model: Any, path: str = "") -> list[str]:
             "next_revision",
             "tender",
             "tender_sections",
+            "tender_marks",
             "handover",
             "configuration",
         ):

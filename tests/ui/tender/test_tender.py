@@ -270,3 +270,26 @@ def test_one_key_answers_an_open_row_with_its_evidence_and_moves_on(person: Pers
     tool.view.setCurrentIndex(tool.model.index(3, COLUMN_KEYS.index("comment")))
     QTest.keyClick(tool.view, "y")
     assert isinstance(person.focus(), QLineEdit), "in a text cell, the key starts a text"
+
+
+def test_a_mark_and_the_empty_column_are_asked_and_one_key_copies_the_figure(person: Person, tmp_path: Path) -> None:  # noqa: F811
+    person.answers.picking = tmp_path / "marks.csv"
+    rows = (
+        "Ref;Requirement;M/D;Compliant;Supplier response",
+        "1;Memory shall be expandable;D;;",
+        "2;At least 3 servers;M;;",
+    )
+    person.answers.picking.write_text("\n".join(rows), encoding="utf-8")
+    tool = open_requirement_list(person)
+    QTest.keyClicks(person.focus(), "cn")
+    assert not tool.write_button.isEnabled()
+    person.click(tool.mark_question.buttons[1])
+    wait_until_idle(person)
+    person.click(tool.column_question.buttons[0])
+    wait_until_idle(person)
+    assert tool.write_button.isEnabled()
+    assert tool.mark_question.isHidden()
+    assert tool.column_question.isHidden()
+    assert "GiB" in cell_text(tool, 0, "comment")
+    assert tool.bundle is not None
+    assert b"GiB" in tool.bundle.files[-1].content

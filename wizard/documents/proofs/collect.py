@@ -38,7 +38,8 @@ from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
 from wizard.model.inputs.tender import Amount, Proof
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.configuration import BackupConfiguration, NodeGroup, unowned
+from wizard.model.parts.configuration import BackupConfiguration, unowned
+from wizard.model.parts.node_group import NodeGroup
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Design
 from wizard.model.results.gpu import is_gpu_licence

@@ -46,6 +46,7 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
             "revisions": True,
             "tender": True,
             "tender_sections": True,
+            "tender_marks": True,
             "handover": True,
             "inventory": True,
             "options": True,

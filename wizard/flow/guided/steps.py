@@ -331,6 +331,7 @@ WIZARD_STEPS: tuple[WizardStep, ...] = (
             "revisions",
             "tender",
             "tender_sections",
+            "tender_marks",
             "handover",
         ),
         _offer_summary,

@@ -64,6 +64,7 @@ def requirements_only(project: Project) -> Project:
             "offer": terms,
             "tender": (),
             "tender_sections": (),
+            "tender_marks": {},
             "handover": {},
             "revisions": (),
             "next_revision": None,

@@ -38,7 +38,8 @@ _UNCONFIRMED_SERVER_TEXTS: Mapping[PriceOrigin, Text] = {
     "shares": _CHANGED_SERVER,
     "changed": _CHANGED_SERVER,
 }
-BINDING_EXAMPLE_PRICE = Text("{item}: the price is an example, but it binds you. The customer is not told.")
+_EXAMPLE_PRICE = Text("{item}: the price is an example. Type your own, or load a quote or a price list.")
+_BINDING_EXAMPLE_PRICE = Text("{item}: the price is an example, but it binds you. The customer is not told.")
 VENDOR_MISSING = Text("Your company name is missing: enter it in the offer terms or in the branding.")
 
 
@@ -106,10 +107,8 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
         level = "note"
     elif is_at_list_price(line, offer):
         return
-    if offer.has_example_price(line) and is_cable(line, offer):
-        yield level, BINDING_EXAMPLE_PRICE
-    elif offer.has_example_price(line):
-        yield level, Text("{item}: the price is an example. Type your own, or load a quote or a price list.")
+    if offer.has_example_price(line):
+        yield level, _BINDING_EXAMPLE_PRICE if is_cable(line, offer) else _EXAMPLE_PRICE
     elif line.price_estimated:
         yield level, Text("{item}: the price is an estimate, not a quoted price.")
     elif line.price_stale and priced.edit.valid_until is not None:
@@ -119,6 +118,14 @@ def _check_price(priced: PricedLine, offer: Offer) -> Iterator[tuple[RemarkLevel
             level,
             Text("{item}: the price has expired. Import a new price list, or extend this one (prices --extend)."),
         )
+
+
+def describe_binding_examples(offer: Offer) -> Iterable[Text]:
+    """Return the seller's note on the cables that a bid or binding offer sells at example prices."""
+    if offer.mode == "indication":
+        return ()
+    cables = [line for line in offer.lines if line.quoted and is_cable(line, offer) and offer.has_example_price(line)]
+    return group_remarks_by_reason(item_remark("note", _BINDING_EXAMPLE_PRICE, line) for line in cables)
 
 
 def check_customer_prices(offer: Offer, lines: Sequence[PricedLine], validity: OfferValidity) -> Iterator[Remark]:

@@ -13,6 +13,7 @@ _NO_EFFECT_ON_HARDWARE = frozenset(
         "catalogue_currency",
         "tender",
         "tender_sections",
+        "tender_marks",
         "survey",
         "unknown",
         "handover",

@@ -19,6 +19,8 @@ RequirementField = Literal["id", "text", "class", "weight", "answer", "comment",
 ANSWER_FIELDS: tuple[RequirementField, ...] = ("answer", "comment", "value", "evidence")
 RequirementClass = Literal["exclusion", "evaluated", "information", "unknown"]
 """``unknown`` means that the list's wording was not recognised; it may be an exclusion criterion."""
+MarkClass = Literal["exclusion", "evaluated", "information"]
+"""What the bidder can say that an unknown mark means."""
 AnswerStatus = Literal["fulfilled", "equivalent", "partly", "not", "not-applicable"]
 MET_STATUSES: tuple[AnswerStatus, ...] = ("fulfilled", "equivalent")
 """The statuses that satisfy an exclusion criterion."""
@@ -109,6 +111,15 @@ class FigureLink(InputModel):
     """
 
 
+class CopiedFigure(InputModel):
+    """A figure of the design that the bidder has copied into an explanation."""
+
+    key: Annotated[str, Field(min_length=1, max_length=500)]
+    """Identifies the figure."""
+    digest: Annotated[str, Field(pattern=r"^[0-9a-f]{16}$")]
+    """Digest of its value. With another value, the answer blocks the bid until it is confirmed."""
+
+
 class TenderAnswer(InputModel):
     """The bidder's answer to one requirement, overriding the proposed answer."""
 
@@ -139,6 +150,8 @@ class TenderAnswer(InputModel):
     """Set by the program: the keys of the design's figures that the answer quotes, with their pages."""
     statement: Annotated[str, Field(max_length=100)] | None = None
     """Set by the program: the key of the statement on Proxmox that the bidder has confirmed."""
+    copied: Annotated[tuple[CopiedFigure, ...], Field(max_length=10, exclude_if=not_)] = ()
+    """Set by the program: the figures that follow the comment."""
 
     @property
     def has_statement(self) -> bool:
@@ -257,6 +270,8 @@ class Requirement:
     """The name of its sheet; empty unless the workbook has several lists."""
     is_on_longest_sheet: bool = True
     """Whether answers without a sheet apply to it. Up to version 0.2.0, only the longest list was answered."""
+    unknown_mark: str = ""
+    """Its mark in the class column, in capitals, if only the bidder can say what that means."""
 
     @property
     def position(self) -> tuple[str, int]:
@@ -292,7 +307,14 @@ class Requirement:
     def own_answer(self, answers: Iterable[TenderAnswer]) -> TenderAnswer | None:
         """Return the bidder's answer, unless the row has changed since. Version 0.1.0 stored only the text."""
         in_row = filter(self.is_row_of, answers)
-        return next((answer for answer in in_row if answer.requirement in (self.full_text, self.text)), None)
+        return next((answer for answer in in_row if self._has_text(answer.requirement)), None)
+
+    def _has_text(self, stored: str) -> bool:
+        """While its class column was not recognised, a row's text included that cell."""
+        if stored in (self.full_text, self.text):
+            return True
+        parts = [part for part in stored.split(" · ") if not part.endswith(f": {self.class_words}")]
+        return bool(self.class_words) and " · ".join(parts) == self.full_text
 
     def is_row_of(self, answer: TenderAnswer) -> bool:
         """Return whether an answer was given in this row of this sheet."""
@@ -320,6 +342,8 @@ class RequirementList:
     """The headings of the buyer's columns that are empty and get no answer from us."""
     unread_sheets: tuple[str, ...] = ()
     """The workbook's sheets that have content but were not read as lists, such as a cover or a price sheet."""
+    proposed_field: RequirementField | None = None
+    """What the only empty column could take. The bidder decides, because it may be the buyer's own."""
 
     @property
     def sheets(self) -> tuple[RequirementList, ...]:
@@ -333,7 +357,8 @@ class RequirementList:
 
     def unfillable(self) -> RequirementList:
         """Return the list for a file that cannot be filled in."""
-        return replace(self, is_fillable=False, others=tuple(other.unfillable() for other in self.others))
+        others = tuple(other.unfillable() for other in self.others)
+        return replace(self, is_fillable=False, proposed_field=None, others=others)
 
 
 @dataclass(frozen=True, slots=True)
@@ -359,7 +384,7 @@ class Answer:
     asks_scope: bool = False
     """Whether the bidder has to say if an amount is per server or in total."""
     is_unconfirmed: bool = False
-    """Whether the bidder gave the answer for other hardware. This blocks the bid, whatever the requirement's class."""
+    """Whether the bidder gave the answer for another design. This blocks the bid, whatever the requirement's class."""
     asks_machine: bool = False
     """Whether the bidder has to say which machine the requirement's section describes."""
     machine: SectionMachine | None = None
@@ -370,8 +395,15 @@ class Answer:
     """Whether the requirement was parsed, so that the figures in ``hint`` are known to be about its subject."""
     falls_short: bool = False
     """Whether a requirement names a longer warranty, support or retention than the figure in ``hint``."""
-    is_explained: bool = False
-    """Whether the bidder has written a comment."""
+    own_words: str = ""
+    """The part of the comment that the bidder has written."""
+    has_copy: bool = False
+    """Whether the bidder has copied figures into the comment."""
+
+    @property
+    def is_explained(self) -> bool:
+        """Whether the bidder has written a comment. A copied figure explains nothing."""
+        return bool(self.own_words.strip())
 
     @property
     def is_contradicted(self) -> bool:

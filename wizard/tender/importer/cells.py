@@ -50,7 +50,7 @@ class RequirementCellReader:
         """Return the cells that hold neither the number, text, class, weight nor an answer."""
         cells = []
         for column, text in enumerate(map(str.strip, row)):
-            if column in self._skipped or (text and column in self._ratings and _is_rating(text)):
+            if column in self._skipped or (text and column in self._ratings and is_rating(text)):
                 continue
             heading = self._headings.get(column, "")
             key = normalise_heading(heading)
@@ -64,5 +64,6 @@ class RequirementCellReader:
         return tuple(cells)
 
 
-def _is_rating(text: str) -> bool:
+def is_rating(text: str) -> bool:
+    """Return whether a cell holds a class, a tick, a weight or a priority."""
     return parse_class(text) is not None or parse_tick(text) is not None or _RATING.fullmatch(text) is not None

@@ -156,6 +156,8 @@ class ClassColumns:
     """Whether a blank cell means “not an exclusion criterion”; false if other rows have an explicit no."""
     uses_initials: bool = False
     """Whether M, S and K stand for must, should and could."""
+    has_keywords: bool = False
+    """Whether the keyword column names a known class in some row."""
 
     @property
     def columns(self) -> tuple[int, ...]:
@@ -224,8 +226,18 @@ def find_class_columns(
         return ClassColumns(None, tuple(marks), blank_is_no=blank)
     if best is None and likely is not None and texts.get(likely):
         best = likely
+    if best is None:
+        best = next((column for column, filled in texts.items() if _lists_marks(headings[column], filled)), None)
     uses_initials = best is not None and bool({"m", "s"} & {normalise_heading(value) for value in texts[best]})
-    return ClassColumns(best, uses_initials=uses_initials)
+    has_keywords = best is not None and any(map(parse_class, texts[best]))
+    return ClassColumns(best, uses_initials=uses_initials, has_keywords=has_keywords)
+
+
+def _lists_marks(heading: str, cells: Sequence[str]) -> bool:
+    """Return whether a heading such as “M/D” lists its column's marks, one of which means an exclusion criterion."""
+    listed = set(re.findall(r"\w+", heading.casefold()))
+    marks = {cell.casefold() for cell in cells}
+    return "/" in heading and marks <= listed and "exclusion" in map(parse_class, marks)
 
 
 def _cell_text(cells: Sequence[Cell], column: int) -> str:

@@ -151,7 +151,7 @@ def _read_document(file: str, blocks: Sequence[WordParagraph | WordTable], overr
     has_other_text = len(results) < sum(
         not isinstance(block, WordParagraph) or bool(block.text and not block.heading_level) for block in blocks
     )
-    return (summary,), replace(first, requirements=numbered, is_fillable=False, has_other_text=has_other_text)
+    return (summary,), replace(first.unfillable(), requirements=numbered, has_other_text=has_other_text)
 
 
 def _read_document_tables(

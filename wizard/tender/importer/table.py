@@ -28,7 +28,7 @@ from wizard.model.inputs.tender import (
 )
 from wizard.model.values.text import Text
 from wizard.tender.importer.answers import read_bidder_answer
-from wizard.tender.importer.cells import RequirementCellReader
+from wizard.tender.importer.cells import RequirementCellReader, is_rating
 from wizard.tender.importer.classes import (
     ClassColumns,
     class_from_section_heading,
@@ -37,6 +37,7 @@ from wizard.tender.importer.classes import (
     declares_exclusion,
     find_class_columns,
 )
+from wizard.tender.marks import normalise_mark
 
 _HEADER_SEARCH_ROWS = 60
 _PREVIEW_ROWS = 3
@@ -132,6 +133,9 @@ def _parse_list(
     rows = {requirement.row for requirement in requirements}
     filled = {column for row, cells in table.rows if row in rows for column, cell in enumerate(cells) if cell != ""}
     empty = (header.headings[column].strip() for column in free if column not in filled)
+    empty_columns = tuple(filter(None, empty))
+    has_answer_column = "answer" in columns or bool(header.status_columns)
+    lacking: RequirementField = "comment" if has_answer_column else "answer"
     return RequirementList(
         file,
         table.name,
@@ -140,7 +144,8 @@ def _parse_list(
         requirements,
         header.status_columns,
         is_fillable=header.is_answerable,
-        empty_columns=tuple(filter(None, empty)),
+        empty_columns=empty_columns,
+        proposed_field=lacking if len(empty_columns) == 1 and lacking not in headings else None,
     )
 
 
@@ -233,7 +238,15 @@ def _iter_requirements(
             written=read_bidder_answer(answer_texts, status_texts),
             cells=others,
             bound=bound,
+            unknown_mark="" if declares_exclusion(text) else _unknown_mark(classes, cells),
         )
+
+
+def _unknown_mark(classes: ClassColumns, cells: Sequence[Cell]) -> str:
+    """Return a mark that names no known class. A column of subjects, such as “Storage”, has no marks."""
+    klass, text = classes.read_class(cells)
+    is_mark = classes.has_keywords or is_rating(text)
+    return normalise_mark(text) if klass is None and is_mark else ""
 
 
 def _section_number(title: str) -> str:

@@ -80,7 +80,9 @@ class TenderAnswersModel(EditableRecordsModel[Answer]):
         return manual.status if manual is not None else None
 
     def edit_text(self, record: Answer, column: EditableColumn) -> str:
-        """Return the editor's initial text."""
+        """Return the editor's initial text. A copied figure stays apart from it, so that it follows the design."""
+        if column.key == "comment" and record.has_copy:
+            return record.own_words
         value = getattr(record, column.key, "")
         return localise(value) if isinstance(value, Text) else str(value or "")
 
@@ -128,6 +130,8 @@ class TenderAnswersModel(EditableRecordsModel[Answer]):
                     return tr("{status} (linked)", status=status)
                 has_suggestion = self.suggester.suggest(record) is not None
                 return tr("{status}; see earlier answer", status=status) if has_suggestion else localise(status)
+            case "comment" if record.comment is not None:
+                return localise(record.comment)
             case "evidence":
                 return self.edit_text(record, column).replace("_", f"_{_ZERO_WIDTH_SPACE}")
         return self.edit_text(record, column)

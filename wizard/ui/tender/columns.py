@@ -112,4 +112,5 @@ class SheetColumns(CollapsibleSection):
 
 
 def _has_unknown_class(listed: RequirementList | None) -> bool:
-    return listed is not None and any(requirement.klass == "unknown" for requirement in listed.requirements)
+    """Whether a class column may be missing. An unknown mark has a question of its own."""
+    return listed is not None and any(row.klass == "unknown" and not row.unknown_mark for row in listed.requirements)

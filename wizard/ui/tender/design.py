@@ -118,7 +118,8 @@ class DesignAdvisor:
     def _shown_section(self) -> UnclearSection | None:
         """Return the selected requirement's unclear section, or else the first that waits for a choice."""
         sections = [section for section in self._advice.sections if section.is_understood]
-        selected = (section for section in sections if self._requirement in section.requirements)
+        position = None if self._requirement is None else self._requirement.position
+        selected = (section for section in sections if any(row.position == position for row in section.requirements))
         return next(chain(selected, (section for section in sections if section.is_open)), None)
 
     def _choose_machine(self, machine: SectionMachine) -> None:

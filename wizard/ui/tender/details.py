@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 from wizard.model.inputs.tender import Answer, Proof, Requirement
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
-from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, describe_unread_parts
+from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, confirm_answers, describe_unread_parts
 from wizard.tender.figure_links import describe_link
 from wizard.tender.service import OpenedRequirementList
 from wizard.tender.suggestions import Suggestion
@@ -46,7 +46,7 @@ def summarise_list(opened: OpenedRequirementList | None, answers: Sequence[Answe
         sentences.insert(0, tr("Sheet {sheet}.", sheet=listed.sheet))
     if opened.is_pasted or not all(sheet.is_fillable for sheet in listed.sheets):
         sentences.append(tr("The bid gets an answer sheet."))
-    sentences += map(localise, describe_unread_parts(listed))
+    sentences += map(localise, describe_unread_parts(listed, with_proposed=False))
     return name, " ".join(sentences)
 
 
@@ -62,11 +62,12 @@ class RequirementActions(QWidget):
         self._answer: Answer | None = None
         self._suggestion: Suggestion | None = None
         self._hardware = ""
+        self._proofs: Sequence[Proof] = ()
         self.link_label = create_label("", wrap=True)
         self.notice = Notice()
         self.notice.setObjectName("earlier-answer")
         self.use_button = create_button(tr("Use this answer"), name="use-earlier-answer")
-        self.confirm_button = create_button(tr("Confirm for this hardware"), name="confirm-answer")
+        self.confirm_button = create_button(tr("Confirm for this design"), name="confirm-answer")
         self.unlink_button = create_button(tr("Remove link"), name="unlink-figure")
         self.forget_button = create_button(tr("Forget earlier tenders …"), "link", name="forget-answers")
         self.use_button.clicked.connect(self._use_suggestion)
@@ -91,6 +92,7 @@ class RequirementActions(QWidget):
         self._answer = answer
         self._suggestion = suggestion
         self._hardware = hardware
+        self._proofs = proofs
         self.confirm_button.setVisible(answer is not None and answer.is_unconfirmed)
         self.setVisible(answer is not None)
         link = None if answer is None else answer.link
@@ -107,7 +109,10 @@ class RequirementActions(QWidget):
 
     def _confirm(self) -> None:
         if self._answer is not None:
-            self._change(self._answer.requirement)
+            session = self._tool.session
+            project = confirm_answers(session.project, [self._answer.requirement], self._hardware, self._proofs)
+            self.applied.emit()
+            session.apply_change(project, Text("Confirm answers"))
 
     def _remove_link(self) -> None:
         if self._answer is not None:

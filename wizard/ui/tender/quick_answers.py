@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.model.inputs.tender import Answer
-from wizard.tender.answers import answer_as_shown
+from wizard.tender.answers import answer_as_shown, change_bidder_answer, copy_shown_figures, shown_figures
 from wizard.tender.feature_statements import find_statement
 from wizard.ui.tender.answers import TenderAnswersModel
 from wizard.ui.text.i18n import tr
@@ -19,11 +19,12 @@ from wizard.ui.widgets.tables.editable_records import EditableRecordsView
 
 _KEYS: Final = {"y": True, "j": True, "n": False}
 """Whether a key means met; J is for the German “Ja”."""
+_COPY_KEY: Final = "c"
 _TEXT_COLUMNS: Final = ("value", "comment", "evidence")
 
 
 class QuickAnswers(QWidget):
-    """What an answer would attach, and the two buttons. Neither is preselected."""
+    """What an answer would attach, and the buttons. None is preselected."""
 
     def __init__(self, view: EditableRecordsView, model: TenderAnswersModel) -> None:
         super().__init__()
@@ -34,6 +35,9 @@ class QuickAnswers(QWidget):
         row = QHBoxLayout(self)
         row.setContentsMargins(0, 0, 0, 0)
         row.addWidget(self.label, 1)
+        self.copy_button = create_button(tr("Copy figure (C)"), name="copy-figure")
+        self.copy_button.clicked.connect(self._toggle_copy)
+        row.addWidget(self.copy_button)
         for text, name, is_met in ((tr("Met (Y)"), "answer-met", True), (tr("Not met (N)"), "answer-not-met", False)):
             button = create_button(text, name=name)
             button.clicked.connect(partial(self._answer, is_met=is_met))
@@ -46,6 +50,9 @@ class QuickAnswers(QWidget):
         self.setVisible(is_manual)
         if answer is None or not is_manual:
             return
+        self.copy_button.setVisible(answer.has_copy or bool(shown_figures(answer)))
+        self.copy_button.setText(tr("Remove figure (C)") if answer.has_copy else tr("Copy figure (C)"))
+        self.copy_button.setAccessibleName(self.copy_button.text())
         if (statement := find_statement(answer.requirement)) is not None:
             self.label.setText(tr("{text} Source: {source}", text=statement.text, source=statement.source))
         else:
@@ -55,14 +62,31 @@ class QuickAnswers(QWidget):
         """Take the keys from the table, except in a cell where they start a text."""
         if event.type() is not QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
-        is_met = _KEYS.get(event.text().casefold())
+        key = event.text().casefold()
         is_plain = not event.modifiers() & ~Qt.KeyboardModifier.ShiftModifier
         is_in_text = self._model.columns[self._view.currentIndex().column()].key in _TEXT_COLUMNS
-        if is_met is None or not is_plain or is_in_text or self.isHidden():
+        if key not in (*_KEYS, _COPY_KEY) or not is_plain or is_in_text or self.isHidden():
             return False
-        if not event.isAutoRepeat():  # A key that is held down must not answer rows that nobody has read.
-            self._answer(is_met=is_met)
+        if event.isAutoRepeat():  # A key that is held down must not answer rows that nobody has read.
+            return True
+        if key == _COPY_KEY:
+            self._toggle_copy()
+        else:
+            self._answer(is_met=_KEYS[key])
         return True
+
+    def _toggle_copy(self) -> None:
+        model = self._model
+        answer = model.record(self._view.currentIndex().row())
+        if answer is None or self.copy_button.isHidden():
+            return
+        if answer.has_copy:
+            project = change_bidder_answer(model.session.project, answer.requirement, copied=None)
+        else:
+            project = copy_shown_figures(model.session.project, answer)
+        comment = next(column for column in model.columns if column.key == "comment")
+        model.session.apply_change(project, model.undo_label(answer, comment))
+        self._view.setFocus()
 
     def _answer(self, *, is_met: bool) -> None:
         model = self._model

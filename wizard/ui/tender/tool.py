@@ -17,6 +17,7 @@ from wizard.model.labels.names import abbreviate_names
 from wizard.model.values.text import Text
 from wizard.tender.answers import check_answers, confirm_answers
 from wizard.tender.confirmation import design_digest
+from wizard.tender.marks import with_chosen_class
 from wizard.tender.service import BidDraft, OpenedRequirementList, PreparedBid
 from wizard.tender.suggestions import AnswerSuggester
 from wizard.ui.files.dialogs import Dialogs
@@ -29,6 +30,7 @@ from wizard.ui.tender.checklist import BidChecklist
 from wizard.ui.tender.columns import SheetColumns
 from wizard.ui.tender.design import ActionRow, DesignAdvisor
 from wizard.ui.tender.details import RequirementActions, summarise_list
+from wizard.ui.tender.questions import ColumnQuestion, MarkQuestion
 from wizard.ui.tender.quick_answers import QuickAnswers
 from wizard.ui.tender.terms import BidTerms
 from wizard.ui.text.i18n import tr
@@ -165,7 +167,12 @@ class TenderTool(ToolDialog):
             full_height=False,
         )
         self.view.setObjectName("requirements")
-        for row in (self.advisor.selected, self.advisor.scope, self.advisor.section, self.unconfirmed):
+        self.mark_question = MarkQuestion(self.session)
+        self.column_question = ColumnQuestion()
+        self.column_question.mapped.connect(self.columns_fold.form.reset_mapping)
+        self.column_question.mapped.connect(self._on_columns)
+        questions = (self.advisor.scope, self.advisor.section, self.mark_question, self.column_question)
+        for row in (self.advisor.selected, self.unconfirmed, *questions):
             row.applied.connect(self.view.setFocus)
         self.advisor.proposal.applied.connect(self.open_button.setFocus)
         self.view.selectionModel().currentChanged.connect(self._show_requirement_text)
@@ -187,6 +194,8 @@ class TenderTool(ToolDialog):
             (self.advisor.scope, 0),
             (self.actions_panel, 0),
             (self.advisor.section, 0),
+            (self.mark_question, 0),
+            (self.column_question, 0),
             (RejectedInputNotice(self.session, self.model.path), 0),
         ):
             column.addWidget(widget, stretch)
@@ -286,9 +295,8 @@ class TenderTool(ToolDialog):
         if self.opened_list is None or self.opened_list.requirement_list is None:
             return ()
         if self.draft is None:
-            return tuple(
-                Answer(requirement, None) for requirement in self.opened_list.requirement_list.all_requirements
-            )
+            requirements = self.opened_list.requirement_list.all_requirements
+            return tuple(Answer(with_chosen_class(row, self.session.project), None) for row in requirements)
         answers = self.session.services.tender.refresh_answers(self.session.project, self.draft)
         if self.bundle is None:
             return answers
@@ -335,9 +343,10 @@ class TenderTool(ToolDialog):
     def _confirm_all(self) -> None:
         requirements = [answer.requirement for answer in self._current_answers() if answer.is_unconfirmed]
         hardware = self.model.hardware
+        proofs = () if self.draft is None else self.draft.proofs
         lines = [tr("Requirement {names}", names=", ".join(requirement.name for requirement in requirements)[:1000])]
-        if self.dialogs.confirm(self, tr("Are these answers true for the new hardware?"), lines, tr("Confirm")):
-            project = confirm_answers(self.session.project, requirements, hardware)
+        if self.dialogs.confirm(self, tr("Are these answers true for the new design?"), lines, tr("Confirm")):
+            project = confirm_answers(self.session.project, requirements, hardware, proofs)
             self.session.apply_change(project, Text("Confirm answers"))
 
     def _forget_answers(self) -> None:
@@ -418,7 +427,7 @@ class TenderTool(ToolDialog):
         self.counts_label.setText(summary)
         names = [answer.requirement.name for answer in answers if answer.is_unconfirmed]
         text = tr(
-            "The hardware has changed since you answered requirement {names}. Check and confirm each answer.",
+            "The design has changed since you answered requirement {names}. Check and confirm each answer.",
             names=abbreviate_names(names),
         )
         self.unconfirmed.show_text(text if names else "")
@@ -429,6 +438,12 @@ class TenderTool(ToolDialog):
         # The column mapping needs the room.
         self.quick_answers.show_answer(None if self.columns_fold.button.isChecked() else answer)
         self.advisor.select(None if answer is None else answer.requirement)
+        is_in_class = self.model.columns[self.view.currentIndex().column()].key == "klass"
+        self.mark_question.show_list(
+            self.opened_list, answer.requirement.unknown_mark if answer and is_in_class else ""
+        )
+        has_room = self.mark_question.isHidden() and not self.columns_fold.button.isChecked()
+        self.column_question.show_list(self.opened_list if has_room else None)
         suggestion = None if answer is None else self.model.suggester.suggest(answer)
         self.actions_panel.show_answer(
             answer, suggestion, () if self.draft is None else self.draft.proofs, self.model.hardware
