@@ -250,6 +250,7 @@ def _save_documents(code: str) -> None:
     if code == "en":
         (SAMPLES_FOLDER / "offer.pdf").write_bytes(content)
         (SAMPLES_FOLDER / "bill.pdf").write_bytes(bill)
+        (SAMPLES_FOLDER / "annex.pdf").write_bytes(file_content(typed, "pdf", locale, paper=Paper(edition="annex")))
 
 
 def _save_first_page(content: bytes, name: str) -> None:

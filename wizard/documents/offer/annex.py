@@ -243,6 +243,8 @@ def rules_chapter(source: DocumentSource) -> Iterable[Block]:
 def _describe_price_validity(source: DocumentSource, line: OfferLine) -> str:
     """Return the last day of a price, and whether it is an estimate or has expired."""
     render = source.formatter.render
+    if source.offer.has_example_price(line) and source.offer.hides_example_prices:
+        return source.format_date(source.offer.stated_validity)
     if source.offer.has_example_price(line) and not line.is_estimate:
         return render(Text("example price"))
     parts = [source.format_date(line.price_valid_until or source.offer.stated_validity)]

@@ -148,7 +148,7 @@ def _switch_facts(source: DocumentSource) -> Iterator[Fact]:
     render = source.formatter.render
     clusters = [cluster.design for cluster in source.offer.design.clusters if cluster.design.node_count > 1]
     if any(network.scheme == "lan-bond" for cluster in clusters for network in cluster.networks):
-        text = Text("The cluster connects to two of them, so that one may fail. They need no MLAG.")
+        text = Text("The cluster connects to two of them, so that one may fail.")
         yield Fact(render(Text("Your switches")), render(text))
 
 

@@ -273,7 +273,8 @@ def _operating_proofs(offer: Offer) -> Iterator[Proof]:
     yield upper_bound("heat/btu", Text("Maximum heat output"), btu, Amount("btu", heat))
     yield upper_bound("heat/watts", Text("Heat output in watts"), watts, peak)
     units = Text("{n} U", n=power.rack_units)
-    yield upper_bound("height", Text("Rack space"), units, Amount("units", power.rack_units))
+    if not any(location.towers for location in offer.design.locations):  # A tower fits in no rack space.
+        yield upper_bound("height", Text("Rack space"), units, Amount("units", power.rack_units))
     has_subscriptions = any(
         line.group == "subscriptions" and line.quantity and not (line.on_request or is_gpu_licence(line.part))
         for line in offer.sized.bill
