@@ -224,10 +224,18 @@ def _answered_lists(
     if any(sheet.is_fillable for sheet in listed.sheets):
         filled = fill_requirement_list(path, listed, answers, language)
         files.append(BidFile(_buyer_file_name(stem, path, language), filled.content))
-    if others := answers_on((sheet for sheet in listed.sheets if not sheet.is_fillable), answers):
+    others = answers_on((sheet for sheet in listed.sheets if not sheet.is_fillable), answers)
+    if any(_lacks_comment_column(answer, listed) for answer in answers):
+        others = answers
+    if others:
         name = f"{stem}_{3 + len(files):02}_{_file_label('answers', language)}.xlsx"
         files.append(BidFile(name, write_answer_sheet(offer, others, regional(offer, language)).content))
     return files, filled
+
+
+def _lacks_comment_column(answer: Answer, listed: RequirementList) -> bool:
+    needs_comment = answer.has_copy or (answer.is_explained and answer.is_missed)
+    return needs_comment and "comment" not in _columns_for(answer, listed)
 
 
 def _check_unrecorded(requirement_list: RequirementList, project: Project) -> Iterator[Text]:
@@ -304,9 +312,11 @@ def _remaining_tasks(
         name = answer.requirement.name
         if unmet and answer.requirement.klass in ("evaluated", "unknown"):
             yield Text("Requirement {name}: {status}", name=name, status=describe_answer_status(answer))
-        needs_comment = answer.has_copy or (answer.is_explained and answer.is_missed)
-        if needs_comment and "comment" not in _columns_for(answer, requirement_list):
-            yield Text("Requirement {name}: the buyer’s file has no column for your explanation.", name=name)
+        if _lacks_comment_column(answer, requirement_list):
+            yield Text(
+                "Requirement {name}: the buyer’s file has no column for your explanation. Submit the answer sheet too.",
+                name=name,
+            )
     yield from (Text("Buyer’s file, {text}", text=reason) for reason in filled.refused)
     if not all(sheet.is_fillable for sheet in requirement_list.sheets):
         yield Text("If the buyer requires their own form, copy the answers into it from the answer sheet.")

@@ -297,7 +297,17 @@ def _requirements(condition: RequirementCondition, situation: Situation) -> Iter
         case "kept" if "monthly" in condition.kinds:
             yield {"backup.keep.monthly": _whole_amount(condition)}
         case "kept" if condition.amount is not None and condition.amount.unit == "seconds":
-            yield {"backup.keep.daily": _whole_amount(condition, SECONDS_PER_DAY)}
+            yield _retention_of(_whole_amount(condition, SECONDS_PER_DAY), situation)
+
+
+def _retention_of(days: int, situation: Situation) -> AnswerChanges:
+    """Return daily backups for some days, without dropping the weekly ones that were assumed."""
+    backup = situation.project.backup
+    if backup is None or backup.keep is None:
+        return {"backup.keep.daily": days, "backup.keep.weekly": situation.sizer.rulebook.whole("default.keep_weekly")}
+    if backup.keep.weekly or backup.keep.monthly:
+        return {"backup.keep.daily": days}
+    return {"backup.keep.daily": days + 1}  # The newest is today's.
 
 
 CANDIDATES: Final[Mapping[str, Callable[[RequirementCondition, Situation], Iterator[AnswerChanges]]]] = {
