@@ -8,7 +8,7 @@ from wizard.documents.blocks import Block, Column, Heading, Row, Table
 from wizard.documents.offer.requirements import workload_table
 from wizard.documents.offer.source import DocumentSource
 from wizard.model.results.assessment import Assumption
-from wizard.model.values.text import Text
+from wizard.model.values.text import VM_ALIAS, Text
 
 _STATED_ELSEWHERE = frozenset(
     (
@@ -32,7 +32,10 @@ _STATED_ELSEWHERE = frozenset(
 def assumptions_chapter(source: DocumentSource) -> Iterator[Block]:
     render = source.formatter.render
     blocks: list[Block] = []
-    if source.is_annex and source.offer.project.workload.groups and not source.has_chapter("request"):
+    project = source.offer.project
+    # Imported VMs have no names in a customer's file, and the sizing has their totals.
+    has_named_vms = any(group.name and not VM_ALIAS.fullmatch(group.name) for group in project.workload.groups)
+    if source.is_annex and has_named_vms and not source.has_chapter("request"):
         blocks.append(workload_table(source))
     if rows := tuple(Row((source.format_sentence(assumption.text),)) for assumption in _unstated(source)):
         blocks.append(Table((Column(render(Text("Assumptions"))),), rows, dense=True))

@@ -106,9 +106,9 @@ def backup_server_facts(backup: BackupDesign, source: DocumentSource) -> Iterabl
         days = formatter.quantity(backup.oldest_days, "days")
         yield source.linked_fact(Text("Age of the oldest backup"), days, backup.oldest_days)
     for title, size in (
-        (Text("Space used, low change rate"), stored.low_bytes),
+        (Text("Space used, at best"), stored.low_bytes),
         (_TYPICAL_SIZE, stored.typical_bytes),
-        (Text("Space used, high change rate"), stored.high_bytes),
+        (Text("Space used, at worst"), stored.high_bytes),
         (_USABLE, backup.usable_bytes),
     ):
         yield source.linked_fact(title, formatter.size(size), size)

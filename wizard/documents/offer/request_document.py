@@ -36,6 +36,8 @@ def describe_request_terms(source: DocumentSource) -> str:
     if accessories := [label for accessory, label in ACCESSORIES.items() if accessory in needed]:
         text = Text("Please include these accessories wherever a device needs them: {things}.")
         texts.append(text.filled(things=join_with_and(accessories)))
+    if "supplies" in needed:
+        texts.append(Text("Power supplies must be redundant wherever the model allows it."))
     if warranty := source.offer.particulars.warranty.strip().removesuffix("."):
         texts.append(Text("Please quote each device with at least this warranty: {warranty}.", warranty=warranty))
     else:

@@ -22,7 +22,7 @@ def supplier_request(offer: Offer, language: Language) -> Offer:
     """Return the offer with only its parts. Sites and clusters are numbered: their names may name the customer."""
     design = offer.design
     names = _numbered_names(design, language)
-    term = Text("Please quote for a term of {n:year|years}", n=offer.years).render(language)
+    term = Text("Please quote this quantity for each year of a term of {n:year|years}", n=offer.years).render(language)
     groups = (_requested_group(group, names, term) for group in offer.groups if group.key != PACKAGE_HEADING)
     customer = offer.project.customer
     project = offer.project.model_copy(

@@ -84,7 +84,7 @@ def page_stamp(source: DocumentSource) -> str:
         return ""
     if source.is_self_assessment:
         return render(Text("Self-assessment, non-binding"))
-    if source.is_annex or offer.check_only or source.is_bill:
+    if (source.is_annex and not source.is_bid) or offer.check_only or source.is_bill:
         return ""
     if offer.mode == "indication" and not source.has_blockers:
         return ""  # Its name is in the footer.

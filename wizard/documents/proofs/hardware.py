@@ -283,7 +283,7 @@ def network_proofs(nodes: list[NodeSet]) -> Iterator[Proof]:
     for port in kinds.values():
         count, *others = sorted({count_ports(node_set, port) for node_set in nodes})
         fibre = port.connector == "FC"
-        label = Text("Fibre Channel ports per server") if fibre else Text("Ethernet ports per server")
+        label = Text("Fibre Channel ports per server") if fibre else Text("Ethernet ports in use per server")
         value = Text("{n} × {gbps} Gbit/s {connector}", n=count, gbps=port.gbps, connector=port.connector)
         if count:
             yield Proof(

@@ -91,9 +91,9 @@ def _write_space_usage(sheet: Worksheet, book: WorkbookWriter, backup: BackupDes
     for column, title in enumerate(titles):
         book.write_text(sheet, row, column, render(title), book.header_format(right=column > 0))
     rows = (
-        (Text("Space used, low change rate"), stored.low_bytes, "Backup_low_bytes"),
+        (Text("Space used, at best"), stored.low_bytes, "Backup_low_bytes"),
         (Text("Space used, typical"), stored.typical_bytes, "Backup_typical_bytes"),
-        (Text("Space used, high change rate"), stored.high_bytes, "Backup_high_bytes"),
+        (Text("Space used, at worst"), stored.high_bytes, "Backup_high_bytes"),
         (Text("Usable backup capacity"), backup.usable_bytes, "Backup_usable_bytes"),
     )
     for data_row, (text, size, name) in enumerate(rows, start=row + 1):

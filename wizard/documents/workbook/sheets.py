@@ -277,6 +277,8 @@ def write_prices_sheet(book: WorkbookWriter) -> None:
 
 def _price_cells(book: WorkbookWriter, line: OfferLine, *, shows_validity: bool) -> list[Cell | date]:
     kind = Text("estimated") if line.price_estimated else Text("quoted or listed")
+    if book.source.offer.hides_example_prices and book.source.offer.has_example_price(line):
+        kind = Text("Binding")
     cells: list[Cell | date] = [line.position, book.render(line.text), line.price_date]
     if shows_validity:
         if book.source.offer.has_example_price(line):

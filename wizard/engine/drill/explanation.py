@@ -336,7 +336,7 @@ class FailureExplainer:
         )
         return Answer(
             Text(
-                "Until the repair, no failure of: {kinds}",
+                "Not these, until the repair: {kinds}",
                 kinds=join_texts(kind_texts[kind] for kind in critical_kinds),
             ),
             join_sentences(details),

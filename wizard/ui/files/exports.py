@@ -301,7 +301,10 @@ class ExportController(QObject):
                 title = tr("No report yet: a recommendation is needed first.")
                 self._dialogs.show_errors(self._window, title, ())
                 return False
-            reason = session.sizing_error_text() or tr("No topology meets every requirement.")
+            reason = tr("No topology meets every requirement.")
+            if session.assessment is None:
+                reason = tr("The sizing has no result yet.")
+            reason = session.sizing_error_text() or reason
             self._dialogs.show_errors(self._window, tr("An offer cannot be created yet."), (reason,))
             return False
         return True

@@ -10,7 +10,7 @@ from typing import Final, get_args
 from wizard.model.inputs.licences import Software, product_of
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
-from wizard.model.results.licence_notes import windows_method_note
+from wizard.model.results.licence_notes import transfer_note, windows_method_note
 from wizard.ui.models.columns import CellOption
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -96,5 +96,7 @@ class LicencesCard(Card):
         """Show what both methods for Windows Server cost on the offered hardware."""
         assessment = self._session.assessment
         note = assessment and windows_method_note(assessment.chosen, partial(format_amount, assessment=assessment))
+        if assessment is not None and assessment.chosen is not None:
+            note = transfer_note(assessment.chosen) or note  # as in the offer
         self.comparison.setText(localise(note) if note else "")
         self.comparison.setVisible(bool(note))
