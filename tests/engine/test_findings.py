@@ -787,7 +787,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "These ports must be free in the existing network: 4 × 10 Gbit/s SFP+.",
+        "These ports must be free in the existing network: 4 × 10 Gbit/s SFP+*",
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 10}}),
         ("two-node-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 1}}),
     ),
@@ -799,8 +799,7 @@ FINDING_PAIRS = [
     ),
     (
         ADVICE,
-        "2 remote management ports (BMC) must be connected to the existing network (1 Gbit/s); each needs a "
-        "further cable.",
+        "These ports must be free in the existing network: *for remote management, with your cables).",
         ("two-node-replicated", REPLICATED),
         # Existing 100 Mbit/s switches are not used, so a new switch takes these ports too.
         ("cluster-replicated", {**REPLICATED, "existing": {"quorum_host": True, "switch_gbps": 0.1}}),

@@ -46,7 +46,10 @@ def test_the_need_that_chose_cephs_ports_is_their_reason(count, vm, answers, gbp
 
 def test_the_vm_network_shares_cephs_switches():
     found = ports(design_for(100), "production")
-    assert (found.gbps, str(found.reason)) == (25, "10 Gbit/s would be enough, but it shares the switches of “Ceph”.")
+    assert (found.gbps, str(found.reason)) == (
+        25,
+        "10 Gbit/s would be enough, but these ports connect to the same switches as “Ceph”, which needs faster ones.",
+    )
 
 
 def test_an_assumed_load_is_printed_only_if_it_decides():

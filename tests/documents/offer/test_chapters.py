@@ -24,11 +24,11 @@ from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
 
 SALE_CHAPTERS = "sums bill glance scope"
-TECHNICAL_CHAPTERS = "request design network recovery backup drill growth"
-ANNEX_CHAPTERS = "findings assumptions calculations rules cabling"
+TECHNICAL_CHAPTERS = "request design network recovery drill backup cabling growth"
+ANNEX_CHAPTERS = "advice assumptions calculations rules"
 CHAPTERS: dict[Edition, str] = {
     "offer": f"{SALE_CHAPTERS} costing data",
-    "annex": f"glance {TECHNICAL_CHAPTERS} {ANNEX_CHAPTERS} search",
+    "annex": "front bill glance drill backup cabling assumptions",
     "complete": f"{SALE_CHAPTERS} running costing {TECHNICAL_CHAPTERS} data {ANNEX_CHAPTERS} prices search",
     "bill": "front bill glance",
     "self-assessment": "front glance",

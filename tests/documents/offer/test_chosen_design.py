@@ -68,7 +68,7 @@ def test_every_edition_and_file_is_written(case):
 def test_existing_servers_get_the_chapters_and_sheets_of_a_new_design(case):
     assert anchors_of(case) >= NODE_CHAPTERS | {"design", "downtime"}
     assert sheets_of(case).keys() >= NODE_SHEETS
-    assert "Node (existing)" in text_of(case)
+    assert "They must work as described" in text_of(case)
 
 
 def test_only_known_cables_are_listed():

@@ -52,9 +52,9 @@ def test_fleet_prerequisites_are_per_site() -> None:
     offer = example_offer("fleet")
     space, power, ports = prerequisites(offer)["Branch 1, Branch 2 and 4 more, each"]
     branch = offer.design.per_site[1].design
-    assert space.startswith(f"{branch.power.rack_units} rack unit")
-    assert power.startswith(f"{branch.power.maximum_watts} W")
-    assert ports.startswith(f"{len(branch.cabling) + 1} × 1 Gbit/s (1 of them for remote management)")
+    assert space == "1 tower server"
+    assert power.startswith(f"Up to {branch.power.maximum_watts} W")
+    assert ports.startswith(f"{len(branch.cabling) + 1} × 1 Gbit/s RJ45 (1 of them for remote management")
 
 
 def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None:
@@ -62,14 +62,14 @@ def test_stretch_cluster_states_each_site_and_the_figures_of_its_links() -> None
     rows = prerequisites(offer)
     link = offer.project.site_links[0]
     assert "Linz" in rows
-    assert "Space in the rack" not in rows
+    assert "Space" not in rows
     assert f"You stated {link.gbps} Gbit/s and a round trip of" in rows["Link Graz – Vienna"][0]
 
 
 def test_rack_failure_needs_several_racks() -> None:
     offer = offer_for(workload=WORKLOAD, availability={"survive_rack_loss": True})
     assert offer.design.racks > 1
-    assert prerequisites(offer)["Space in the rack"][0].startswith(f"{offer.design.racks} racks with up to")
+    assert prerequisites(offer)["Space"][0].startswith(f"{offer.design.racks} racks with up to")
 
 
 def test_the_tax_names_its_country_even_if_the_customers_is_not_stated() -> None:

@@ -21,7 +21,7 @@ from wizard.documents.blocks import Block, Table
 from wizard.model.sales.offer import Offer
 from wizard.model.values.calculation import Calculation
 from wizard.model.values.text import ENGLISH, Text
-from wizard.model.values.units import GIB, TIB
+from wizard.model.values.units import TIB
 
 FACTS = {
     "availability": """
@@ -49,17 +49,14 @@ FACTS = {
         Witness node: no
         Data loss on node failure: 0 min
         Back in service after: 3 min
-        Automatic failover if a site is lost: no
-        Power, typical and maximum: 2,100 W, 3,400 W
-        Heat output: 3,400 W (7,170 BTU/h)
-        Rack space: 14 rack units""",
+        Automatic failover if a site is lost: no""",
     "backup": """
         Backup servers: 3
         Backups kept per VM: 34
         Age of the oldest backup: 366 days
-        Space used, low change rate: 18 TiB
+        Space used, at best: 18 TiB
         Space used, typical: 27 TiB
-        Space used, high change rate: 42 TiB
+        Space used, at worst: 42 TiB
         Usable backup capacity: 60 TiB
         Layout: draid2
         Cores required per server: 10
@@ -125,23 +122,6 @@ STORAGE = [
     ("Required at the end of the planning period", int(25.4 * TIB)),
 ]
 TABLES = {
-    "machines": [
-        (
-            4,
-            "Node: 2U server, 24 × NVMe",
-            "Vienna",
-            "1 × AMD EPYC 9355P, 32 cores",
-            512 * GIB,
-        ),
-        (
-            1,
-            "Backup server: 2U backup server",
-            "Vienna",
-            "1 × AMD EPYC 8024P, 8 cores",
-            64 * GIB,
-        ),
-        (1, "Witness: Small fanless computer", "Vienna", "4 cores", 8 * GIB),
-    ],
     "copies": COPIES,
     "relaxations": [
         ("no spare node", "Hyper-converged Ceph", -200),
@@ -182,8 +162,8 @@ def test_each_table_has_its_rows(anchor: str) -> None:
 def test_prerequisites_have_their_values() -> None:
     tables = [block for block in known_sections()["provided"] if isinstance(block, Table)]
     assert [tuple(map(with_plain_spaces, row.cells)) for table in tables for row in table.rows] == [
-        ("Space in the rack", "14 rack units"),
-        ("Power and cooling", "Up to 3,400 W (7,170 BTU/h)"),
+        ("Space", "14 rack units"),
+        ("Power and cooling", "Up to 3,400 W (7,170 BTU/h), typically 2,100 W"),
         ("Link Vienna – Graz", "You stated 25 Gbit/s and a round trip of 1.2 ms."),
         ("Witness", "A machine outside the cluster, which decides which server takes over"),
     ]
@@ -235,9 +215,9 @@ def test_workbook_has_the_same_backup_figures() -> None:
     header_row = next(number for number, row in enumerate(rows) if row[:1] == ("3-2-1 rule",))
     assert rows[header_row + 1 : header_row + 6] == [*COPIES, ("No copy is offline",)]
     assert [(row[0], row[1], row[2], round(float(str(row[3])), 2)) for row in rows[-4:]] == [
-        ("Space used, low change rate", 18 * TIB, 18, 0.3),
+        ("Space used, at best", 18 * TIB, 18, 0.3),
         ("Space used, typical", 27 * TIB, 27, 0.45),
-        ("Space used, high change rate", 42 * TIB, 42, 0.7),
+        ("Space used, at worst", 42 * TIB, 42, 0.7),
         ("Usable backup capacity", 60 * TIB, 60, 1),
     ]
 
@@ -259,9 +239,9 @@ def test_calculation_row_precedes_and_references_its_inputs() -> None:
 
 
 def test_workbook_has_the_same_network_and_capacity_figures() -> None:
-    networks = [(*row[:3], *row[4:]) for row in sheet_rows("Network") if len(row) == 8]
-    assert networks[1:] == NETWORKS
-    assert [row[3] for row in sheet_rows("Network") if len(row) == 8][1:] == [50, 50, 2, 1], "ports times speed"
+    networks = [(*row[:3], *row[4:]) for row in sheet_rows("Network") if len(row) == 6]
+    assert networks[1:] == [network[:5] for network in NETWORKS]
+    assert [row[3] for row in sheet_rows("Network") if len(row) == 6][1:] == [50, 50, 2, 1], "ports times speed"
     rows = {row[0]: row[1:] for row in sheet_rows("Capacity") if row}
     for name, size in STORAGE:
         assert rows[name][0] == size

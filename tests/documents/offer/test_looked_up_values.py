@@ -3,8 +3,8 @@
 from datetime import date
 
 from wizard.api import bundled_sizer, change_project, make_offer, read_project
+from wizard.documents.offer.bill_document import bill_blocks
 from wizard.documents.offer.document import offer_source
-from wizard.documents.offer.existing_servers import existing_servers_chapter
 from wizard.model.values.text import ENGLISH
 
 DAY = date(2026, 11, 22)
@@ -14,6 +14,6 @@ def test_a_looked_up_value_is_listed_as_an_assumption():
     project = read_project("templates/examples/server-check.json")
     project = change_project(project, {"existing.servers.0.free_memory_slots": None})
     offer = make_offer(project, bundled_sizer().size(project, DAY), on=DAY)
-    chapter = str(list(existing_servers_chapter(offer_source(offer, ENGLISH))))
+    chapter = str(list(bill_blocks(offer_source(offer, ENGLISH, edition="bill"), None)))
     assert "Assumed for PowerEdge R750, based on its model or processor" in chapter
     assert "free memory slots" in chapter

@@ -38,5 +38,5 @@ def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
 
 
 def test_usage_note_states_when_sizing_is_by_allocation() -> None:
-    text, _ = usage_texts("annex")
+    text, _ = usage_texts("complete")
     assert "sized by their allocated resources" in text

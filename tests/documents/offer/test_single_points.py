@@ -23,4 +23,4 @@ def test_a_cut_link_with_a_tie_breaker_node_promises_no_survivor():
     [cut] = [failure for failure in offer.sized.failures if failure.devices == ("site-link",)]
     assert "all nodes may reset" in str(cut.works.evidence)
     assert "VMs keep running" not in str(cut.works.evidence)
-    assert rows(offer)["All routes between the sites are cut"].startswith("All servers may keep restarting")
+    assert rows(offer)["All routes between the sites are cut"].startswith("The sites may not agree")

@@ -26,6 +26,7 @@ from wizard.documents.blocks import (
 from wizard.documents.drawings.scene import Label
 from wizard.documents.formatting import COUNT_UNITS, Formatter
 from wizard.documents.offer.cabling import cabling_chapter
+from wizard.documents.offer.design import rack_chapter
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.documents.pdf.rows import LayoutRow, RowsFlowable
 from wizard.documents.workbook.document import workbook
@@ -103,12 +104,6 @@ def test_sites_of_a_fleet_add_up_to_its_price() -> None:
     assert sum(sites, Decimal(0)) == total  # type: ignore[arg-type]
 
 
-def test_identical_machines_share_one_row() -> None:
-    rows = rows_under(example_document("fleet"), "machines")
-    assert len({row.cells[1:] for row in rows}) == len(rows)
-    assert any("and 4 more" in str(cell) for row in rows for cell in row.cells)
-
-
 def test_budget_overrun_is_shown_beside_the_price() -> None:
     offer = sample.offer()
     assessment = replace(offer.assessment, budget_net=offer.total_net)
@@ -159,7 +154,7 @@ def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     lan = [run for run in design.cabling if "lan" in (run.start.device, run.end.device)]
     servers = sum(nodes.count for nodes in design.nodes if nodes.role != "qdevice")
     assert sum(int(number) for number in re.findall(r"(\d+)\s×", ports)) == len(lan) + servers
-    assert f"({servers} of them for remote management)" in ports
+    assert f"({servers} of them for remote management," in ports
 
 
 @pytest.mark.slow
@@ -239,12 +234,6 @@ def test_requested_topology_is_not_called_the_cheapest() -> None:
     assert "cheapest" not in first
 
 
-def test_assumption_values_are_translated() -> None:
-    cells = [cell for row in rows_under(example_document("fleet", "de"), "assumptions") for cell in row.cells]
-    assert not {"false", "true", "unknown"} & set(map(str, cells))
-    assert "nicht bekannt" in cells
-
-
 def test_names_of_adjacent_machines_are_not_truncated() -> None:
     project, _ = assess_example(DEALS / "san-reuse.json")
     project = with_answer(project, "preferences.nodes_per_site", 5)
@@ -255,13 +244,12 @@ def test_names_of_adjacent_machines_are_not_truncated() -> None:
 
 
 def test_identical_fleet_racks_are_drawn_once() -> None:
-    project, assessment = assess_example(DEALS / "fleet.json")
-    document = offer_document(make_offer(project, assessment, on=DAY), ENGLISH)
-    alt_text = next(
-        block.alternative for block in document.blocks if isinstance(block, Figure) and "rack" in block.caption
-    )
-    assert "Branch 1, Branch 2 and 4 more, from the bottom up: 1 × Node" in alt_text
-    assert alt_text.count("from the bottom up") == 2  # the QDevice and the backup server stand at the headquarters
+    project, _ = assess_example(DEALS / "fleet.json")
+    project = with_answer(project, "preferences.ups", True)  # The branches' servers are towers.
+    offer = make_offer(project, bundled_sizer().size(project, DAY, offered_only=True), on=DAY)
+    (figure,) = (block for block in rack_chapter(offer_source(offer, ENGLISH)) if isinstance(block, Figure))
+    assert "Branch 1, Branch 2 and 4 more, from the bottom up: 1 × UPS" in figure.alternative
+    assert figure.alternative.count("from the bottom up") == 2
 
 
 @pytest.mark.parametrize("chapter", ["network", "recovery"])

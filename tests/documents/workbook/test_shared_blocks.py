@@ -34,7 +34,7 @@ def test_a_workbook_has_the_items_ports_and_prerequisites_of_the_bill(edition):
             expected.update(cell for row in block.rows for cell in row.cells if cell)
         else:
             expected.add(block.text)
-    assert expected - {cell for row in visible_rows(offer, edition) for cell in row} == set()
+    assert expected - {str(cell).partition("\n")[0] for row in visible_rows(offer, edition) for cell in row} == set()
 
 
 def test_each_step_from_raw_to_usable_has_the_figure_of_the_pdf():

@@ -99,7 +99,7 @@ CASES = [
     ),
     (
         WARNING,
-        "OSD sizes range from 1 TiB to 3 TiB: the largest carry several times the load",
+        "Ceph’s drives range from 1.1 TB to 3.3 TB. The largest get several times the load, and so limit the speed.",
         lambda: ceph_findings([3] * 4, 12, 12, 12),
         lambda: ceph_findings([2] * 6, 12, 12, 12),
     ),

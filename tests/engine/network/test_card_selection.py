@@ -165,12 +165,10 @@ def test_required_ports_on_the_existing_network_are_counted(catalogue, rules):
             (run.gbps, catalogue.parts[run.part].connector) for run in design.cabling if run.end.device == "lan"
         )
         assert sum(required.values()) >= 2 * 2 + 2  # two per node, two of the backup server
+        required[1, "RJ45"] += 3  # the BMCs of two nodes and the backup server; the QDevice has none
         for (gbps, connector), number in required.items():
             assert f"{number} × {gbps} Gbit/s {connector}" in str(advice.text)
-        bmc_text = next(str(finding.text) for finding in design.findings if "(BMC)" in str(finding.text))
-        assert bmc_text.startswith(
-            "3 remote management ports"
-        )  # two nodes and the backup server; the machine for the QDevice has none
+        assert "for remote management" in str(advice.text)
 
 
 def test_ports_at_the_existing_storage_are_counted(catalogue, rules):

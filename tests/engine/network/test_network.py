@@ -140,7 +140,7 @@ def test_new_switches_have_uplinks_to_the_existing_network(catalogue, rules):
     assert sum("other site" in text for text in texts) == 1
     lan = [run for run in stretch.cabling if run.end.device == "lan" and run.site == "A"]
     free_ports_text = next(text for text in texts if text.startswith("A, B, each: These ports must be free"))
-    assert f"{sum(run.gbps == 1 for run in lan)} × 1 Gbit/s RJ45" in free_ports_text
+    assert f"{sum(run.gbps == 1 for run in lan) + 2} × 1 Gbit/s RJ45 (2 of them" in free_ports_text
 
 
 def test_switches_without_mlag_use_active_backup_bonds(catalogue, rules):

@@ -50,20 +50,20 @@ CASES = [
     ),
     (
         "workload.growth_percent_per_year",
-        "No growth of cores and memory specified: 0 % per year is assumed.",
+        "For cores and memory, growth of 0 % per year is assumed.",
         {"workload": {"groups": [group()], "data_growth_percent_per_year": 20}},
         {"workload": {"groups": [group()], "data_growth_percent_per_year": 20, "growth_percent_per_year": 0}},
     ),
-    ("sites", "No site specified: everything is planned at a single site.", {}, {"sites": SITES[:1]}),
+    ("sites", "Everything is planned at a single site.", {}, {"sites": SITES[:1]}),
     (
         "backup.wanted",
-        "No backup server requested: a new design includes one, an extension does not.",
+        "A new design includes a backup server; an extension does not.",
         {"existing": {**KEPT_SERVERS["existing"], "hypervisor": "proxmox"}, "backup": None},
         {**KEPT_SERVERS, "backup": None},  # hosts that are reinstalled get one
     ),
     (
         "existing.hypervisor",
-        "Current hypervisor not specified: retained servers are reinstalled and get subscriptions.",
+        "Retained servers are assumed to need a new installation and subscriptions.",
         KEPT_SERVERS,
         with_existing(**KEPT_SERVERS["existing"], version="9.1"),
     ),
@@ -77,32 +77,31 @@ CASES = [
     # --- the workload
     (
         "workload.growth_percent_per_year",
-        "No growth specified: 0 % per year is assumed.",
+        "Growth of 0 % per year is assumed.",
         {},
         with_workload(growth_percent_per_year=0),
     ),
     (
         "workload.years",
-        "No planning period specified: 3 years are assumed.",
+        "The planning period is 3 years.",
         with_workload(years=None),
         with_workload(years=0),
     ),
     (
         "workload.vcpus_per_core",
-        "No vCPU-to-core ratio specified: 4 vCPUs per physical core are assumed.",
+        "4 vCPUs per physical core are assumed.",
         {},
         with_workload(vcpus_per_core=4),
     ),
     (
         "workload.vcpus_per_core",
-        "No overall vCPU-to-core ratio specified: for groups without their own ratio, 4 vCPUs per physical core are "
-        "assumed.",
+        "For groups without their own ratio, 4 vCPUs per physical core are assumed.",
         with_groups(group(vcpus_per_core=1), group()),
         with_groups(group(), group()),
     ),
     (
         "workload.reserve_percent",
-        "No headroom on measured usage specified: 30 % is assumed.",
+        "A reserve of 30 % is added to the measured usage.",
         with_groups(MEASURED_GROUP, size_by="measured"),
         with_groups(MEASURED_GROUP, size_by="measured", reserve_percent=30),
     ),
@@ -121,38 +120,38 @@ CASES = [
     ),
     (
         "workload.groups.iops",
-        "IOPS not specified for all VMs: 50 per VM are assumed on flash. Measure the load.",
+        "For VMs on flash without a figure of their own, 50 IOPS each are assumed.",
         with_groups(group(), group(iops=10, write_percent=30)),
         with_groups(group(iops=0), group(storage="disk")),
     ),
     (
         "workload.groups.iops",
-        "IOPS not specified for VMs on hard disks: these drives are selected by capacity. Measure the load.",
+        "The hard disks are selected by capacity, not by IOPS.",
         with_groups(group(iops=0), group(storage="disk")),
         with_groups(group(iops=0), group(storage="disk", iops=0)),
     ),
     (
         "workload.groups.write_percent",
-        "Some groups have no write ratio specified: 30 % is assumed.",
+        "For groups without a figure of their own, 30 % of the I/O is assumed to be writes.",
         with_groups(group(iops=10), group(iops=10, write_percent=30)),
         with_groups(group(iops=10, write_percent=30), group(iops=0)),
     ),
     (
         "workload.groups.storage",
-        "Storage performance not specified: flash is assumed.",
+        "The VMs are assumed to need flash storage.",
         {},
         with_groups(group(storage="flash")),
     ),
     (
         "workload.groups.storage",
-        "Some groups have no storage performance specified: flash is assumed for these.",
+        "Groups without a choice of their own are assumed to need flash storage.",
         with_groups(group(storage="disk"), group()),
         with_groups(group(), group()),
     ),
     (
         "workload.groups.storage",
-        "Storage performance not specified for files: with 10 TiB or more per VM, hard disks are assumed to be fast "
-        "enough, as for files, archives and video.",
+        "For files, with 10 TiB or more per VM, hard disks are assumed to be fast enough, as for files, "
+        "archives and video.",
         with_groups(group(), group(name="files", count=1, disk="10 TiB", iops=100)),
         with_groups(group(), group(name="files", count=1, disk="10 TiB", iops=101)),
     ),
@@ -175,77 +174,77 @@ CASES = [
         with_groups(group(), group(count=2), years=1, growth_percent_per_year=1),
     ),
     # --- availability
-    ("availability.ha", "Availability not specified: HA is assumed.", {}, {"availability": {"ha": True}}),
+    ("availability.ha", "High availability (HA) is assumed.", {}, {"availability": {"ha": True}}),
     (
         "availability.ha",
-        "HA was neither requested nor declined: it is assumed because node failures must be tolerated.",
+        "High availability (HA) is assumed, because node failures must be tolerated.",
         {"availability": {"node_failures": 1}},
         {"availability": {"node_failures": 1, "ha": True}},
     ),
     (
         "availability.ha",
-        "HA was neither requested nor declined: it is assumed.",
+        "High availability (HA) is assumed.",
         {"availability": {"rto_minutes": 15}},
         {},
     ),
     (
         "availability.node_failures",
-        "Number of node failures not specified: the design allows for 1.",
+        "The design allows for the failure of 1 node.",
         {},
         {"availability": {"node_failures": 1}},
     ),
     (
         "availability.node_failures",
-        "Number of node failures not specified: the design allows for 1.",
+        "The design allows for the failure of 1 node.",
         {},
         {"availability": {"ha": False}},
     ),
     (
         "availability.disk_failures",
-        "Number of drive failures not specified: the design allows for 1 per node.",
+        "The design allows for 1 failed drive per node.",
         {},
         {"availability": {"disk_failures": 1}},
     ),
     (
         "availability.rpo_minutes",
-        "Acceptable data loss not specified: with HA, none is assumed (RPO 0).",
+        "With HA, a failed node is to lose no data (RPO 0).",
         {},
         {"availability": {"rpo_minutes": 0}},
     ),
     (
         "availability.rpo_minutes",
-        "Acceptable data loss not specified: without HA, restoring from backup is assumed to be sufficient.",
+        "Without HA, restoring from backup is assumed to be sufficient.",
         {"availability": {"ha": False}, **with_backup()},
         {"availability": {"ha": False}, **with_backup(wanted=False)},
     ),
     (
         "availability.rpo_minutes",
-        "Acceptable data loss not specified, and no backup requested: all data may be lost.",
+        "Without a backup, all data may be lost.",
         {"availability": {"ha": False}, **with_backup(wanted=False)},
         {"availability": {"ha": False}, **with_backup()},
     ),
     (
         "availability.survive_site_loss",
-        "No requirement specified for the loss of a site: restoring from backup is assumed to be sufficient.",
+        "After the loss of a site, restoring from backup is assumed to be sufficient.",
         {"sites": SITES},
         {"sites": SITES[:1]},
     ),
     (
         "availability.survive_site_loss",
-        "No requirement specified for the loss of a site: restoring from backup is assumed to be sufficient.",
+        "After the loss of a site, restoring from backup is assumed to be sufficient.",
         {"sites": SITES},
         {"sites": SITES, "availability": {"survive_site_loss": False}},
     ),
     # --- backup
     (
         "backup.wanted",
-        "Backup not specified: a backup server is included.",
+        "A backup server is included.",
         {"backup": {}},
         {"backup": {"wanted": True}},
     ),
     (
         "backup.wanted",
-        "Backup details were given, but not whether backup is required: it is included.",
+        "The design includes backups.",
         {"backup": {"keep": {"daily": 7}}},
         {"backup": {"keep": {"daily": 7}, "wanted": True}},
     ),
@@ -257,32 +256,32 @@ CASES = [
     ),
     (
         "backup.keep",
-        "No retention specified: 7 daily and 4 weekly backups are kept.",
+        "7 daily and 4 weekly backups are kept.",
         with_backup(),
         with_backup(keep={"daily": 7, "weekly": 4}),
     ),
     (
         "backup.daily_change_percent",
-        "No daily change rate specified: 3 % is assumed. Measure it, as it determines the datastore size.",
+        "3 % of the data is assumed to change each day. This determines the space for backups.",
         with_backup(),
         with_backup(daily_change_percent=3),
     ),
     (
         "backup.daily_change_percent",
-        "No daily change rate specified: 3 % is assumed for the replication snapshots.",
+        "For the replication snapshots, 3 % of the data is assumed to change each day.",
         with_backup(wanted=False),
         with_backup(),
     ),
     (
         "backup.streams",
-        "Number of concurrent backups not specified: 4 is assumed.",
+        "4 backups run at a time.",
         with_backup(),
         with_backup(streams=4),
     ),
     *(
         (
             "backup.offsite_window_hours",
-            "No window specified for the off-site copy: 8 hours a day are assumed.",
+            "The off-site copy may take 8 hours a day.",
             with_backup(**copy),
             other,
         )
@@ -291,32 +290,32 @@ CASES = [
     ),
     (
         "backup.tape_sets",
-        "Number of tape sets not specified: a rotation of 5 is assumed.",
+        "The rotation has 5 tape sets.",
         with_backup(tape=True),
         with_backup(tape=True, tape_sets=5),
     ),
     (
         "backup.tape_sets",
-        "Number of tape sets not specified: a rotation of 5 is assumed.",
+        "The rotation has 5 tape sets.",
         with_backup(tape=True),
         with_backup(),
     ),
     (
         "backup.removable_sets",
-        "Number of removable disk sets not specified: a rotation of 2 is assumed.",
+        "The rotation has 2 sets of removable disks.",
         with_backup(removable=True),
         with_backup(removable=True, removable_sets=2),
     ),
     (
         "backup.removable_sets",
-        "Number of removable disk sets not specified: a rotation of 2 is assumed.",
+        "The rotation has 2 sets of removable disks.",
         with_backup(removable=True),
         with_backup(),
     ),
     # --- existing infrastructure
     (
         "existing.storage",
-        "No existing storage specified: VM disks are planned on new drives.",
+        "VM disks are planned on new drives.",
         {},
         with_existing(storage=[{"kind": "nfs", "usable": "9 TiB"}]),
     ),
@@ -365,33 +364,32 @@ CASES = [
     ),
     (
         "budget.subscription_years",
-        "No subscription term specified: 3 years are assumed.",
+        "The subscriptions run for 3 years.",
         {},
         {"budget": {"subscription_years": 3}},
     ),
     (
         "preferences.subscription",
-        "No subscription level specified: Basic is assumed.",
+        "The subscription level is Basic.",
         {},
         {"preferences": {"subscription": "basic"}},
     ),
     (
         "preferences.subscription",
-        "No subscription level specified: Standard is assumed.",
+        "The subscription level is Standard.",
         with_groups(group(count=51, memory="12 GiB")),
         with_groups(group(count=50, memory="12 GiB")),
     ),
     (
         "preferences.subscription",
-        "No subscription level specified: Standard is assumed. A branch, and a backup server that only holds a copy, "
-        "get the level for their own size.",
+        "The subscription level is Standard. A branch, and a backup server that only holds a copy, get the "
+        "level for their own size.",
         with_groups(group(count=51, memory="12 GiB")) | {"backup": {"wanted": True, "offsite": "one-way"}},
         with_groups(group(count=51, memory="12 GiB")),
     ),
     (
         "preferences.subscription",
-        "No subscription level specified: for an air-gapped system, Standard is assumed, the lowest level with an "
-        "offline key.",
+        "The subscription level is Standard, the lowest with an offline key for an air-gapped system.",
         {"air_gapped": True},
         {},
     ),
@@ -403,7 +401,7 @@ CASES = [
     ),
     (
         "workload.groups",
-        "No VMs specified: the hardware is described, but not checked against a workload.",
+        "The hardware is described, but not checked against a list of VMs.",
         with_groups() | {"preferences": {"topology": "hci-ceph", "nodes_per_site": 3}},
         {},
     ),
@@ -415,7 +413,7 @@ MEMORY_ASSUMPTION = "Memory is not overcommitted; ballooning and KSM do not coun
 @pytest.mark.parametrize(("key", "sentence", "left_open", "stated"), CASES)
 def test_assumption_is_listed_only_for_unspecified_setting(catalogue, rules, key, sentence, left_open, stated):
     def listed_assumptions(parts):
-        assumptions = assess.assess(make_project(**parts), catalogue, rules, DAY).assumptions
+        assumptions = assess.assess_offered(make_project(**parts), catalogue, rules, DAY).assumptions
         listed = [(assumption.key, str(assumption.text)) for assumption in assumptions]
         assert ("workload.memory", MEMORY_ASSUMPTION) in listed
         return listed

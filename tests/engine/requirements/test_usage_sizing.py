@@ -69,7 +69,7 @@ def test_design_reports_that_it_was_sized_by_usage(catalogue, rules, days, said)
     caveats = [text for text in texts if "peak days" in text]
     assert len(caveats) == (said is not None)
     assert all(said in text for text in caveats)
-    assert any("30 % is assumed" in assumption.text.render(ENGLISH) for assumption in assessment.assumptions)
+    assert any("reserve of 30 %" in assumption.text.render(ENGLISH) for assumption in assessment.assumptions)
 
 
 def test_each_site_of_a_fleet_is_sized_by_its_own_guests(catalogue, rules):

@@ -48,7 +48,7 @@ def test_free_ports_include_remote_management():
     design = design_with()
     cables = sum(run.gbps == 1 and run.end.device == "lan" for run in design.cabling)
     servers = sum(nodes.count for nodes in design.nodes if nodes.role in ("compute", "backup"))
-    assert design.locations[0].switch_ports[-1] == FreePorts(1, cables + servers, bmc=servers)
+    assert design.locations[0].switch_ports[-1] == FreePorts(1, cables + servers, bmc=servers, connector="RJ45")
 
 
 def test_rooms_share_nodes_and_switches_and_the_witness_stands_apart():
@@ -56,8 +56,9 @@ def test_rooms_share_nodes_and_switches_and_the_witness_stands_apart():
     assert {name: devices(room) for name, room in rooms.items()} == {
         "Works": {"compute": 2, "switch": 2, "backup": 1},
         "Annex": {"compute": 2, "switch": 2, "backup": 1},
-        "Gate": {"tie-breaker": 1},
+        "Gate": {},
     }
+    assert rooms["Gate"].towers == 1
     assert [(link.purpose, link.to) for name in ("Annex", "Gate") for link in rooms[name].links] == [
         ("cluster", ("Works",)),
         ("backup", ("Works",)),

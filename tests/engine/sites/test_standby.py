@@ -35,7 +35,7 @@ def test_rbd_mirroring_with_snapshots():
     assert figures(design) == ("rbd-snapshot", 30, 120, 154, 27)
     assert ("Reserve", "compute", 3) in machines(design)
     assert (design.recovery.rpo_minutes, design.recovery.site_loss_survived) == (0, False)
-    assert str(assessment.recommendation).startswith("Ceph RBD mirroring with snapshots keeps a copy")
+    assert "method: Ceph RBD mirroring with snapshots" in str(assessment.recommendation)
     assert any("Failover is manual" in str(finding.text) for finding in design.findings)
 
 

@@ -39,7 +39,7 @@ PINNED = [
         "bays",
         "A server has 0 free bays; we recommend 2.",
     ),
-    (170, {"platform": "dl145-g11"}, "servers", "is an edge or tower server; we recommend these for up to 3"),
+    (170, {"platform": "dl145-g11"}, "servers", "data centre servers that are usual above 3"),
     (5, {"platform": "st650-v3"}, "servers", "we recommend it as a single server, not in a cluster."),
     (
         28,

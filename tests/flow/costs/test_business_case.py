@@ -126,7 +126,7 @@ def test_a_purchase_after_the_period_has_its_date_and_says_why_it_counts(price):
     costs = offer_with(renewal_net=24_000, refresh_net=price, refresh_on="2032-05-22").costs
     assert "May 2032" in str(costs.case.assumed_purchase)
     note = str(costs.today[0].note)
-    assert all(words in note for words in ("67 months", "deduct 60/84", "then still lasts 24 months"))
+    assert all(words in note for words in ("67 months", "60 more of its 84", "then still lasts 24 months"))
 
 
 def test_a_migration_that_outlasts_the_contract_pays_a_years_renewal():
@@ -285,7 +285,7 @@ def test_a_package_price_keeps_the_totals_and_hides_the_headings():
     assert (costs.total, costs.today_total) == (offer.costs.total, offer.costs.today_total)
     assert [row.text for row in costs.rows] == [row.text for row in costs.today]
     assert not any(one.headings or one.is_sold for one in costs.inputs.values())
-    assert "we deduct" not in printed(offer)
+    assert "credit that share" not in printed(offer)
 
 
 @pytest.mark.slow

@@ -306,4 +306,5 @@ def test_every_remark_has_a_test_case() -> None:
     # These need a server with its parts: see test_server_prices.py.
     of_servers = ("the server has", "of this server", "and {n} more", "another server model")
     templates = [text for text in templates if not any(words in text for words in of_servers)]
+    templates = [text for text in templates if "binds you" not in text]  # a cable: see test_confirmation.py
     assert uncovered_templates(templates, [sentence for _, sentence, *_ in REMARK_CASES]) == []

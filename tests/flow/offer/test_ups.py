@@ -206,7 +206,7 @@ def test_the_documents_show_the_ups():
     assert all(part in words for part in (runtime, "Connection of the UPS", "rating and runtime are estimates"))
     assert "power distribution, UPS" not in words
     assert build_rack_elevations(offer.design, Formatter(ENGLISH, "EUR"))[0].machines[0].name.startswith("UPS")
-    assert any("The UPS bridges" in notice.render() for notice in drill_notices(offer.design))
+    assert any("before the UPS is empty" in notice.render() for notice in drill_notices(offer.design))
     runbook = handover_text_files(build_handover_plan(offer, {}, SIZER), ENGLISH)["runbook.md"]
     step = runbook.partition("Set up the shutdown on power failure")[2]
     assert step.index("power-cut down") < step.index("power-cut up") < step.index("mains supply")

@@ -69,7 +69,7 @@ def page_one(offer):
         (
             {"year": 2022, "memory": 96 * GIB},
             "keep",
-            "Your memory is not sufficient for the planned VMs, so we keep your 3 servers and add 32 GiB of memory",
+            "Your memory is not sufficient for the planned VMs, so we add 32 GiB of memory",
         ),
     ],
 )
@@ -142,7 +142,7 @@ def test_an_extension_begins_with_what_runs_out():
     project = with_way(estate(year=2022, memory=128 * GIB), MAIN_PLACE, "keep")
     deal = Deal(with_answers(project, {"workload.growth_percent_per_year": 20}))
     until = deal.assessment.existing.lasts_until
-    assert page_one(deal.offer).startswith(f"Your memory runs out in {until:%B %Y}, so we keep your 3 servers and add")
+    assert page_one(deal.offer).startswith(f"We keep your 3 servers. Your memory runs out in {until:%B %Y}, so we add")
 
 
 @pytest.mark.parametrize("drives", [(), (ServerDrives(count=4, size=4 * TB),)])

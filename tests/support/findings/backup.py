@@ -115,8 +115,8 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            "The data exists in 2 copies, and the 3-2-1 rule asks for 3. A second server off site, tape or removable "
-            "disks would add one.",
+            "The data exists in 2 copies; common practice is 3. A second server off site, tape or removable disks"
+            " would add one.",
             trigger,
             TAPE,
             REMOVABLE,
@@ -129,8 +129,8 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            "The backups are on 1 kind of medium, and the 3-2-1 rule asks for 2. Tape, removable disks or an object "
-            "store would add one.",
+            "The backups are on 1 kind of medium. With 2, such as disks and tape, a fault of one kind could not "
+            "reach all copies.",
             trigger,
             TAPE,
             REMOVABLE,
@@ -140,8 +140,8 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "The 3-2-1 rule asks for 1 off-site copy. A fire at the backup location would destroy both the backups "
-        "and the data there.",
+        "Common practice is to keep 1 off-site copy. A fire at the backup location would destroy both the "
+        "backups and the data there.",
         BASELINE,
         TAPE,
         OFFSITE_PULL,
@@ -171,12 +171,12 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "The backup lacks an off-site copy, an offline copy and a second media type (3-2-1 rule).",
+        "The backup lacks an off-site copy, an offline copy and a second media type.",
         BASELINE,
         TAPE,
         OFFSITE_PUSH,
     ),
-    (ADVICE, "The backup lacks an offline copy and a second media type (3-2-1 rule).", OFFSITE_PUSH, OFFSITE_PULL),
+    (ADVICE, "The backup lacks an offline copy and a second media type.", OFFSITE_PUSH, OFFSITE_PULL),
     # 31 daily backups have 30 days between the first and the last
     (
         WARNING,

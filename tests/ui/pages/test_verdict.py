@@ -115,5 +115,5 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
 def test_the_cli_prints_the_verdict_first(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["size", str(EXAMPLE), "--language", "en"]) == 0
     output = capsys.readouterr().out
-    assert output.index("we keep your 3 servers") < output.index("Selected: ") < output.index("Buy all new hardware")
+    assert output.index("We keep your 3 servers") < output.index("Selected: ") < output.index("Buy all new hardware")
     assert "Recommended:" not in output
