@@ -8,7 +8,7 @@ import inspect
 import pytest
 
 from tests.support.days import DAY
-from tests.support.engine.projects import group, make_project
+from tests.support.engine.projects import assess_offered, group, make_project
 from tests.support.sentences import sentence_templates, uncovered_templates
 from wizard.engine import assess
 from wizard.engine.requirements import defaults
@@ -413,7 +413,7 @@ MEMORY_ASSUMPTION = "Memory is not overcommitted; ballooning and KSM do not coun
 @pytest.mark.parametrize(("key", "sentence", "left_open", "stated"), CASES)
 def test_assumption_is_listed_only_for_unspecified_setting(catalogue, rules, key, sentence, left_open, stated):
     def listed_assumptions(parts):
-        assumptions = assess.assess_offered(make_project(**parts), catalogue, rules, DAY).assumptions
+        assumptions = assess_offered(make_project(**parts), catalogue, rules, DAY).assumptions
         listed = [(assumption.key, str(assumption.text)) for assumption in assumptions]
         assert ("workload.memory", MEMORY_ASSUMPTION) in listed
         return listed
