@@ -185,7 +185,7 @@ CASES = [
         "availability.ha",
         "High availability (HA) is assumed.",
         {"availability": {"rto_minutes": 15}},
-        {},
+        {"availability": {"rto_minutes": 15, "ha": True}},
     ),
     (
         "availability.node_failures",
