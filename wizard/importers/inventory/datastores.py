@@ -69,7 +69,7 @@ def locate_datastores(
 def _clusters_with_controllers(hosts: Sequence[ImportedHost], guests: Sequence[Guest]) -> set[Location]:
     """Return the clusters whose hosts serve their own drives to each other, which an export shows as a NAS."""
     controllers = [guest for guest in guests if is_storage_controller(guest.name)]
-    appliances = [host for host in hosts if has_storage_controller(host.model)]
+    appliances = [host for host in hosts if has_storage_controller(f"{host.vendor} {host.model}")]
     clusters = {Location(guest.site or "", guest.cluster or "") for guest in controllers}
     return clusters.union(locate_hosts(appliances, guests))
 

@@ -40,6 +40,7 @@ class ImportedHost:
     """The name or address by which other sheets refer to it."""
     array_access: ArrayAccess | None = None
     """How it reaches block storage."""
+    vendor: str = ""
 
 
 def build_host_load(
