@@ -15,6 +15,7 @@ WORDINGS = {
     "default.reserve_percent/shared-lvm": 2,  # for existing and for new storage
     "choice.parts_checked/rated-differently": 2,  # with and without promised figures
     "default.node_failures/one-node": 2,  # with and without a backup
+    "lvm.external.fill_limit/exceeded": 2,  # with and without a reserve
     "backup.link_share": 2,  # with and without a hint
     "existing.reinstallation/capacity": 2,  # the shortfall is appended
     "tape.window_hours": 2,  # with and without a hint

@@ -59,6 +59,7 @@ def test_a_san_that_holds_the_data_is_used(gib, is_tight):
     """60 VMs have 9,000 GiB, which is 80 % of 11,250."""
     assessment = size(60, **san(f"{gib} GiB"))
     assert assessment.chosen.uses_owned_storage
+    assert assessment.chosen.storage.usable_bytes == gib * GIB
     assert not assessment.chosen.deviations
     assert ("lvm.external.fill_limit/exceeded" in keys(assessment)) == is_tight
     assert str(assessment.choice).startswith("The VMs use your storage system")
@@ -85,7 +86,7 @@ def test_a_reserve_on_measured_disks_is_counted_once():
     assert assessment.demand.disk_bytes == (150 + 20 * 520) * GIB
     assert assessment.max_storage_fill == 1
     assert assessment.chosen.uses_owned_storage
-    assert "lvm.external.fill_limit/exceeded" not in keys(assessment), "8,150 GiB fill it to 74 %"
+    assert "lvm.external.fill_limit/exceeded" in keys(assessment), "the load is shown as 96 %"
 
 
 @pytest.mark.slow

@@ -27,6 +27,8 @@ def describe_storage(design: Design) -> Iterator[Text]:
         pools = stated_pools(storage)
         capacities = [_describe_pool(pool, is_named=len(pools) > 1) for pool in pools]
         yield text.filled(storage=name, capacity=join_with_and(capacities))
+    if missing := design.array_expansion_bytes:
+        yield Text("You provide the missing {size:size} of storage; it is not in the price.", size=missing)
     if not design.storage.specified:
         unknown = [cluster for cluster in design.clusters if not cluster.design.storage.specified]
         needed = sum(cluster.count * cluster.design.storage.needed_bytes for cluster in unknown)
@@ -38,6 +40,8 @@ def _describe_pool(pool: Storage, *, is_named: bool) -> Text:
     text = Text("{usable:capacity} usable of {raw:capacity} raw")
     if pool.existing or not pool.raw_bytes:
         text = Text("{usable:capacity} usable for a need of {needed:capacity}")
+    if pool.existing and pool.usable_bytes < pool.needed_bytes:  # Rounded further, both could look the same.
+        text = Text("{usable:size} usable for a need of {needed:size}")
     text = text.filled(usable=pool.usable_bytes, raw=pool.raw_bytes, needed=pool.needed_bytes)
     if is_named:
         return Text("{capacity} ({pool})", capacity=text, pool=POOL_LABELS[pool.medium])

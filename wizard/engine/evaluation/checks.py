@@ -8,6 +8,7 @@ from wizard.engine.backup import findings as backup
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute import findings as compute
 from wizard.engine.evaluation import part_findings
+from wizard.engine.evaluation.array_expansion import check_array_expansion
 from wizard.engine.evaluation.missed_pins import check_pins
 from wizard.engine.gpu.findings import check_gpus
 from wizard.engine.network import findings as network
@@ -51,6 +52,7 @@ _CHECKS: tuple[DesignCheck, ...] = (
     topologies.check_mesh_size,
     storage.check_open_medium,
     storage.check_assumed_iops,
+    check_array_expansion,
     storage.check_existing_storage,
     storage.check_unused_storage,
     storage.check_new_array,

@@ -87,6 +87,13 @@ def backup_runway(backup: BackupDesign, context: Context, ledger: Ledger) -> Res
     return _with_end_date(runway, context, ledger)
 
 
+def array_runway(usable_bytes: int, context: Context) -> ResourceRunway:
+    """Return the runway of a storage system of this capacity, without recording its calculation."""
+    needed = int(context.demand.disk_bytes)
+    runway = ResourceRunway("storage", 0, _data_today(needed, context), needed, usable_bytes, months=None, until=None)
+    return _with_end_date(runway, context, Ledger(context.rules))
+
+
 def _today(grown: int, context: Context) -> int:
     """Return the amount that has grown to ``grown``, rounded up, at the end of the planning period."""
     return floor_exact(grown / context.answers.growth_factor)

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
+from typing import TypeVar
 
 from wizard.engine.backup.expansion import expanded_backups, with_second_location
 from wizard.engine.backup.planning import resolve_backup
@@ -23,10 +24,10 @@ from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.topologies import fleet_exclusion_reason, fleet_layouts
 from wizard.engine.topologies import TOPOLOGY_SPECS
 from wizard.model.inputs.known_hardware import Hardware
-from wizard.model.inputs.project import Existing
+from wizard.model.inputs.project import Existing, ExternalStorage
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.configuration import NO_HARDWARE, Configuration, allows_node_count, storage_family
-from wizard.model.parts.servers import Datastore, Equipment, Server
+from wizard.model.parts.servers import Datastore, Server
 from wizard.model.parts.topology import Topology
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -35,6 +36,8 @@ from wizard.model.values.text import Text
 
 _RUNNING_CLUSTER = {"topology": None, "replication": None, "ceph_pools": (), "storage_used": None}
 """The fields that describe the running cluster, with their values for servers at another site that cannot form one."""
+
+_Equipment = TypeVar("_Equipment", Server, Datastore, ExternalStorage)
 
 
 @dataclass(frozen=True)
@@ -47,6 +50,8 @@ class ExistingInputs:
     subscription: str | None = None
     keeps_unfit: bool = False
     """Whether servers that cannot run any VM stay in their cluster."""
+    replaced_arrays: tuple[ExternalStorage, ...] = ()
+    """The imported arrays that are not kept, so that their datastores do not count either."""
 
     @cached_property
     def existing(self) -> Existing:
@@ -154,7 +159,9 @@ def with_owned_servers(
             datastores = tuple(_equipment_of(request, _mounts(existing.datastores), context))
             described = described.model_copy(update={"datastores": datastores})
         stated = described.model_copy(update={"servers": tuple(servers)})
-        return replace(request, owned=_without_unfit(stated, request, inputs, context))
+        owned = _without_unfit(stated, request, inputs, context)
+        replaces_array = any(_equipment_of(request, inputs.replaced_arrays, context))
+        return replace(request, owned=replace(owned, replaces_array=replaces_array))
 
     return tuple(map(with_servers, requests, servers_by_request))
 
@@ -199,8 +206,8 @@ def _can_form(topology: Topology, count: int, rules: Rulebook) -> bool:
     return allows_node_count(topology, count) and not (is_ceph and count < rules("cluster.nodes_minimum"))
 
 
-def _equipment_of(request: ClusterRequest, items: Sequence[Equipment], context: Context) -> Iterator[Equipment]:
-    """Yield the servers or datastores of a request, each with the site that its own context knows."""
+def _equipment_of(request: ClusterRequest, items: Sequence[_Equipment], context: Context) -> Iterator[_Equipment]:
+    """Yield the servers or storage of a request, each with the site that its own context knows."""
     answers: Answers = context.answers
     spans: bool = request.site is None or len(request.rooms) > 1
     known = {site.name for site in (*answers.sites, *answers.witnesses)} - {""}

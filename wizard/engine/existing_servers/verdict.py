@@ -209,6 +209,9 @@ def _build_assessment(
     if plan is not None:
         lasting, calculations = _runway_before_extension(designs[plans.index(plan)])
     first = first_limit(lasting)
+    if plan is not None and designs[plans.index(plan)].array_expansion_bytes:
+        # The larger array is a condition of the verdict, so today's size does not end the servers' use.
+        first = first_limit(runway for runway in lasting if runway.resource != "storage")
     until = first.until if first and months >= 0 else None
     tried = tuple(search.topology_results())
     if plan is None:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 
 from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps
+from wizard.engine.topologies.preconditions import expansion_bytes
 from wizard.engine.upgrade_search.datastores import datastore_bytes, lacks_storage_system
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.upgrade_search.plan import ExtensionPlan
@@ -97,6 +98,8 @@ def _storage_conditions(plan: ExtensionPlan) -> Iterator[VerdictCondition]:
             _STORAGE_CLAUSE, _build_warning(plan, "existing.storage/iops-unknown", text.filled(n=context.demand.iops))
         )
     system = plan.cluster.external
+    if system is not None and (missing := expansion_bytes(system, context)):
+        yield VerdictCondition(Text("the storage grows by {size:size}", size=missing))
     if system is not None and system.redundant is None and context.answers.ha:
         yield VerdictCondition(Text("the storage system is redundant"))
 

@@ -16,7 +16,7 @@ from wizard.model.parts.node_group import Subscriptions
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE
 from wizard.model.results.design import SiteDesign
 from wizard.model.results.design_names import cluster_label
-from wizard.model.results.findings import Finding
+from wizard.model.results.findings import ARRAY_EXPANSION_KEY, Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB
@@ -173,7 +173,10 @@ def merge_site_findings(sites: tuple[SiteDesign, ...], configuration: Configurat
             if configuration.quorum_host is None or finding.rule != "cluster.qdevice_port":
                 sites_by_finding.setdefault(finding, []).append(site)
     for finding, affected in sites_by_finding.items():
-        yield replace(finding, text=_at_sites(finding.text, affected, len(sites)))
+        exclusion = finding.exclusion
+        if exclusion is not None and finding.key == ARRAY_EXPANSION_KEY:  # Each cluster lacks its own amount.
+            exclusion = _at_sites(exclusion, affected, len(sites))
+        yield replace(finding, text=_at_sites(finding.text, affected, len(sites)), exclusion=exclusion)
 
 
 def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:

@@ -53,7 +53,14 @@ def existing_inputs(project: Project, hardware: Hardware | None) -> ExistingInpu
     if not project.existing.keep_nodes and not all(server.reusable for server in existing.servers):
         servers = tuple(server.model_copy(update={"reusable": True}) for server in existing.servers)
         existing = existing.model_copy(update={"servers": servers})
-    return ExistingInputs(existing, hardware or Hardware(), _extends_backup(project), project.preferences.subscription)
+    replaced = tuple(array for array in project.existing.storage if array.imported_size and not array.keep)
+    return ExistingInputs(
+        existing,
+        hardware or Hardware(),
+        _extends_backup(project),
+        project.preferences.subscription,
+        replaced_arrays=replaced,
+    )
 
 
 def _extends_backup(project: Project) -> bool:

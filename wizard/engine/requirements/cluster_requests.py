@@ -47,6 +47,8 @@ class OwnedServers:
     """The servers that cannot run any of the cluster's VMs. They are not in ``existing``, unless ``is_unfit``."""
     is_unfit: bool = False
     """Whether no server can run a VM, so that they are assessed as they are, but never extended."""
+    replaces_array: bool = False
+    """Whether the array that the servers use today is given up."""
 
 
 @dataclass(frozen=True)

@@ -9,10 +9,11 @@ from fractions import Fraction
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.requirements.answers import Answers
+from wizard.engine.requirements.design_standard import reserve_on_disks, stored_bytes
 from wizard.engine.requirements.grown_demand import project_demand
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.units import floor_exact
+from wizard.model.values.units import ceil_exact, floor_exact
 
 
 def holds_data(storage: ExternalStorage, disk_bytes: int) -> bool:
@@ -20,9 +21,22 @@ def holds_data(storage: ExternalStorage, disk_bytes: int) -> bool:
     return disk_bytes + (storage.other_data or 0) <= storage.usable
 
 
+def is_expandable(storage: ExternalStorage, answers: Answers) -> bool:
+    """Return whether the customer is to provide what a storage lacks: it is imported, and holds today's data."""
+    return storage.may_have_more and holds_data(storage, stored_bytes(answers))
+
+
 def planned_disk_bytes(answers: Answers, rules: Rulebook) -> int:
     """Return the VM disks of a cluster at the end of the planning period [bytes]."""
     return int(project_demand(answers, Ledger(rules)).disk_bytes)
+
+
+def is_worth_keeping(storage: ExternalStorage, answers: Answers, rules: Rulebook) -> bool:
+    """Return whether a storage lasts long enough to be preselected. Our own reserve is no reason to replace it."""
+    if not is_expandable(storage, answers):
+        return holds_data(storage, planned_disk_bytes(answers, rules))
+    planned = planned_disk_bytes(replace(answers, years=rules.whole("existing.array_years")), rules)
+    return holds_data(storage, ceil_exact(planned / (1 + reserve_on_disks(answers))))
 
 
 def with_divided_arrays(clusters: Sequence[Answers], rules: Rulebook) -> list[Answers]:
@@ -36,6 +50,9 @@ def with_divided_arrays(clusters: Sequence[Answers], rules: Rulebook) -> list[An
         rows = _rows_by_cluster(system, clusters)
         needs = {number: planned_disk_bytes(clusters[number], rules) for number in rows}
         first_row = next(iter(rows.values()))
+        if first_row.may_have_more and not holds_data(first_row, sum(needs.values())):
+            # Each cluster keeps the room for today's data, and reports what it lacks beyond that.
+            needs = {number: stored_bytes(clusters[number]) for number in rows}
         for number, share in _shares(first_row, needs).items():
             whole = rows[number]
             part = _part_of(whole, share)
@@ -59,7 +76,8 @@ def _part_of(storage: ExternalStorage, share: Fraction) -> ExternalStorage:
     other_data = storage.other_data
     if other_data:
         other_data = floor_exact(other_data * share)
-    return storage.model_copy(update={"usable": usable, "other_data": other_data})
+    imported_size = usable if storage.may_have_more else None
+    return storage.model_copy(update={"usable": usable, "imported_size": imported_size, "other_data": other_data})
 
 
 def _shares(storage: ExternalStorage, needs: Mapping[int, int]) -> dict[int, Fraction]:

@@ -12,6 +12,7 @@ from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import find_bay_shortage, occupied_bays
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import reserve_on_disks
 from wizard.engine.requirements.erasure import coded_groups
 from wizard.engine.requirements.shared_arrays import holds_data
 from wizard.engine.requirements.storage_media import groups_with_open_medium
@@ -302,6 +303,11 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
     fill = missed_fill_limit(existing, context)
     if fill is not None:
         text = Text("The VMs fill the existing storage to {fill:percent}; plan its expansion from {most:percent}.")
+        if reserve_on_disks(context.answers):
+            text = Text(
+                "With their reserve, the VMs fill the existing storage to {fill:percent}; plan its expansion from "
+                "{most:percent}."
+            )
         limit = context.rules("lvm.external.fill_limit")
         yield context.finding(Level.WARNING, "lvm.external.fill_limit/exceeded", text.filled(fill=fill, most=limit))
     yield from check_shared_lvm(existing.kind, context)

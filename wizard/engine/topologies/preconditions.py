@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from wizard.engine.capacity import external
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.design_standard import reserve_on_disks
+from wizard.engine.requirements.shared_arrays import is_expandable
 from wizard.engine.topologies.restart_time import min_ha_restart_minutes, start_duration
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.parts.topology import Topology
@@ -173,26 +173,28 @@ def _is_single_point_of_failure(storage: ExternalStorage, context: Context) -> b
 
 
 def existing_capacity(storage: ExternalStorage, context: Context) -> external.SharedStorageCapacity:
-    """Return what an existing storage is planned to hold: up to the fill limit, or all of it if the VMs need more."""
-    rules = context.rules
-    other_bytes = storage.other_data or 0
-    within_limit = external.shared_storage_capacity(storage.kind, storage.usable, rules, other_bytes=other_bytes)
-    if within_limit.usable_bytes >= context.demand.disk_bytes:
-        return within_limit
+    """Return what an existing storage holds at its full size. Above the fill limit, a finding warns."""
     return external.shared_storage_capacity(
-        storage.kind, storage.usable, rules, other_bytes=other_bytes, keeps_headroom=False
+        storage.kind, storage.usable, context.rules, other_bytes=storage.other_data or 0, keeps_headroom=False
     )
 
 
 def existing_usable_bytes(storage: ExternalStorage, context: Context) -> int:
-    """Return the guest data that an existing storage is planned to hold [bytes]."""
-    return existing_capacity(storage, context).usable_bytes
+    """Return the guest data that an existing storage is planned to hold, with what the customer adds [bytes]."""
+    usable_bytes = existing_capacity(storage, context).usable_bytes
+    if usable_bytes < context.demand.disk_bytes and is_expandable(storage, context.answers):
+        return context.demand.disk_bytes
+    return usable_bytes
+
+
+def expansion_bytes(storage: ExternalStorage, context: Context) -> int:
+    """Return the capacity that the customer must add to an existing storage within the planning period [bytes]."""
+    return existing_usable_bytes(storage, context) - existing_capacity(storage, context).usable_bytes
 
 
 def missed_fill_limit(storage: ExternalStorage, context: Context) -> Fraction | None:
-    """Return the fill of an existing storage if it exceeds the limit. A reserve on measured usage is no fill."""
-    data = context.demand.disk_bytes / (1 + reserve_on_disks(context.answers))
-    fill = (data + (storage.other_data or 0)) / storage.usable
+    """Return the planned fill of an existing storage if it exceeds the limit."""
+    fill = Fraction(context.demand.disk_bytes + (storage.other_data or 0), storage.usable)
     return fill if context.rules("lvm.external.fill_limit") < fill <= 1 else None
 
 

@@ -116,6 +116,8 @@ class ExtensionSearch:
         answers = self.context.answers
         if not servers or any(server.drives or server.free_bays is not None for server in servers):
             return True
+        if self.request.owned is not None and self.request.owned.replaces_array:
+            return True
         has_no_system = lacks_storage_system(self.existing, self.context.demand.disk_bytes)
         if shape.storage is StorageKind.EXTERNAL:
             return has_no_system or bool(answers.storage) or answers.pins.array is not None

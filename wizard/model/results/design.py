@@ -22,7 +22,7 @@ from wizard.model.results.bill import BillLine, DesignPrice, DriveSet, NodeSet, 
 from wizard.model.results.cabling import CableRun, Contention, DiagramLink, LinkFallback, RedundancyScheme
 from wizard.model.results.design_reasons import DesignReason
 from wizard.model.results.failures import Downtime, DriveGroups, Failure
-from wizard.model.results.findings import Finding
+from wizard.model.results.findings import ARRAY_EXPANSION_KEY, Finding
 from wizard.model.results.gpu import GpuFigures
 from wizard.model.results.location import Location
 from wizard.model.results.pools import Storage
@@ -429,6 +429,16 @@ class Design:
     def comparison_net(self) -> Decimal:
         """The amount by which designs are compared: the total of the bill plus the licences that it omits."""
         return self.price.total_net + self.licence_cost_net if self.separate_licences else self.price.total_net
+
+    @property
+    def array_expansion_bytes(self) -> int:
+        """The capacity that the customer must add to imported arrays [bytes]."""
+        missing = 0
+        for cluster in self.clusters:
+            storage = cluster.design.storage
+            if any(finding.key == ARRAY_EXPANSION_KEY for finding in cluster.design.findings):
+                missing += cluster.count * (storage.needed_bytes - storage.usable_bytes)
+        return missing
 
     @property
     def uses_owned_storage(self) -> bool:

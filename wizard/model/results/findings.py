@@ -72,6 +72,8 @@ ASSUMED_LOSS_REASON = Text(
     "No data loss is assumed, and replication loses up to {minutes:minutes}. Choose it, or allow that loss."
 )
 """The only reason that yields to the user's choice of the topology."""
+ARRAY_EXPANSION_KEY = "existing.storage/expansion"
+"""Key of the warning that the customer must add capacity to an imported array."""
 THIN_VOLUMES_KEY = "default.reserve_percent/shared-lvm"
 """The warning that block storage holds the VMs only if its volumes are thin."""
 UNKNOWN_DRIVES_KEY = "existing.storage/local-datastores"
