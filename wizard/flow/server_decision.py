@@ -17,7 +17,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.design_names import cluster_label
 from wizard.model.results.estate import project_estate
 from wizard.model.results.existing import ExistingAssessment, has_ended
-from wizard.model.results.findings import assumes_no_drives
+from wizard.model.results.findings import ARRAY_EXPANSION_KEY, assumes_no_drives
 from wizard.model.results.runway import Resource, first_limit
 from wizard.model.stored.sent_result import stored_offer
 from wizard.model.values.text import Text
@@ -29,6 +29,12 @@ _RESOURCES: dict[Resource, Text] = {
     "memory": Text("Your memory"),
     "gpu": Text("Your GPU memory"),
     "storage": Text("Your storage"),
+}
+_FURTHER_NEEDS: dict[Resource, Text] = {
+    "cores": Text("more processing power"),
+    "memory": Text("more memory"),
+    "gpu": Text("more GPU memory"),
+    "storage": Text("more storage"),
 }
 
 
@@ -112,7 +118,8 @@ def _describe_capacity(verdict: ExistingAssessment | None) -> Text | None:
     if verdict is None or verdict.missing.cores or verdict.missing.memory_bytes:
         return None
     if verdict.verdict == "enough":
-        return Text("enough capacity")
+        has_short_array = any(finding.key == ARRAY_EXPANSION_KEY for finding in verdict.findings)
+        return Text("enough cores and memory") if has_short_array else Text("enough capacity")
     return Text("enough cores and memory") if verdict.missing.usable_bytes else None
 
 
@@ -139,26 +146,33 @@ def _describe_keeping(project: Project, verdict: ExistingAssessment | None, desi
         return text.filled(servers=servers, parts=join_with_and(additions))
     if verdict is None or verdict.verdict != "enough" or design.blockers or count < total:
         return Text("We keep {servers}.", servers=servers)
-    capacity = Text("enough capacity") if design.storage.specified else Text("enough cores and memory")
+    has_storage = design.storage.specified and not design.array_expansion_bytes
+    capacity = Text("enough capacity") if has_storage else Text("enough cores and memory")
     if count == 1:
         return Text("Your server has {capacity}, so we keep it.", capacity=capacity)
     return Text("Your {n:server|servers} have {capacity}, so we keep them.", n=count, capacity=capacity)
 
 
 def _describe_shortage(verdict: ExistingAssessment | None, design: Design, on: date) -> Text | None:
-    """Return what the unchanged servers run out of first within the planning period, if the design resolves that."""
+    """Return what the unchanged servers run out of within the planning period, if the design resolves that."""
     if verdict is None or design.blockers:
         return None
     short = [runway for runway in verdict.lasting if runway.resource in _RESOURCES and runway.needed > runway.available]
-    if assumes_no_drives(design.findings):  # Unknown storage is not known to be short.
+    # Unknown storage is not known to be short, and our parts do not expand the customer's array.
+    if assumes_no_drives(design.findings) or design.array_expansion_bytes:
         short = [runway for runway in short if runway.resource != "storage"]
     first = first_limit(short)
     if first is None:
         return None
     resource = _RESOURCES[first.resource]
     if first.until is None or has_ended(first.until, on):
-        return Text("{resource} is not sufficient for the planned VMs", resource=resource)
-    return Text("{resource} runs out in {day:month}", resource=resource, day=first.until)
+        shortage = Text("{resource} is not sufficient for the planned VMs", resource=resource)
+    else:
+        shortage = Text("{resource} runs out in {day:month}", resource=resource, day=first.until)
+    others = dict.fromkeys(_FURTHER_NEEDS[runway.resource] for runway in short if runway.resource != first.resource)
+    if not others:
+        return shortage
+    return Text("{shortage}, and you also need {others}", shortage=shortage, others=join_with_and(list(others)))
 
 
 def _describe_due_date(project: Project, design: Design, on: date) -> Text | None:
