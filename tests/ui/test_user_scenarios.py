@@ -120,7 +120,7 @@ def test_an_inventory_of_3000_guests(sit_down: Callable[..., Person], tmp_path: 
     assert person.window.view.step is StepId.EXISTING
     assert person.step(StepId.WORKLOAD).note == "3,000 VMs"
     assert person.found(QPushButton, "vms-of-powered_off").text() == "10 powered-off VMs"
-    person.click(person.found(QPushButton, "powered_off-exclude"))
+    person.answer_proposal("powered_off", "exclude")
     person.wait()
     assert person.step(StepId.WORKLOAD).note == "2,990 VMs"
     person.go(StepId.WORKLOAD)
@@ -150,7 +150,7 @@ def test_inventory_without_storage_prompts_for_a_disk_size(sit_down: Callable[..
     assert "no VM has a value for storage" in first[0]
     assert "“much” is not a valid size" in second[-1]
     assert {group.disk for group in person.session.project.workload.groups} == {100 * GIB}
-    person.click(person.found(QPushButton, "powered_off-exclude"))
+    person.answer_proposal("powered_off", "exclude")
     person.wait()
     assert person.session.assessment.demand.guests == 3
     assert len(person.answers.confirmed) == 2

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import sys
 from collections.abc import Callable, Iterator
 from datetime import date
 from typing import TYPE_CHECKING, Any, Final
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
     from wizard.model.results.assessment import Assessment
 
 _TARGETS: Final = ("main", "own", "standby", "branch", "exclude")
-_WAYS: Final = ("keep", "new-servers", "new")
+_WAYS: Final = ("keep", "new-storage", "new-servers", "new")
 _YEARS: Final = tuple(map(str, range(1990, 2101)))
 
 
@@ -28,7 +29,12 @@ def add_plan_arguments(parser: argparse.ArgumentParser) -> None:
     )
     for flag, metavar, values, text in (
         ("--target", "SOURCE=TARGET", _TARGETS, f"where a source site or cluster goes: {', '.join(_TARGETS)}"),
-        ("--hardware", "[CLUSTER=]WAY", _WAYS, "keep (servers and array), new-servers (on the array) or new"),
+        (
+            "--hardware",
+            "[CLUSTER=]WAY",
+            _WAYS,
+            "keep (servers and array), new-storage (for kept servers), new-servers (on the array) or new",
+        ),
         ("--bought", "[SOURCE=]YEAR", _YEARS, "the year in which the hosts were bought"),
     ):
         parse = _name_and_value(values, metavar)
@@ -59,6 +65,8 @@ def with_plan_flags(project: Project, options: argparse.Namespace, locale: Langu
     from wizard.model.inputs.stored_inventory import StoredInventory
 
     inventory = project.inventory or StoredInventory()
+    if options.bought and not project.existing.servers:
+        print(Text("--bought has no effect: the inventory has no hosts.").render(locale), file=sys.stderr)
     for name, year in options.bought:
         if not name:
             project = with_purchase_year(project, None, int(year), locale)
@@ -92,7 +100,7 @@ def _with_named_way(project: Project, name: str, way: HardwareWay) -> Project:
 
     clusters = planned_clusters(project)
     named = [cluster for cluster in clusters if name.casefold() in ("", cluster.name.casefold())]
-    if ways := {cluster.place: way for cluster in named if way in cluster.ways}:
+    if ways := {cluster.place: way for cluster in named if cluster.allows(way)}:
         return with_ways(project, ways)
     if way == "new" and not name:
         return project
@@ -128,7 +136,7 @@ def list_plan(project: Project, options: argparse.Namespace, locale: Language) -
     has_ways = options.accept_plan or options.hardware
     planned = with_proposed_targets(project, locale) if is_plan_open(project) and not has_ways else project
     hardware = []
-    proposals = propose_ways(planned, _size, today())
+    proposals = propose_ways(planned, _size, today(), is_applied=bool(has_ways))
     for cluster in planned_clusters(planned):
         way, reason = proposals[cluster.place]
         answer = cluster.way if has_ways else None

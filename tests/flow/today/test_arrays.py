@@ -8,12 +8,14 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import Deal
-from tests.support.estates import estate_of_clusters, example_estate
+from tests.support.estates import estate_of_clusters, example_estate, inventory_of, vm
+from tests.support.estates import hosts as example_hosts
 from tests.support.features import SIZER
 from tests.support.importers.imported_projects import draft_project
 from wizard.documents.offer.document import offer_document
 from wizard.flow.inventory.places import MAIN_PLACE
 from wizard.flow.inventory.regrouping import with_inventory
+from wizard.flow.today.array_outlook import clusters_to_decide
 from wizard.flow.today.arrays import imported_arrays
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.cluster_places import ClusterPlaces
@@ -31,7 +33,7 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import ExternalStorage
 from wizard.model.inputs.stored_inventory import Location
 from wizard.model.parts.servers import Datastore
-from wizard.model.values.text import ENGLISH, Text
+from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import TIB
 
 PROD = Location("HQ", "Prod")
@@ -97,7 +99,11 @@ def test_the_data_of_all_clusters_must_fit_together():
     only_one = Datastore(kind="shared", capacity=disks(main) + disks(dmz) // 2, other_clusters=("DMZ",))
     tight = with_answers(tight, {"existing.datastores": (only_one,), "workload.growth_percent_per_year": 0})
     kept = with_ways(tight, {main.place: "new-servers", dmz.place: "new-servers"})
-    design = SIZER.size(kept, DAY, design_only=True).chosen
+    imported = SIZER.size(kept, DAY, design_only=True).chosen
+    assert all(cluster.design.storage.existing for cluster in imported.clusters)
+    assert imported.array_expansion_bytes >= disks(dmz) // 2
+    typed = with_answers(kept, {f"existing.storage.{row}.imported_size": None for row in range(2)})
+    design = SIZER.size(typed, DAY, design_only=True).chosen
     assert [cluster.design.storage.existing for cluster in design.clusters] == [True, False]
 
 
@@ -107,7 +113,7 @@ def test_a_full_array_does_not_discard_young_hosts():
     cluster = planned_clusters(project)[0]
     price = price_way(project, cluster, "keep", SIZER.size, DAY)
     assert str(way_title(cluster, "keep", price)) == "Keep servers"
-    assert "existing" not in str(dict(describe_way(cluster, "keep", price))[Text("Storage")])
+    assert "your 1" not in str(describe_way(cluster, "keep", price))
     assert propose_ways(project_on(datastore("san", 1, 70, PROD), year=2020), SIZER.size, DAY)[MAIN_PLACE].way == "new"
 
 
@@ -118,3 +124,37 @@ def test_the_offer_says_if_the_array_holds_the_vms_only_with_thin_volumes(tib, i
     offer = Deal(with_answers(project, {"existing.storage": (array,), "workload.growth_percent_per_year": 0})).offer
     first_page = str(offer_document(offer, ENGLISH).blocks).partition("PageBreak")[0]
     assert (offer.design.storage.existing, "only with thin provisioning" in first_page) == (True, is_thin)
+
+
+def growing_on(tib):
+    """Return young hosts whose 10 TiB of disks grow to 11 in a year, and to 13.31 in three."""
+    project = draft_project(inventory_of([vm("app")], example_hosts(count=3).model_copy(update={"year": 2024})))
+    answers = {
+        "workload.groups.0.count": 10,
+        "workload.groups.0.disk": TIB,
+        "workload.groups.0.disk_used": None,
+        "workload.growth_percent_per_year": 10,
+        "workload.years": 3,
+        "existing.datastores": (Datastore(kind="shared", capacity=int(tib * TIB)),),
+    }
+    return with_answers(project, answers)
+
+
+@pytest.mark.parametrize(("tib", "way", "choices"), [(14, "keep", 3), (11, "keep", 4), (10.9, "new-storage", 4)])
+def test_an_array_is_preselected_if_it_lasts_a_year(tib, way, choices):
+    project = with_proposed_ways(growing_on(tib), SIZER.size, DAY)
+    [cluster] = clusters_to_decide(project)
+    assert (cluster.way, len(cluster.ways)) == (way, choices)
+    design = price_way(project, cluster, way, SIZER.size, DAY).design
+    assert (design.keeps_servers, design.storage.specified, design.storage.existing) == (True, True, way == "keep")
+
+
+@pytest.mark.parametrize("way", ["keep", "new-servers"])
+def test_the_offer_excludes_what_an_imported_array_lacks_but_a_typed_size_is_a_limit(way):
+    project = with_ways(growing_on(12), {MAIN_PLACE: way})
+    offer = Deal(project).offer
+    assert (offer.design.storage.usable_bytes, offer.design.blockers) == (12 * TIB, ())
+    lacking = f"1.31 TiB more capacity on your storage system: its datastores last until {offer.lasts_until:%B %Y}"
+    assert lacking in [" ".join(str(text).split()) for text in offer.exclusions]
+    typed = with_answers(project, {"existing.storage.0.usable": 13 * TIB})
+    assert not SIZER.size(typed, DAY, design_only=True).chosen.uses_owned_storage

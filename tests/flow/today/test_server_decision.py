@@ -22,6 +22,7 @@ from wizard.flow.offers import make_offer
 from wizard.flow.server_decision import describe_chosen_servers
 from wizard.flow.today.hardware_ways import planned_clusters, with_way
 from wizard.flow.today.overview import rows_needing_drives
+from wizard.flow.today.plan import with_purchase_year
 from wizard.flow.today.way_facts import describe_way
 from wizard.flow.today.way_prices import price_way
 from wizard.importers.inventory.datastores import ImportedDatastore, locate_datastores, sum_datastores
@@ -135,7 +136,7 @@ def test_every_cluster_has_storage_or_the_customer_is_told_to_provide_it(seed):
             if not (has_drives or has_array):
                 assert "You provide the storage" in page_one(offer)
                 facts = describe_way(planned, way, price_way(project, planned, way, SIZER.size, DAY))
-                assert any("Not in the price" in str(value) for _, value in facts)
+                assert "Not in the price" in str(facts)
 
 
 def test_an_extension_begins_with_what_runs_out():
@@ -162,3 +163,18 @@ def test_no_more_existing_ports_are_listed_than_a_server_has(count, corosync):
     [kind] = node_ports(Deal(with_way(project, MAIN_PLACE, "keep")).design)
     counts = {ports.network: ports.count for ports in kind.networks}
     assert counts == {"production": 2, "storage": 2, "corosync": corosync, "bmc": None}
+
+
+def test_nutanix_is_known_by_its_vendor():
+    exported = ImportedDatastore("ds", True, "shared", TIB, None, frozenset({"esx"}), access="nfs")
+    host = ImportedHost("esx", 2, 32, GIB, vendor="Nutanix", lookup_name="esx")
+    assert locate_datastores([exported], [host], [vm("db")])[0].kind == "hyper-converged"
+
+
+def test_proxmox_nodes_take_the_year_and_every_shortage_is_named():
+    project = estate(None, cores=6, memory=64 * GIB)
+    nodes_only = project.model_copy(update={"inventory": project.inventory.model_copy(update={"hosts": ()})})
+    running = with_answers(nodes_only, {"existing.hypervisor": "proxmox", "existing.keep_nodes": True})
+    sentence = page_one(Deal(with_purchase_year(running, None, 2023, ENGLISH)).offer)
+    assert "Your memory is not sufficient for the planned VMs, and you also need more processing power" in sentence
+    assert "2030" in sentence

@@ -120,6 +120,13 @@ class Person:
                 QTest.keyClick(combo, Qt.Key.Key_Down if offset > 0 else Qt.Key.Key_Up)
         self.rest()
 
+    def answer_proposal(self, subject: str, answer: str) -> None:
+        """Choose an answer under “What moves”."""
+        answers = self.found(QComboBox, f"answer-{subject}")
+        answers.setCurrentIndex(answers.findData(answer))
+        answers.activated.emit(answers.currentIndex())
+        self.wait()
+
     def cell(self, path: str, row: int, column: int, text: str) -> None:
         """Type into a cell of a table, as in a spreadsheet."""
         view = self.table(path).view

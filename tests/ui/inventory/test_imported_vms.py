@@ -79,5 +79,5 @@ def test_sites_and_doubts_are_open_until_answered(person, page):
 def test_unreadable_input_moves_with_its_row_when_a_choice_changes(person, page):
     person.cell("workload.groups", 2, 2, "many")
     person.go(StepId.EXISTING)
-    click(person, "powered_off-exclude")
+    person.answer_proposal("powered_off", "exclude")
     assert list(person.session.drafts) == ["workload.groups.1.vcpus"]

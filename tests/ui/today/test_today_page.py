@@ -32,17 +32,21 @@ def test_an_import_is_cleaned_up_and_sized_as_used(person):
     person.go(StepId.EXISTING)
     page = person.window.view.stack.currentWidget()
     assert "17 % of 128 cores" in person.words().replace("\xa0", " ")
-    assert not any(button.isChecked() for row in page.moves.rows.values() for button in row.buttons.values())
-    for name in ("accept-proposals", "sql_server-owned", "size-by-measured", "vms-of-powered_off"):
+    assert all(row.answers.currentData() is None for row in page.moves.rows.values())
+    assert not person.window.view.panel.isVisible()
+    click(person, "accept-proposals")
+    person.answer_proposal("sql_server", "owned")
+    for name in ("size-by-measured", "vms-of-powered_off"):
         click(person, name)
-    page.moves.findChild(QAction, "vms-size").trigger()
+    page.moves.vms.findChild(QAction, "vms-size").trigger()
     person.wait()
     assert wait_while(lambda: page.pricer.busy)
     person.rest()
     assert "77 will run, 13 keep only their disks and 3 are left out" in person.words()
     assert person.session.project.workload.shrink_memory is False
-    assert page.moves.rows["sql_server"].buttons["owned"].isChecked()
-    assert page.bases.cards["measured"].price.text().startswith(f"{person.session.offer_total():,.0f}")
+    assert page.moves.rows["sql_server"].answers.currentData() == "owned"
+    extra = page.pricer.prices.bases["allocated"].figures.total_net - person.session.offer_total()
+    assert [tile.price.text() for tile in page.bases.tiles.values()] == [f"+{extra:,.0f}", ""]
     before = person.session.assessment.demand.memory_bytes
     person.field("workload.shrink_memory").checkbox.toggle()
     person.wait()
@@ -53,8 +57,9 @@ def test_a_typed_host_load_offers_sizing_as_used(person):
     person.go(StepId.EXISTING)
     page = person.window.view.stack.currentWidget()
     assert (page.estate.isVisible(), page.servers.isVisible()) == (False, False)
+    assert page.equipment.drop_area.isVisible()
     click(person, "equipment-yes")
-    assert page.servers.isVisible()
+    assert (page.equipment.drop_area.isVisible(), page.servers.isVisible()) == (False, True)
     server = Server(count=1, cores=8, memory=64 * GIB)
     person.session.apply_change(with_answer(person.session.project, "existing.servers", (server,)), Text("Servers"))
     person.wait()
@@ -67,7 +72,10 @@ def test_a_typed_host_load_offers_sizing_as_used(person):
     person.session.apply_change(with_answer(person.session.project, "existing.storage", (array,)), Text("Storage"))
     person.wait()
     person.rest()
-    for first, second in combinations(page.ways.cards.values(), 2):
+    assert person.window.view.panel.isVisible()
+    tiles = [tile for tile in page.ways.tiles.values() if tile.isVisible()]
+    assert len(tiles) == 3
+    for first, second in combinations(tiles, 2):
         assert not first.geometry().intersects(second.geometry())
 
 
@@ -79,11 +87,11 @@ def test_each_cluster_has_priced_ways(person):
     person.go(StepId.EXISTING)
     page = person.window.view.stack.currentWidget()
     assert wait_while(lambda: len(page.pricer.prices.ways) < 3, 120_000)
-    assert page.ways.cards["new"].price.text().startswith(f"{person.session.offer_total():,.0f}")
-    offered = page.ways.cards["new-servers"].price.text()
+    before = person.session.offer_total()
+    offered = page.ways.tiles["new-servers"].price.text()
     click(person, "way-new-servers")
     assert wait_while(lambda: not page.pricer.is_current or not page.pricer.prices.ways, 120_000)
-    assert offered.startswith(f"{person.session.offer_total():,.0f}")
+    assert offered.replace("−", "-") == f"{person.session.offer_total() - before:+,.0f}"
     assert len(person.session.project.existing.storage) == 1
     unfold(page.findChild(ClusterSwitches))
     page.findChild(ClusterSwitches).fields["HQ", "DMZ"].checkbox.toggle()

@@ -20,7 +20,7 @@ from wizard.flow.scenarios.budget_range import range_of
 from wizard.flow.scenarios.failure_levels import LEVEL_ANSWERS, LEVEL_TITLES, describe_outage
 from wizard.flow.scenarios.redesign import describe_lost_price, find_redesign, meets_budget, needs_new_search
 from wizard.flow.scenarios.site_choices import layout_change
-from wizard.flow.today.hardware_ways import reusable_clusters, with_way
+from wizard.flow.today.hardware_ways import WAYS_WITH_KEPT_SERVERS, reusable_clusters, with_way
 from wizard.model.inputs.answers import AnswerChanges, get_answer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import BACKUP_TARGET_LABELS, join_texts
@@ -144,7 +144,7 @@ def _keeping_servers(project: Project) -> Iterator[list[Scenario]]:
     """Yield the step that keeps today's servers in every cluster that has some, as the Today step would."""
     kept = project
     for cluster in reusable_clusters(project):
-        if "keep" in cluster.ways and cluster.way != "keep":
+        if "keep" in cluster.ways and cluster.way not in WAYS_WITH_KEPT_SERVERS:
             kept = with_way(kept, cluster.place, "keep")
     if kept is not project:
         yield [Scenario(_KEEP_KEY, Text("today’s servers stay"), _changed_sections(project, kept))]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
 from wizard.flow.inventory.places import Place
@@ -61,9 +61,16 @@ def imported_arrays(project: Project) -> list[ExternalStorage]:
     for number, array in enumerate(find_arrays(project), start=1):
         system = f"{array.access} {number}" if len(array.places) > 1 else None
         for place in array.places:
-            row = ExternalStorage(kind=array.access, usable=array.usable, system=system, **place._asdict())
+            row = ExternalStorage(
+                kind=array.access, usable=array.usable, imported_size=array.usable, system=system, **place._asdict()
+            )
             rows.setdefault(place, row)
     return list(rows.values())
+
+
+def is_unedited(row: ExternalStorage, imported: Sequence[ExternalStorage]) -> bool:
+    """Return whether a row is one of the imported arrays, kept or not. Earlier releases stored no imported size."""
+    return row.model_copy(update={"keep": True, "imported_size": row.usable}) in imported
 
 
 def datastore_names(project: Project, array: ImportedArray) -> list[str]:

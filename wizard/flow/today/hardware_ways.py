@@ -1,14 +1,15 @@
-"""What each planned cluster keeps of today's hardware: servers and array, only the array, or nothing."""
+"""What each planned cluster keeps of today's hardware: servers and array, one of them, or nothing."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Final, get_args
 
 from wizard.flow.inventory.places import MAIN_PLACE, Place
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.stored_hardware import release_parts
-from wizard.flow.today.arrays import imported_arrays
+from wizard.flow.today.arrays import imported_arrays, is_unedited
 from wizard.flow.today.cluster_places import ClusterPlaces
 from wizard.model.imported.source_clusters import TARGET_LABELS
 from wizard.model.inputs.answers import with_answers
@@ -20,6 +21,9 @@ from wizard.model.parts.configuration import NO_HARDWARE
 from wizard.model.parts.servers import Server
 from wizard.model.parts.topology import cluster_key
 from wizard.model.values.text import Text
+
+WAYS_WITH_KEPT_SERVERS: Final = ("keep", "new-storage")
+WAYS_WITH_KEPT_ARRAY: Final = ("keep", "new-servers")
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,13 +38,24 @@ class PlannedCluster:
     way: HardwareWay
     is_running: bool = False
     """Whether it already runs Proxmox VE."""
+    has_short_array: bool = False
+    """Whether keeping its array leaves the customer to expand it; see ``array_outlook.py``."""
+
+    def allows(self, way: HardwareWay) -> bool:
+        """Return whether the cluster has the equipment for a way."""
+        if way == "keep":
+            return bool(self.servers) or self.is_running
+        if way == "new-storage":
+            return bool(self.servers) and any(array.imported_size for array in self.arrays)
+        return way == "new" or bool(self.arrays)
 
     @property
     def ways(self) -> tuple[HardwareWay, ...]:
-        """The ways that apply."""
-        has_servers = bool(self.servers) or self.is_running
-        applies: dict[HardwareWay, bool] = {"keep": has_servers, "new-servers": bool(self.arrays), "new": True}
-        return tuple(way for way in applies if applies[way])
+        """The ways to choose from. New storage for kept servers is one only if there is a reason for it."""
+        ways = [way for way in get_args(HardwareWay) if self.allows(way)]
+        if self.has_short_array or self.way == "new-storage":
+            return tuple(ways)
+        return tuple(way for way in ways if way != "new-storage")
 
     @property
     def name(self) -> str:
@@ -51,6 +66,8 @@ class PlannedCluster:
         """Return the name of a way."""
         if way == "keep":
             return Text("Keep servers and array") if self.arrays else Text("Keep servers")
+        if way == "new-storage":
+            return Text("Keep servers, new storage")
         return Text("New servers, keep the array") if way == "new-servers" else Text("All new")
 
 
@@ -74,7 +91,8 @@ def planned_clusters(project: Project) -> list[PlannedCluster]:
         listed = tuple(array for array in existing.storage if places.of(array) == place)
         way: HardwareWay = "new-servers" if any(array.keep for array in listed) else "new"
         if existing.keep_nodes and any(server.reusable for server in servers):
-            way = "keep"
+            replaces_array = way == "new" and any(array.imported_size for array in listed)
+            way = "new-storage" if replaces_array else "keep"
         arrays = listed or tuple(array for array in imported if places.of(array) == place)
         label = _label(place, is_standby=place in standby)
         if servers or arrays:
@@ -122,7 +140,7 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
     if not clusters and MAIN_PLACE in ways:  # a running cluster
         keep_nodes = True if ways[MAIN_PLACE] == "keep" else None
         return with_answers(project, {"existing.keep_nodes": keep_nodes, "existing.way": None})
-    keeping = {cluster.place for cluster in clusters if ways.get(cluster.place, cluster.way) == "keep"}
+    keeping = {cluster.place for cluster in clusters if ways.get(cluster.place, cluster.way) in WAYS_WITH_KEPT_SERVERS}
     replacing = set()
     if keeping:
         replacing = {cluster.place for cluster in clusters} - keeping
@@ -134,8 +152,9 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
     for cluster in clusters:
         if cluster.place not in ways:
             continue
-        keeps = ways[cluster.place] != "new"
-        arrays = (array for array in cluster.arrays if keeps or array not in imported)
+        way = ways[cluster.place]
+        keeps = way in WAYS_WITH_KEPT_ARRAY
+        arrays = (array for array in cluster.arrays if way != "new" or not is_unedited(array, imported))
         storage += (array.model_copy(update={"keep": keeps}) for array in arrays)
     changes = {"servers": servers, "storage": tuple(storage), "keep_nodes": bool(keeping), "way": None}
     return project.model_copy(update={"existing": existing.model_copy(update=changes)})

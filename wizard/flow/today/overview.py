@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from wizard.flow.today.cluster_places import ClusterPlaces
 from wizard.flow.today.hardware_ways import planned_clusters
-from wizard.model.imported.source_clusters import is_recovery, propose_targets, vm_count
+from wizard.model.imported.source_clusters import is_recovery, propose_targets, source_clusters, vm_count
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import ClusterTarget, Location
@@ -30,6 +30,28 @@ _WEEKDAYS = (
     Text("Saturday"),
     Text("Sunday"),
 )
+
+
+def has_imported_hosts(project: Project) -> bool:
+    """Return whether an import has brought the hosts, of whichever platform."""
+    if project.inventory is None:
+        return False
+    existing = project.existing
+    # The inventory has no copy of Proxmox VE's nodes, but only their import knows how full the storage is.
+    has_imported_nodes = bool(existing.servers and (existing.storage_used or existing.storage_fill_percent))
+    return bool(project.inventory.hosts) or has_imported_nodes
+
+
+def asks_purchase_year(project: Project) -> bool:
+    """Return whether there are hosts that ``with_purchase_year`` dates."""
+    return project.inventory is not None and (bool(project.inventory.hosts) or project.existing.runs_proxmox)
+
+
+def has_imported_estate(project: Project) -> bool:
+    """Return whether an import has brought hosts or several clusters."""
+    if project.inventory is None:
+        return False
+    return has_imported_hosts(project) or (project.uses_inventory and len(source_clusters(project.inventory)) > 1)
 
 
 def list_sites(project: Project) -> list[str]:
@@ -114,7 +136,14 @@ def estate_figures(estate: Estate, on: date) -> Iterator[EstateFigure]:
     used = estate.used_bytes
     disks = disks if used is None else join_texts((Text("{size:size} used", size=used), disks))
     share = None if used is None else used_share(used, estate.storage_bytes)
-    yield _with_load(Text("Storage"), _known_size(estate.storage_bytes), disks, share)
+    yield _with_load(Text("Storage"), _known_size(estate.storage_bytes) or _describe_drives(estate), disks, share)
+
+
+def _describe_drives(estate: Estate) -> Text | None:
+    raw = 0
+    for server in estate.servers:
+        raw += server.count * sum(drives.count * drives.size for drives in server.drives)
+    return Text("{size:size} raw", size=raw) if raw else None
 
 
 def _known_size(size: int) -> Text | None:

@@ -8,7 +8,7 @@ from datetime import date
 from wizard.flow.inventory.locations import as_excluded
 from wizard.flow.inventory.places import MAIN_PLACE, Place
 from wizard.flow.inventory.regrouping import planned_places, with_choices, with_inventory
-from wizard.flow.today.arrays import imported_arrays
+from wizard.flow.today.arrays import imported_arrays, is_unedited
 from wizard.flow.today.choices import (
     has_measured_estate,
     with_basis,
@@ -23,6 +23,7 @@ from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import ClusterTarget, HardwareWay, Location, StoredInventory, TargetChoice
+from wizard.model.parts.servers import server_model
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
@@ -96,7 +97,7 @@ def with_targets(
     new_ways: dict[Place, HardwareWay] = {}
     for cluster in planned_clusters(planned):
         wanted = ways.get(cluster.place) or carried.get(cluster.place, "new")
-        new_ways[cluster.place] = wanted if wanted in cluster.ways else "new"
+        new_ways[cluster.place] = wanted if cluster.allows(wanted) else "new"
     return with_ways(planned, new_ways)
 
 
@@ -124,13 +125,16 @@ def _places_by_source(project: Project) -> dict[Location, Place]:
 def _without_imported_arrays(project: Project) -> Project:
     """Remove the arrays that follow from the datastores, unless the user has edited them."""
     imported = imported_arrays(project)
-    storage = tuple(array for array in project.existing.storage if array not in imported)
+    storage = tuple(array for array in project.existing.storage if not is_unedited(array, imported))
     return project.model_copy(update={"existing": project.existing.model_copy(update={"storage": storage})})
 
 
 def with_purchase_year(project: Project, source: Location | None, year: int | None, language: Language) -> Project:
     """Return the project with the year of the imported hosts of one source cluster, or of all."""
     inventory = project.inventory or StoredInventory()
+    has_stored_hosts = any(host_group.location == source for host_group in inventory.hosts)
+    if project.existing.runs_proxmox and not has_stored_hosts:
+        project = _with_dated_nodes(project, inventory, year)
     hosts = []
     for host_group in inventory.hosts:
         if source in (None, host_group.location):
@@ -138,6 +142,16 @@ def with_purchase_year(project: Project, source: Location | None, year: int | No
             host_group = host_group.model_copy(update={"server": server})
         hosts.append(host_group)
     return with_inventory(project, inventory.model_copy(update={"hosts": tuple(hosts)}), language)
+
+
+def _with_dated_nodes(project: Project, inventory: StoredInventory, year: int | None) -> Project:
+    """Date the nodes of Proxmox VE. Later files are merged into them by name, so the inventory has no copy."""
+    stored = {server_model(host_group.server) for host_group in inventory.hosts}
+    servers = tuple(
+        server if server_model(server) in stored else validated_copy(server, year=year)
+        for server in project.existing.servers
+    )
+    return with_answers(project, {"existing.servers": servers})
 
 
 def with_proposals_followed(project: Project, before: Project, size: SizeFunction, on: date) -> Project:

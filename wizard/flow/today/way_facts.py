@@ -3,40 +3,77 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from wizard.flow.inventory.places import Place
-from wizard.flow.today.arrays import datastore_names, find_arrays, imported_arrays
-from wizard.flow.today.hardware_ways import PlannedCluster, planned_clusters
+from wizard.flow.today.arrays import datastore_names, find_arrays, imported_arrays, is_unedited
+from wizard.flow.today.hardware_ways import (
+    WAYS_WITH_KEPT_ARRAY,
+    WAYS_WITH_KEPT_SERVERS,
+    PlannedCluster,
+    planned_clusters,
+)
 from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.labels.names import STORAGE_LABELS, TOPOLOGY_LABELS, abbreviate_names, join_texts
+from wizard.model.results.design import Design
 from wizard.model.results.pools import describe_room
 from wizard.model.values.text import Text
 
 
-def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None) -> Iterator[tuple[Text, Text]]:
-    """Yield the servers and the storage of a way, as far as they are known before it is sized."""
+class WayHardware(NamedTuple):
+    """The machines of a way."""
+
+    kept_servers: int
+    new_servers: int
+    keeps_array: bool
+    has_new_array: bool = False
+
+
+def way_hardware(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None) -> WayHardware:
+    """Return the machines of a way's design. Without one, the cluster is taken to stay as large as it is."""
     design = price.design if price else None
-    pending = Text("{text}", text="…" if price is None else "–")
-    owned = sum(server.count for server in cluster.servers) if way == "keep" else 0
-    nodes = sum(node_set.count for node_set in design.cluster_nodes) if design else owned
-    kept = [Text("{n} existing", n=min(owned, nodes))] if owned else []
-    added = [Text("{n} new", n=nodes - owned)] if nodes > owned else []
-    yield Text("Servers"), join_texts((*kept, *added)) if nodes else pending
-    storage = pending
-    if design is not None and not design.storage.specified:
-        storage = Text("Not in the price: your storage, not checked")
-    elif design is not None and design.storage.existing and cluster.arrays:
+    if design is None:
+        count = sum(server.count for server in cluster.servers) or 1
+        kept = count if way in WAYS_WITH_KEPT_SERVERS else 0
+        return WayHardware(kept, count - kept, keeps_array=bool(cluster.arrays) and way in WAYS_WITH_KEPT_ARRAY)
+    return WayHardware(
+        kept_servers=sum(nodes.count for nodes in design.cluster_nodes if nodes.owned),
+        new_servers=sum(nodes.count for nodes in design.cluster_nodes if not nodes.owned),
+        keeps_array=design.storage.existing,
+        has_new_array=design.storage_system is not None,
+    )
+
+
+def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice) -> Text | None:
+    """Return the servers and the storage of a way, or why it has no design."""
+    if price.design is None:
+        return price.obstacle
+    hardware = way_hardware(cluster, way, price)
+    facts: list[Text | None] = []
+    if hardware.kept_servers == 1:
+        facts.append(Text("Your server"))
+    elif hardware.kept_servers:
+        facts.append(Text("Your {n:server|servers}", n=hardware.kept_servers))
+    if hardware.new_servers:
+        facts.append(Text("{n:new server|new servers}", n=hardware.new_servers))
+    facts.append(_describe_storage(cluster, price.design))
+    if missing := price.design.array_expansion_bytes:
+        facts.append(Text("{size:size} more needed, not in the price", size=missing))
+    return join_texts(filter(None, facts), " · ")
+
+
+def _describe_storage(cluster: PlannedCluster, design: Design) -> Text | None:
+    if not design.storage.specified:
+        return Text("Not in the price: your storage, not checked")
+    if design.storage.existing and cluster.arrays:
         array = max(cluster.arrays, key=lambda array: array.usable)
-        storage = Text("{size:size} existing, {kind}", size=array.usable, kind=STORAGE_LABELS[array.kind])
-        if array.system:
-            storage = Text("{storage}, shared with other clusters", storage=storage)
-    elif design is not None and design.storage_system is not None:
-        storage = Text("New array, {room} usable", room=describe_room(design.storage))
-    elif design is not None and design.topology:
-        storage = TOPOLOGY_LABELS[design.topology]
-    yield Text("Storage"), storage
+        storage = Text("your {size:size}, {kind}", size=array.usable, kind=STORAGE_LABELS[array.kind])
+        return Text("{storage}, shared with other clusters", storage=storage) if array.system else storage
+    if design.storage_system is not None:
+        return Text("New array, {room} usable", room=describe_room(design.storage))
+    return TOPOLOGY_LABELS[design.topology] if design.topology else None
 
 
 def way_title(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None) -> Text:
@@ -56,7 +93,7 @@ def unlisted_datastores(project: Project) -> Iterator[tuple[Text, Place | None]]
         if names := datastore_names(project, array):
             text = Text("{text} ({names})", text=text, names=abbreviate_names(names))
         for cluster in (clusters[place] for place in array.places if place in clusters):
-            rows = [row for row in cluster.arrays if row in imported and row.usable == array.usable]
+            rows = [row for row in cluster.arrays if is_unedited(row, imported) and row.usable == array.usable]
             if any(row in project.existing.storage for row in rows):
                 continue
             located = Text("{location}: {text}", location=cluster.label, text=text) if len(clusters) > 1 else text

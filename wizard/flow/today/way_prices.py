@@ -9,7 +9,7 @@ from decimal import Decimal
 from functools import partial
 
 from wizard.engine.topologies.preconditions import UNUSED_STORAGE_KEY
-from wizard.flow.today.hardware_ways import PlannedCluster, reusable_clusters, with_way
+from wizard.flow.today.hardware_ways import WAYS_WITH_KEPT_SERVERS, PlannedCluster, reusable_clusters, with_way
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import default_site_name
 from wizard.model.inputs.stored_inventory import HardwareWay
@@ -40,7 +40,7 @@ def price_way(project: Project, cluster: PlannedCluster, way: HardwareWay, size:
         return WayPrice(obstacle=priced.fault.faults[0] if priced.fault else None)
     design = priced.design
     own = None if design is None else design_of(cluster, design, project)
-    if design is None or own is None or (way == "keep" and not own.keeps_servers):
+    if design is None or own is None or (way in WAYS_WITH_KEPT_SERVERS and not own.keeps_servers):
         return WayPrice(obstacle=_obstacle(assessment, way))
     if way == "new-servers" and not own.storage.existing:
         reasons = (finding.text for finding in own.findings if finding.key == UNUSED_STORAGE_KEY)
@@ -68,7 +68,11 @@ def design_of(cluster: PlannedCluster, design: Design, project: Project) -> Desi
 def _obstacle(assessment: Assessment, way: HardwareWay) -> Text:
     if assessment.chosen is not None and assessment.chosen.blockers:
         return assessment.chosen.blockers[0].text
-    return assessment.existing.because if way == "keep" and assessment.existing else assessment.recommendation
+    return (
+        assessment.existing.because
+        if way in WAYS_WITH_KEPT_SERVERS and assessment.existing
+        else assessment.recommendation
+    )
 
 
 def find_cheaper_ways(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> Iterator[Change]:
@@ -92,6 +96,11 @@ def find_cheaper_ways(project: Project, assessment: Assessment, size: SizeFuncti
             if design is not None and not design.storage.specified:
                 text = Text(
                     "Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}, without storage."
+                )
+            elif design is not None and design.array_expansion_bytes:
+                text = Text(
+                    "Cheaper, but not chosen: “{way}” would cost {amount:estimate} {currency}, without the capacity "
+                    "that the array lacks."
                 )
             hint = text.filled(way=title, amount=price, currency=assessment.currency)
             yield replace(way_change(cluster, way), title=hint)

@@ -23,7 +23,7 @@ SqlEdition = Literal["standard", "enterprise", "none"]
 SiteChoice = Literal["together", "separately"]
 ClusterTarget = Literal["main", "own", "standby", "branch", "exclude"]
 """Where a source cluster goes: into the main cluster, a further one, the standby site or a branch, or nowhere."""
-HardwareWay = Literal["keep", "new-servers", "new"]
+HardwareWay = Literal["keep", "new-storage", "new-servers", "new"]
 """Whether a planned cluster keeps today's servers and array, only the array, or nothing."""
 Power = Literal["on", "off", "suspended"]
 Firmware = Literal["bios", "uefi"]

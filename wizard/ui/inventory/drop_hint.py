@@ -5,13 +5,15 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFrame, QSizePolicy, QVBoxLayout, QWidget
 
+from wizard.documents.drawings.scene import Scene
 from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, Pictogram
 
 
 class DropHint(QFrame):
     """A dashed frame that fills the available space. The enclosing window handles the drops."""
 
-    def __init__(self, heading: str, description: str) -> None:
+    def __init__(self, heading: str, description: str, picture: Scene | None = None) -> None:
         super().__init__()
         self.setProperty("role", "invitation")
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
@@ -19,6 +21,11 @@ class DropHint(QFrame):
         column.setContentsMargins(28, 24, 28, 24)
         column.setSpacing(6)
         column.addStretch(1)
+        if picture is not None:
+            pictogram = Pictogram(picture)
+            pictogram.setFixedWidth(round(picture.width * PIXELS_PER_POINT))
+            column.addWidget(pictogram, 0, Qt.AlignmentFlag.AlignHCenter)
+            column.addSpacing(8)
         for text, role in ((heading, "heading"), (description, "quiet")):
             text_label = create_label(text, role, wrap=True)
             text_label.setAlignment(Qt.AlignmentFlag.AlignCenter)

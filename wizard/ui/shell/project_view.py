@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QToolButton, QVBoxLayout, QWidget
 from wizard.flow.guided.questions import SurveyQuestion
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, WizardStep, shown_step, shown_steps
 from wizard.flow.results.outcome import describe_assumed_copy
+from wizard.flow.today.overview import has_imported_estate
 from wizard.ui.configurator.views import OVERVIEW
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.exports import ExportController
@@ -59,7 +60,7 @@ _PLAIN_PAGE_TYPES: Final[dict[StepId, Callable[[Session], Page]]] = {
 }
 _MIN_WIDTH_FOR_PANEL: Final = 1080
 """Below this window width the sizing panel is hidden."""
-_WIDE_STEPS: Final = (StepId.EXISTING, StepId.DESIGN, StepId.OFFER)
+_WIDE_STEPS: Final = (StepId.DESIGN, StepId.OFFER)
 """The steps that show their own figures instead of the sizing panel."""
 _SECONDARY_ROLES: Final = {"term", "link", "total"}
 """Roles of buttons that never get a page's initial focus."""
@@ -367,6 +368,8 @@ class ProjectView(QWidget):
     def _on_project_changed(self) -> None:
         # The last status message is now out of date.
         self.show_status("")
+        if self.step is StepId.EXISTING:
+            self._update_side_widgets()
 
     def _on_question_chosen(self, question: SurveyQuestion) -> None:
         self.scheduler.run_remaining()
@@ -397,13 +400,18 @@ class ProjectView(QWidget):
             page.footer.setVisible(offer is not None)
         self.next_button.setVisible(offer is None)
         self.review_button.setVisible(offer is not None and self._session.offer_tab != REVIEW)
-        show_panel = self._shows_panel(self._window_width) and self.step not in _WIDE_STEPS
+        show_panel = self._shows_panel(self._window_width) and not self._is_wide_step()
         if self.total_label is not None:
             # One price is always visible: in the panel, on the configurator, in the offer's footer, or in this label.
             self.total_label.setVisible(not show_panel and self.step is not StepId.DESIGN and offer is None)
         if show_panel or self._panel is not None:
             self.panel.set_shows_money(wanted=self.step is StepId.BUDGET)
             self.panel.setVisible(show_panel)
+
+    def _is_wide_step(self) -> bool:
+        if self.step is StepId.EXISTING:
+            return has_imported_estate(self._session.project)
+        return self.step in _WIDE_STEPS
 
     def _shown_offer(self) -> OfferPage | None:
         page = self.pages.get(StepId.OFFER)

@@ -26,19 +26,20 @@ from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.inventory.vm_exceptions import VmExceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
+from wizard.ui.today.controls import GAP, DecisionCard
 from wizard.ui.widgets.base import (
     Card,
     ComboBox,
-    create_button,
     create_label,
     set_checked_silently,
-    set_style_property,
 )
 from wizard.ui.widgets.fields.form import CheckField, ValueAccessor
 from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields, create_line_field
+from wizard.ui.widgets.priced_choices import PricedTile, format_against_offer
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _MIN_CARD_WIDTH: Final = 380
+_MIN_TILE_WIDTH: Final = 300
 _ROWS: Final = 5
 _SHRINK_PATH: Final = "workload.shrink_memory"
 _SHRINK_ACCESSOR: Final = ValueAccessor(
@@ -55,24 +56,42 @@ _RESERVE_ACCESSOR: Final = ValueAccessor(
 )
 
 
-class BasisCard(Card):
-    """One basis: its design and price, its demand with the reasons, and its risk."""
+class BasisTile(PricedTile):
+    """One basis with today's demand, its design and its price."""
 
-    def __init__(self, session: Session, basis: SizingBasis) -> None:
-        super().__init__()
-        self._session = session
-        self._basis = basis
-        self.button = create_button(localise(BASIS_LABELS[basis]), "choice", name=f"size-by-{basis}")
-        self.button.setCheckable(True)
-        self.button.toggled.connect(self._on_toggled)
-        self._design = create_label("", "caption", wrap=True)
-        self.price = create_label("", "figure")
-        self._demand = create_label("", "caption", wrap=True)
-        for widget, stretch in ((self.button, 0), (self._design, 1), (self.price, 0)):
-            self.header.addWidget(widget, stretch)
-        self.details = QWidget()
-        grid = QGridLayout(self.details)
-        grid.setContentsMargins(0, 0, 0, 0)
+    def __init__(self, basis: SizingBasis) -> None:
+        super().__init__(localise(BASIS_LABELS[basis]), "", name=f"size-by-{basis}", is_low=True)
+        self._need = create_label("", "caption", wrap=True)
+        need_row = QHBoxLayout()
+        need_row.setSpacing(self._text_row.spacing())
+        need_row.addWidget(self._need, 1)
+        self._column.insertLayout(1, need_row)
+        names = (create_label(tr("Need"), "caption"), create_label(tr("Design"), "caption"))
+        width = max(name.sizeHint().width() for name in names)
+        for row, name in zip((need_row, self._text_row), names, strict=True):
+            name.setMinimumWidth(width)
+            row.insertWidget(0, name)
+        for label in (self._need, *names):
+            label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+
+    def show_option(self, option: BasisOption, price: str, *, is_priced: bool) -> None:
+        """Show the demand, and the design once it is priced."""
+        sizes = map(current_language().size, (option.memory_bytes, option.disk_bytes))
+        self._need.setText(" · ".join((tr("{n:core|cores}", n=option.cores), *sizes)))
+        design = tr("no design") if is_priced else "…"
+        if option.figures is not None:
+            design = tr("{n:node|nodes}, {cores:core|cores}", n=option.figures.nodes, cores=option.figures.cores)
+        self.set_description(design)
+        self.show_price(price)
+        self.setAccessibleDescription(f"{self._need.text()}; {self.accessibleDescription()}")
+
+
+class BasisCalculation(Card):
+    """The demand on one basis with its reasons, and the risk."""
+
+    def __init__(self, basis: SizingBasis) -> None:
+        super().__init__(localise(BASIS_LABELS[basis]))
+        grid = QGridLayout()
         grid.setVerticalSpacing(3)
         grid.setColumnStretch(2, 1)
         grid.setColumnMinimumWidth(1, 92)
@@ -84,42 +103,13 @@ class BasisCard(Card):
             for column, label in enumerate(labels):
                 label.setAlignment(Qt.AlignmentFlag.AlignTop)
                 grid.addWidget(label, row, column)
-        self.body.addLayout(self.header)
-        self.add(self._demand)
-        self.add(self.details)
+        self.body.addLayout(grid)
         self.body.addStretch(1)
 
-    def show_option(self, option: BasisOption, *, is_priced: bool) -> None:
-        """Show the demand, and the design once it is priced."""
-        session = self._session
-        figures = option.figures
-        currency = session.assessment.currency if session.assessment else ""
-        is_chosen = self._is_chosen()
-        set_checked_silently(self.button, is_chosen)
-        set_style_property(self, "chosen", is_chosen)
-        price = tr("no design") if is_priced else "…"
-        design = ""
-        if figures is not None:
-            price = tr("{amount:estimate} {currency}", amount=figures.total_net, currency=currency)
-            design = tr("{n:node|nodes}, {cores:core|cores}", n=figures.nodes, cores=figures.cores)
-        self.price.setText(price)
-        self._design.setText(design)
-        demand = Text("The VMs need {cores:core|cores}, {memory:size} of memory and {disks:size} of storage today.")
-        self._demand.setText(
-            localise(demand.filled(cores=option.cores, memory=option.memory_bytes, disks=option.disk_bytes))
-        )
-        self.button.setAccessibleDescription(f"{price}, {design}")
+    def show_option(self, option: BasisOption, currency: str) -> None:
         for labels, texts in zip(self._rows, (*option.rows(currency), (None, None, None)), strict=False):
             for label, text in zip(labels, texts, strict=True):
                 label.setText(localise(text))
-
-    def _is_chosen(self) -> bool:
-        return self._session.project.workload.size_by == self._basis
-
-    def _on_toggled(self) -> None:
-        set_checked_silently(self.button, True)
-        if not self._is_chosen():
-            apply_regrouping(self._session, partial(with_basis, basis=self._basis), BASIS_LABELS[self._basis])
 
 
 class StorageBasis(QWidget):
@@ -128,7 +118,7 @@ class StorageBasis(QWidget):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        label = create_label(tr("Storage is based on"))
+        label = create_label(tr("Storage is based on"), "caption")
         self.combo = ComboBox()
         self.combo.setObjectName("import-storage")
         self.combo.setAccessibleName(label.text())
@@ -137,11 +127,11 @@ class StorageBasis(QWidget):
             self.combo.addItem(localise(text), value)
         self.combo.activated.connect(self._on_activated)
         label.setBuddy(self.combo)
-        row = QHBoxLayout(self)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.addWidget(label)
-        row.addWidget(self.combo)
-        row.addStretch(1)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(2)
+        column.addWidget(label)
+        column.addWidget(self.combo, 0, Qt.AlignmentFlag.AlignLeft)
 
     def refresh(self) -> None:
         """Show the choice where it makes a difference."""
@@ -155,38 +145,48 @@ class StorageBasis(QWidget):
         apply_regrouping(self._session, change, Text("Storage is based on"))
 
 
-class SizingBases(QWidget):
-    """Both cards with the settings of “as used”; without a measurement, how to get one."""
+class SizingBases(DecisionCard):
+    """Both bases; without a measurement, how to get one. The page places ``settings``, which a link here unfolds."""
 
     path = "workload.size_by"
 
     def __init__(self, session: Session) -> None:
-        super().__init__()
+        super().__init__(tr("Size the VMs"))
         self._session = session
         self._options: list[BasisOption] = []
-        self.cards = {basis: BasisCard(session, basis) for basis in get_args(SizingBasis)}
-        self._columns = ResponsiveColumns(2, _MIN_CARD_WIDTH, gaps=(10, 10), fill=True)
-        for card in self.cards.values():
-            self._columns.add(card)
+        self.tiles = {basis: BasisTile(basis) for basis in get_args(SizingBasis)}
+        self._columns = ResponsiveColumns(2, _MIN_TILE_WIDTH, gaps=(GAP, 6))
+        self._calculations = {basis: BasisCalculation(basis) for basis in self.tiles}
+        calculations = ResponsiveColumns(2, _MIN_CARD_WIDTH, gaps=(GAP, GAP))
+        for basis, tile in self.tiles.items():
+            tile.toggled.connect(self._on_toggled)
+            self._columns.add(tile)
+            calculations.add(self._calculations[basis])
         self._note = create_label("", "caption", wrap=True)
         self.shrink = CheckField(session, _SHRINK_PATH, FIELDS[_SHRINK_PATH].label, accessor=_SHRINK_ACCESSOR)
         self._saving = create_label("", "caption", wrap=True)
         self.vms = VmExceptions(session)
         reserve = ProjectFields(session, create_line_field(session, "workload.reserve_percent", _RESERVE_ACCESSOR))
         self.settings = FoldedSection(
-            tr("Calculation, smaller VMs and headroom"), "usage-settings", self.shrink, self._saving, self.vms, reserve
+            tr("Calculation, smaller VMs and headroom"),
+            "usage-settings",
+            calculations,
+            self.shrink,
+            self._saving,
+            self.vms,
+            reserve,
         )
-        self.settings.toggled.connect(self._show_smaller_vms)
+        self.settings.toggled.connect(self._show_settings)
         self.storage = StorageBasis(session)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        for widget in (self._columns, self._note, self.storage, self.settings):
-            column.addWidget(widget)
+        for widget in (self._columns, self._note, self.storage):
+            self.add(widget)
+        self.body.addWidget(self.settings.button, 0, Qt.AlignmentFlag.AlignLeft)
+        self.add(self.settings.summary)
+        self.body.addStretch(1)
 
     def refresh(self) -> None:
         """Calculate the demand on both bases; :meth:`show_prices` shows it."""
         project = self._session.project
-        self.setVisible(bool(project.workload.groups))
         self._options = unpriced_bases(project, current_language())
         note = ""
         if not self._options and project.existing.servers:
@@ -198,21 +198,36 @@ class SizingBases(QWidget):
             note = tr("You chose the servers yourself, so they stay the same either way.")
         self._note.setText(note)
         self._note.setVisible(bool(note))
-        for widget in (self._columns, self.settings):
+        self.setVisible(bool(project.workload.groups) and bool(self._options or note or has_storage_choice(project)))
+        for widget in (self._columns, self.settings, self.settings.button):
             widget.setVisible(bool(self._options))
         self.storage.refresh()
         self.settings.refresh()
-        self._show_smaller_vms()
+        self._show_settings()
 
     def show_prices(self, prices: TodayPrices) -> None:
         """Show each basis with its design, if that is known."""
+        session = self._session
+        currency = session.assessment.currency if session.assessment else ""
         for option in self._options:
             priced = prices.bases.get(option.basis)
-            self.cards[option.basis].show_option(priced or option, is_priced=priced is not None)
+            is_chosen = option.basis == session.project.workload.size_by
+            price = ""
+            if priced is not None and priced.figures is not None and not is_chosen:
+                price = format_against_offer(priced.figures.total_net, session)
+            tile = self.tiles[option.basis]
+            set_checked_silently(tile, is_chosen)
+            tile.show_option(priced or option, price, is_priced=priced is not None)
+            self._calculations[option.basis].show_option(priced or option, currency)
 
-    def _show_smaller_vms(self) -> None:
-        for card in self.cards.values():
-            card.details.setVisible(self.settings.is_open)
+    def _on_toggled(self) -> None:
+        basis = next(basis for basis, tile in self.tiles.items() if tile is self.sender())
+        set_checked_silently(self.tiles[basis], True)
+        if basis != self._session.project.workload.size_by:
+            apply_regrouping(self._session, partial(with_basis, basis=basis), BASIS_LABELS[basis])
+
+    def _show_settings(self) -> None:
+        self.settings.summary.setVisible(bool(self._options and self.settings.summary.text()))
         if self.settings.is_open:
             (count, freed) = memory_saving(self._session.project)
             smaller = smaller_vms(self._session.project)

@@ -1,4 +1,4 @@
-"""The hosts or the plan for their clusters, their load and the verdict on reusing them."""
+"""The hosts or the plan for their clusters, and their load."""
 
 from __future__ import annotations
 
@@ -8,11 +8,9 @@ from typing import Final
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.results.verdict import describe_verdict
-from wizard.flow.server_decision import describe_chosen_servers
 from wizard.flow.today.overview import (
     EstateFigure,
-    describe_export_time,
+    asks_purchase_year,
     estate_at,
     estate_figures,
     list_sites,
@@ -22,8 +20,10 @@ from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.equipment import DrivesCodec
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.today.controls import GAP
 from wizard.ui.today.plan_table import PlanTable, PurchaseYear
 from wizard.ui.widgets.base import (
+    CARD_PADDING,
     Card,
     ComboBox,
     create_label,
@@ -105,6 +105,7 @@ class EstateCard(Card):
         self._session = session
         self.setObjectName("estate")
         self.setAccessibleName(tr("What runs today?"))
+        self.body.setContentsMargins(CARD_PADDING, GAP, CARD_PADDING, GAP)
         self.body.setSpacing(6)
         self._sites: list[str | None] = []
         self.plan = PlanTable(session)
@@ -129,21 +130,13 @@ class EstateCard(Card):
         self.add(self._columns)
         self.drives = HostDrives(session)
         self.add(self.drives)
-        self._moment = create_label("", "caption", wrap=True)
-        self.add(self._moment)
-        self.verdict = create_label("", "label", wrap=True)
-        self.add(self.verdict)
 
     def refresh(self) -> None:
         """Show the plan for several source clusters, or else the totals of the selected site."""
         project = self._session.project
-        self.verdict.setVisible(bool(project.workload.groups and project.existing.servers))
         self.plan.refresh()
         self.drives.refresh()
         self.setVisible(bool(self.plan.rows or project.existing.servers or project.existing.datastores))
-        moment = describe_export_time(project)
-        self._moment.setText(localise(moment))
-        self._moment.setVisible(moment is not None)
         if (sites := [None, *list_sites(project)]) != self._sites:
             self._sites = sites
             self.place.clear()
@@ -153,16 +146,7 @@ class EstateCard(Card):
         if self.plan.rows:
             return
         estate = estate_at(project, sites[self.place.currentIndex()])
-        self._bought.setVisible(bool(project.inventory and project.inventory.hosts))
+        self._bought.setVisible(asks_purchase_year(project))
         self.year.show_servers(estate.servers)
         for view, figure in zip(self._figures, estate_figures(estate, self._session.services.today()), strict=True):
             view.show_figure(figure)
-
-    def show_verdict(self) -> None:
-        """Show what becomes of the hosts, and why."""
-        session = self._session
-        verdict = None
-        if session.assessment is not None:
-            project = session.assessed_project or session.project
-            verdict = describe_chosen_servers(project, session.assessment) or describe_verdict(session.assessment)
-        self.verdict.setText(localise(verdict) or "…")

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Final
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.today.choices import (
@@ -32,26 +32,23 @@ from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.inventory.vm_exceptions import VmExceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.today.controls import CHOOSE, AnswerList, DecisionCard
 from wizard.ui.widgets.base import (
-    CARD_GAP,
-    Card,
     ComboBox,
     create_button,
     create_label,
+    create_separator,
     set_checked_silently,
-    set_style_property,
 )
-from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
 _LICENCE_LABELS: Final = {"owned": Text("Licences owned"), "buy": Text("Buy licences"), "none": Text("None needed")}
-_MIN_HALF_WIDTH: Final = 440
 
 
-class ProposalRow(ResponsiveColumns):
+class ProposalRow(QWidget):
     """One proposal. No answer is selected until the user gives one."""
 
-    def __init__(self, session: Session, subject: Subject, labels: Mapping[str, Text]) -> None:
-        super().__init__(2, _MIN_HALF_WIDTH, gaps=(CARD_GAP, 4))
+    def __init__(self, session: Session, subject: Subject, labels: Mapping[str, Text], prompt: Text = CHOOSE) -> None:
+        super().__init__()
         self._session = session
         self.subject = subject
         self.proposal = VmProposal(subject, (), None)
@@ -59,25 +56,20 @@ class ProposalRow(ResponsiveColumns):
         self.count.setCheckable(True)
         self._reason = create_label("", "caption", wrap=True)
         self._reason.setIndent(5)
-        self.buttons = {
-            answer: create_button(localise(label), "choice", name=f"{subject}-{answer}")
-            for answer, label in labels.items()
-        }
-        left = QWidget()
-        right = QWidget()
-        self.text_grid = QGridLayout(left)
-        answers = QHBoxLayout(right)
-        self.text_grid.addWidget(self.count, 0, 0, Qt.AlignmentFlag.AlignLeft)
-        self.text_grid.addWidget(self._reason, 1, 0)
-        self.text_grid.setColumnStretch(0, 1)
-        for button in self.buttons.values():
-            button.setCheckable(True)
-            button.toggled.connect(self._on_toggled)
-            answers.addWidget(button, 1)
-        for half, layout, gap in ((left, self.text_grid, 0), (right, answers, 4)):
-            layout.setContentsMargins(0, 0, 0, 0)
-            layout.setSpacing(gap)
-            self.add(half)
+        self.answers = AnswerList(f"answer-{subject}", labels, prompt)
+        self.answers.activated.connect(self._on_activated)
+        texts = QVBoxLayout()
+        texts.setSpacing(0)
+        texts.addWidget(self.count, 0, Qt.AlignmentFlag.AlignLeft)
+        texts.addWidget(self._reason)
+        self._row = QHBoxLayout()
+        self._row.addLayout(texts, 1)
+        self._row.addWidget(self.answers)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 2)
+        column.setSpacing(6)
+        column.addWidget(create_separator())
+        column.addLayout(self._row)
 
     def show_proposal(self, proposal: VmProposal) -> None:
         """Show a proposal with its answer."""
@@ -86,11 +78,9 @@ class ProposalRow(ResponsiveColumns):
         self.count.setText(title)
         self.count.setAccessibleName(title)
         self._reason.setText(localise(proposal.reason))
-        set_style_property(self._reason, "level", "warning" if proposal.is_open else "")
-        selected = self.selected_answer()
-        for answer, button in self.buttons.items():
-            set_checked_silently(button, answer == selected)
-            button.setAccessibleName(f"{title}: {button.text()}")
+        self.answers.setAccessibleName(title)
+        self.answers.setAccessibleDescription(f"{title}. {self._reason.text()}")
+        self.answers.show_answer(self.selected_answer())
 
     def selected_answer(self) -> str | None:
         return self.proposal.answer
@@ -99,9 +89,8 @@ class ProposalRow(ResponsiveColumns):
         choice: dict[str, Any] = {self.subject: answer}
         apply_regrouping(self._session, partial(with_choices, **choice), self.proposal.title)
 
-    def _on_toggled(self) -> None:
-        answer = next(answer for answer, button in self.buttons.items() if button is self.sender())
-        set_checked_silently(self.buttons[answer], True)
+    def _on_activated(self) -> None:
+        answer = self.answers.currentData()
         if answer != self.selected_answer():
             self.apply_answer(answer)
 
@@ -110,14 +99,14 @@ class SqlServerRow(ProposalRow):
     """Asks for the edition and whether the licences are owned."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(session, "sql_server", _LICENCE_LABELS)
+        super().__init__(session, "sql_server", _LICENCE_LABELS, Text("Licences …"))
         self.edition = ComboBox()
         self.edition.setAccessibleName(tr("SQL Server edition"))
         self.edition.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
         for value, label in {"stated": tr("As stated, else Standard"), **EDITION_NAMES}.items():
             self.edition.addItem(label, value)
         self.edition.activated.connect(self._on_edition)
-        self.text_grid.addWidget(self.edition, 0, 1, 2, 1)
+        self._row.insertWidget(1, self.edition)
 
     def show_proposal(self, proposal: VmProposal) -> None:
         """Show the edition as well."""
@@ -145,16 +134,13 @@ class SqlServerRow(ProposalRow):
             apply_regrouping(self._session, change, self.proposal.title)
 
 
-class MovesCard(Card):
-    """Shown if the import has something to propose."""
+class MovesCard(DecisionCard):
+    """Shown if the import has something to propose. The page places ``vms``, which the counts unfold."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(tr("What moves"))
         self._session = session
         self.setObjectName("moves")
-        self.body.setSpacing(5)
-        self._summary = create_label("", "caption", wrap=True)
-        self.header.addWidget(self._summary, 5)
         self.accept_button = create_button("", "link", name="accept-proposals")
         self.accept_button.clicked.connect(self._on_accept)
         self.header.addWidget(self.accept_button)
@@ -167,7 +153,7 @@ class MovesCard(Card):
             row.count.toggled.connect(self._on_count_toggled)
             self.add(row)
         self.vms = VmExceptions(session)
-        self.add(self.vms)
+        self.body.addStretch(1)
         self.hide()
 
     def refresh(self) -> None:
@@ -175,7 +161,7 @@ class MovesCard(Card):
         project = self._session.project
         proposals = {proposal.subject: proposal for proposal in project_proposals(project)}
         self.setVisible(bool(proposals))
-        self._summary.setText(localise(describe_planned_vms(project)))
+        self.sentence.setText(localise(describe_planned_vms(project)))
         count = open_proposal_count(project)
         self.accept_button.setText(tr("Accept {n:proposal|proposals}", n=count))
         self.accept_button.setAccessibleName(self.accept_button.text())

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from fractions import Fraction
 from functools import partial
 from typing import Final, cast
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QStandardItemModel
-from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QLabel, QWidget
 
 from wizard.flow.today.overview import SourceRow, source_rows
 from wizard.flow.today.plan import with_proposals_followed, with_purchase_year, with_targets
@@ -20,15 +21,28 @@ from wizard.model.results.change_pricing import Change, ChangePricer, PricedChan
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import current_language, localise, tr
+from wizard.ui.text.i18n import current_language, escape_tooltip, localise, tr
+from wizard.ui.today.controls import AnswerList
 from wizard.ui.widgets.base import ComboBox, create_button, create_label
+from wizard.ui.widgets.glossary import HelpButton, HelpPopup
 from wizard.ui.widgets.results.figure_button import ElidedLabel
+from wizard.ui.widgets.results.load_bar import LoadBar
 
 _FIRST_ROWS: Final = 8
 _YEARS_BACK: Final = 20
-_YEAR_COLUMN: Final = 2
+_COUNT_COLUMNS: Final = (1, 2)
+_LOAD_COLUMNS: Final = (3, 4)
+_LOAD_INDENT: Final = 16
 _MIN_NAME_WIDTH: Final = 90
-_HEADINGS: Final = (Text("Cluster"), Text("Hosts"), Text("Bought"), Text("VMs"), Text("CPU load"), Text("Memory load"))
+_HEADINGS: Final = (
+    Text("Cluster"),
+    Text("Hosts"),
+    Text("VMs"),
+    Text("CPU load"),
+    Text("Memory load"),
+    Text("Bought"),
+    Text("Target"),
+)
 
 
 class PurchaseYear(ComboBox):
@@ -49,7 +63,7 @@ class PurchaseYear(ComboBox):
         now = self._session.services.today().year
         year = min((server.year or 0 for server in servers), default=0) or None
         self.clear()
-        self.addItem("?", None)
+        self.addItem(tr("unknown"), None)
         for choice in sorted({*range(now - _YEARS_BACK, now + 1), year or now}, reverse=True):
             self.addItem(str(choice), choice)
         self.setCurrentIndex(max(0, self.findData(year)))
@@ -67,6 +81,27 @@ class PurchaseYear(ComboBox):
         self._session.choose(price)
 
 
+class _LoadCell(QWidget):
+    """A load as a bar with its percentage."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._bar = LoadBar(marks_limit=False)
+        self._percent = create_label("100 %", "amount")
+        self._percent.setMinimumWidth(self._percent.sizeHint().width())
+        row = QHBoxLayout(self)
+        row.setContentsMargins(_LOAD_INDENT, 0, 0, 0)
+        row.addWidget(self._bar, 1)
+        row.addWidget(self._percent)
+
+    def show_share(self, share: Fraction | None) -> None:
+        self._percent.setText("–" if share is None else tr("{share:percent}", share=round(share, 2)))
+        self._bar.setVisible(share is not None)
+        if share is not None:
+            self._bar.shares = (share, share, Fraction(1))
+            self._bar.update()
+
+
 class _ClusterRow:
     """The widgets of one source cluster."""
 
@@ -77,38 +112,42 @@ class _ClusterRow:
         self.name = create_label(name, "label", widget=ElidedLabel())
         self.name.setMinimumWidth(_MIN_NAME_WIDTH)
         self.year = PurchaseYear(session, location)
-        self.figures = [create_label("", "amount") for _ in range(4)]
+        self.hosts = create_label("", "amount")
+        self.vms = create_label("", "amount")
+        self.loads = (_LoadCell(), _LoadCell())
+        self.help = HelpButton()
+        self.help.setAccessibleName(f"{name}: {tr('Why this target?')}")
+        self.help.clicked.connect(self._explain)
         self.reason = create_label("", "caption", wrap=True)
         self.reason.setContentsMargins(0, 0, 0, 6)
-        self.targets = ComboBox()
-        self.targets.setObjectName("target")
+        self.targets = AnswerList("target", TARGET_LABELS)
         self.targets.setAccessibleName(f"{name}: {tr('Target')}")
-        self.targets.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)
-        self.targets.setPlaceholderText("?")
-        for target, label in TARGET_LABELS.items():
-            self.targets.addItem(localise(label), target)
         self.targets.activated.connect(self._on_activated)
         self._target: ClusterTarget | None = None
 
     @property
     def cells(self) -> tuple[QWidget, ...]:
         """The widgets under the headings."""
-        return (self.name, self.figures[0], self.year, *self.figures[1:], self.targets)
+        return (self.name, self.hosts, self.vms, *self.loads, self.year, self.targets, self.help)
 
     def show_row(self, row: SourceRow, *, is_open: bool) -> None:
-        language = current_language()
-        hosts = sum(server.count for server in row.servers)
-        shares = ("–" if share is None else tr("{share:percent}", share=round(share, 2)) for share in row.loads)
-        for label, text in zip(self.figures, (language.number(hosts), localise(row.vms), *shares), strict=True):
-            label.setText(text)
+        self.hosts.setText(current_language().number(sum(server.count for server in row.servers)))
+        self.vms.setText(localise(row.vms))
+        for cell, share in zip(self.loads, row.loads, strict=True):
+            cell.show_share(share)
         self.year.show_servers(row.servers)
         self._target = None if is_open else row.target
-        self.targets.setCurrentIndex(self.targets.findData(self._target))
+        self.targets.show_answer(self._target)
         items = cast("QStandardItemModel", self.targets.model())
         for index, target in enumerate(TARGET_LABELS):
             items.item(index).setEnabled(target == "main" or not row.is_last_main)
         proposal = Text("Proposed: {target}. {reason}", target=TARGET_LABELS[row.proposed], reason=row.reason)
         self.reason.setText(localise(row.reason if row.proposed == self._target else proposal))
+        self.reason.setVisible(row.proposed != self._target)
+        self.help.setToolTip(escape_tooltip(self.reason.text()))
+
+    def _explain(self) -> None:
+        HelpPopup({tr("Why this target?"): self.reason.text()}, self.help).open_below(self.help)
 
     def _on_activated(self) -> None:
         target = self.targets.currentData()
@@ -126,17 +165,18 @@ class PlanTable(QWidget):
         self._session = session
         self.setObjectName("plan")
         self.rows: dict[Location, _ClusterRow] = {}
-        self._headings: list[QLabel] = [
-            create_label(localise(text), "caption") for text in (*_HEADINGS, Text("Target"))
-        ]
+        self._headings: list[QLabel] = [create_label(localise(text), "caption") for text in _HEADINGS]
         self._more = create_button("", "link", name="all-clusters")
         self._more.setCheckable(True)
         self._more.toggled.connect(self.refresh)
         self._grid = QGridLayout(self)
         self._grid.setContentsMargins(0, 0, 0, 0)
         self._grid.setHorizontalSpacing(12)
-        self._grid.setVerticalSpacing(1)
-        self._grid.setColumnStretch(0, 1)
+        self._grid.setVerticalSpacing(5)
+        self._grid.setColumnStretch(0, 2)
+        for column in _LOAD_COLUMNS:
+            self._grid.setColumnStretch(column, 1)
+            self._headings[column].setIndent(_LOAD_INDENT)
 
     def refresh(self) -> None:
         """Show the project's source clusters, the largest first."""
@@ -160,21 +200,18 @@ class PlanTable(QWidget):
 
     def _arrange(self) -> None:
         grid = self._grid
-        right = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
         last = len(_HEADINGS)
         while grid.count():
             grid.takeAt(0)
-        for column, heading in enumerate(self._headings):
-            grid.addWidget(
-                heading,
-                0,
-                column,
-                right if 0 < column < last and column != _YEAR_COLUMN else Qt.AlignmentFlag.AlignLeft,
-            )
+        self._add_cells(self._headings, 0)
         for number, row in enumerate(self.rows.values()):
             top = 1 + 2 * number
-            grid.addWidget(row.name, top, 0)
-            for column, cell in enumerate(row.cells[1:], start=1):
-                grid.addWidget(cell, top, column, right)
+            self._add_cells(row.cells, top)
             grid.addWidget(row.reason, top + 1, 0, 1, last + 1)
         grid.addWidget(self._more, 1 + 2 * len(self.rows), 0, 1, last, Qt.AlignmentFlag.AlignLeft)
+
+    def _add_cells(self, cells: Sequence[QWidget], row: int) -> None:
+        for column, cell in enumerate(cells):
+            self._grid.addWidget(cell, row, column)
+            if column in _COUNT_COLUMNS:
+                self._grid.setAlignment(cell, Qt.AlignmentFlag.AlignRight)

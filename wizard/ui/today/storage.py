@@ -7,7 +7,7 @@ from functools import partial
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.flow.inventory.places import Place
-from wizard.flow.today.hardware_ways import planned_clusters, with_way
+from wizard.flow.today.hardware_ways import WAYS_WITH_KEPT_SERVERS, planned_clusters, with_way
 from wizard.flow.today.way_facts import unlisted_datastores
 from wizard.model.inputs.project import ExternalStorage, Project
 from wizard.model.inputs.site_settings import further_clusters
@@ -111,6 +111,8 @@ class ImportedDatastores(QWidget):
 
     def _keep(self, place: Place) -> None:
         project = self._session.project
-        keeps_servers = any(cluster.place == place and cluster.way == "keep" for cluster in planned_clusters(project))
+        keeps_servers = any(
+            cluster.place == place and cluster.way in WAYS_WITH_KEPT_SERVERS for cluster in planned_clusters(project)
+        )
         changed = with_way(project, place, "keep" if keeps_servers else "new-servers")
         self._session.apply_change(changed, Text("Existing storage"))

@@ -4,119 +4,56 @@ from __future__ import annotations
 
 from typing import Final, get_args
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtCore import Qt, Signal
 
-from wizard.flow.today.hardware_ways import PlannedCluster, reusable_clusters, with_way
+from wizard.documents.drawings.equipment import equipment_scene
+from wizard.flow.inventory.places import Place
+from wizard.flow.results.verdict import describe_verdict
+from wizard.flow.server_decision import describe_chosen_servers
+from wizard.flow.today.array_outlook import clusters_to_decide
+from wizard.flow.today.hardware_ways import PlannedCluster, with_way
 from wizard.flow.today.prices import TodayPrices
-from wizard.flow.today.way_facts import describe_way, way_title
+from wizard.flow.today.way_facts import describe_way, way_hardware, way_title
 from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.today.controls import GAP, DecisionCard
 from wizard.ui.widgets.base import (
-    Card,
     ComboBox,
-    create_button,
-    create_label,
     set_checked_silently,
-    set_style_property,
 )
+from wizard.ui.widgets.priced_choices import PricedTile, format_against_offer
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 
-_MIN_CARD_WIDTH: Final = 320
-_FACTS: Final = 2
+_MIN_TILE_WIDTH: Final = 220
 
 
-class WayCard(Card):
-    """One way: the price of the whole offer and the cluster's hardware, or why it has no design."""
-
-    def __init__(self, session: Session, way: HardwareWay) -> None:
-        super().__init__()
-        self._session = session
-        self._way = way
-        self._cluster: PlannedCluster | None = None
-        self.body.setSpacing(5)
-        self.button = create_button("", "choice", name=f"way-{way}")
-        self.button.setCheckable(True)
-        self.button.toggled.connect(self._on_toggled)
-        self._price_label = create_label("", "quiet")
-        self.price = create_label("", "figure")
-        self._facts = [(create_label("", "quiet"), create_label("", "", wrap=True)) for _ in range(_FACTS)]
-        grid = QGridLayout()
-        grid.setVerticalSpacing(2)
-        grid.setHorizontalSpacing(12)
-        grid.setColumnStretch(1, 1)
-        for row, labels in enumerate(((self._price_label, self.price), *self._facts)):
-            for column, label in enumerate(labels):
-                grid.addWidget(label, row, column)
-        self.obstacle = create_label("", "caption", wrap=True)
-        self.add(self.button)
-        self.body.addLayout(grid)
-        self.body.addStretch(1)
-        self.add(self.obstacle)
-
-    def show_way(self, cluster: PlannedCluster, price: WayPrice | None, currency: str) -> None:
-        """Show the way, with its price once that is known."""
-        self._cluster = cluster
-        self.button.setText(localise(way_title(cluster, self._way, price)))
-        self.button.setAccessibleName(self.button.text())
-        set_checked_silently(self.button, cluster.way == self._way)
-        set_style_property(self, "chosen", cluster.way == self._way)
-        for labels, texts in zip(self._facts, describe_way(cluster, self._way, price), strict=True):
-            for label, text in zip(labels, texts, strict=True):
-                label.setText(localise(text))
-        total = "…"
-        obstacle = ""
-        if price is not None:
-            known = price.total_net is not None
-            total = (
-                tr("{amount:estimate} {currency}", amount=price.total_net, currency=currency)
-                if known
-                else tr("no design")
-            )
-            obstacle = localise(price.obstacle)
-        assessment = self._session.assessment
-        years = assessment.chosen.price.years if assessment and assessment.chosen else None
-        self._price_label.setText(tr("Offer, {n:year|years}", n=years) if years else tr("Whole offer"))
-        self.price.setText(total)
-        self.obstacle.setText(obstacle)
-        self.obstacle.setVisible(bool(obstacle))
-        self.button.setAccessibleDescription(obstacle or total)
-
-    def _on_toggled(self) -> None:
-        set_checked_silently(self.button, True)
-        if (cluster := self._cluster) is not None and cluster.way != self._way:
-            changed = with_way(self._session.project, cluster.place, self._way)
-            self._session.apply_change(changed, cluster.title(self._way))
-
-
-class HardwareWays(QWidget):
-    """The ways of one planned cluster; hidden if nothing can be reused."""
+class HardwareWays(DecisionCard):
+    """The verdict on the hosts, and the ways of one planned cluster; hidden if nothing can be reused."""
 
     cluster_selected = Signal()
 
     def __init__(self, session: Session) -> None:
-        super().__init__()
+        super().__init__(tr("What stays"))
         self._session = session
         self._clusters: list[PlannedCluster] = []
-        self._heading = create_label("", "heading")
+        self._drawn_for: dict[HardwareWay, Place] = {}
+        session.replaced.connect(self._forget_pictures)
         self.selector = ComboBox()
         self.selector.setAccessibleName(tr("Hardware for"))
-        self.selector.setMinimumContentsLength(30)
+        self.selector.setMinimumContentsLength(36)
         self.selector.activated.connect(self._on_selected)
-        header = QHBoxLayout()
-        header.addWidget(self._heading)
-        header.addWidget(self.selector)
-        header.addStretch(1)
-        self.cards = {way: WayCard(session, way) for way in get_args(HardwareWay)}
-        self._columns = ResponsiveColumns(len(self.cards), _MIN_CARD_WIDTH, gaps=(10, 10), fill=True)
-        for card in self.cards.values():
-            self._columns.add(card)
-        column = QVBoxLayout(self)
-        column.setContentsMargins(0, 0, 0, 0)
-        column.addLayout(header)
-        column.addWidget(self._columns)
+        self.body.addWidget(self.selector, 0, Qt.AlignmentFlag.AlignLeft)
+        blank = equipment_scene(0, 0, keeps_array=False)
+        self.tiles = {
+            way: PricedTile("", "…", name=f"way-{way}", picture=blank, is_low=True) for way in get_args(HardwareWay)
+        }
+        self._columns = ResponsiveColumns(len(self.tiles), _MIN_TILE_WIDTH, gaps=(GAP, GAP), fill=True)
+        for tile in self.tiles.values():
+            tile.toggled.connect(self._on_toggled)
+            self._columns.add(tile)
+        self.add(self._columns)
 
     @property
     def cluster(self) -> PlannedCluster | None:
@@ -124,29 +61,62 @@ class HardwareWays(QWidget):
         return self._clusters[max(0, self.selector.currentIndex())] if self._clusters else None
 
     def refresh(self) -> None:
-        """Show the project's clusters; :meth:`show_prices` fills the cards."""
+        """Show the project's clusters; :meth:`show_prices` fills the tiles."""
         project = self._session.project
         selected = self.cluster
-        self._clusters = reusable_clusters(project)
+        self._clusters = clusters_to_decide(project)
         places = [cluster.place for cluster in self._clusters]
         self.selector.clear()
         for reusable in self._clusters:
             self.selector.addItem(tr("{location}: {text}", location=reusable.label, text=reusable.title(reusable.way)))
         self.selector.setCurrentIndex(places.index(selected.place) if selected and selected.place in places else 0)
-        self.setVisible(bool(places))
+        self.setVisible(bool(places or (project.workload.groups and project.existing.servers)))
         self.selector.setVisible(len(places) > 1)
-        self._heading.setText(tr("Hardware for") if len(places) > 1 else tr("Hardware"))
-        if (cluster := self.cluster) is not None:
-            for way, card in self.cards.items():
-                card.setVisible(way in cluster.ways)
-            self._columns.arrange_widgets()
+        ways = self.cluster.ways if self.cluster else ()
+        for way, tile in self.tiles.items():
+            tile.setVisible(way in ways)
+        self._columns.arrange_widgets()
+
+    def show_verdict(self) -> None:
+        """Show what becomes of the hosts, and why."""
+        session = self._session
+        verdict = None
+        if session.assessment is not None:
+            project = session.assessed_project or session.project
+            verdict = describe_chosen_servers(project, session.assessment) or describe_verdict(session.assessment)
+        self.sentence.setText(localise(verdict))
 
     def show_prices(self, prices: TodayPrices) -> None:
         """Show each way with its price, if that is known."""
-        currency = self._session.assessment.currency if self._session.assessment else ""
-        if (cluster := self.cluster) is not None:
-            for way in cluster.ways:
-                self.cards[way].show_way(cluster, prices.ways.get(way), currency)
+        cluster = self.cluster
+        if cluster is None:
+            return
+        for way in cluster.ways:
+            self._show_way(cluster, way, prices.ways.get(way))
+
+    def _show_way(self, cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None) -> None:
+        tile = self.tiles[way]
+        set_checked_silently(tile, way == cluster.way)
+        tile.set_title(localise(way_title(cluster, way, price)))
+        # While a way is priced again, its last picture is a better guess than today's number of servers.
+        if price is not None or self._drawn_for.get(way) != cluster.place:
+            self._drawn_for[way] = cluster.place
+            tile.set_picture(equipment_scene(*way_hardware(cluster, way, price)))
+        tile.set_description("…" if price is None else localise(describe_way(cluster, way, price)))
+        if price is None or (way == cluster.way and price.total_net is not None):
+            tile.show_price("")
+        else:
+            tile.show_price(format_against_offer(price.total_net, self._session))
+
+    def _forget_pictures(self) -> None:
+        self._drawn_for.clear()
+
+    def _on_toggled(self) -> None:
+        way = next(way for way, tile in self.tiles.items() if tile is self.sender())
+        set_checked_silently(self.tiles[way], True)
+        cluster = self.cluster
+        if cluster is not None and cluster.way != way:
+            self._session.apply_change(with_way(self._session.project, cluster.place, way), cluster.title(way))
 
     def _on_selected(self) -> None:
         self.refresh()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QFrame, QToolButton, QVBoxLayout, QWidget
 
@@ -18,10 +20,10 @@ _MAX_TERMS = 5
 """Maximum number of terms per popup; users would not read more."""
 
 
-class GlossaryPopup(QFrame):
-    """A popup with the definitions of glossary terms. Escape or a click elsewhere closes it."""
+class HelpPopup(QFrame):
+    """A popup with texts, each below its name. Escape or a click elsewhere closes it."""
 
-    def __init__(self, terms: tuple[GlossaryTerm, ...], parent: QWidget) -> None:
+    def __init__(self, texts: Mapping[str, str], parent: QWidget) -> None:
         super().__init__(parent, Qt.WindowType.Popup)
         self.setProperty("role", "term")
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -30,9 +32,7 @@ class GlossaryPopup(QFrame):
         column.setContentsMargins(14, 12, 14, 12)
         column.setSpacing(3)
         definitions = []
-        for number, term in enumerate(terms):
-            name = term.name(i18n.current_language())
-            text = term.definition(i18n.current_language())
+        for number, (name, text) in enumerate(texts.items()):
             if number:
                 column.addSpacing(8)
             column.addWidget(create_label(name, "label", wrap=True))
@@ -62,17 +62,32 @@ class GlossaryPopup(QFrame):
         announce(self.accessibleName())
 
 
-class GlossaryButton(QToolButton):
-    """Opens the definitions of the glossary terms in some texts; hidden if they contain none."""
+class GlossaryPopup(HelpPopup):
+    """The definitions of glossary terms."""
 
-    def __init__(self, *texts: Text | None) -> None:
+    def __init__(self, terms: tuple[GlossaryTerm, ...], parent: QWidget) -> None:
+        language = i18n.current_language()
+        super().__init__({term.name(language): term.definition(language) for term in terms}, parent)
+
+
+class HelpButton(QToolButton):
+    """A small, round question mark."""
+
+    def __init__(self) -> None:
         super().__init__()
-        self.terms: tuple[GlossaryTerm, ...] = ()
         self.setText("?")
         self.setFixedSize(GLOSSARY_BUTTON_SIZE, GLOSSARY_BUTTON_SIZE)
         self.setProperty("role", "term")
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setCursor(Qt.CursorShape.WhatsThisCursor)
+
+
+class GlossaryButton(HelpButton):
+    """Opens the definitions of the glossary terms in some texts; hidden if they contain none."""
+
+    def __init__(self, *texts: Text | None) -> None:
+        super().__init__()
+        self.terms: tuple[GlossaryTerm, ...] = ()
         self.clicked.connect(self._on_clicked)
         self.set_texts(*texts)
 

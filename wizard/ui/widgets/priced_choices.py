@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
@@ -19,11 +21,21 @@ def format_difference(change: PricedChange | None) -> str:
     """Return what a change adds to the total, or why that is not known; ``change`` is None until it is priced."""
     if change is None:
         return "…"
-    if change.design is None or change.total_net is None:
+    return _format_price(None if change.design is None else change.total_net, change.difference_net)
+
+
+def format_against_offer(total_net: Decimal | None, session: Session) -> str:
+    """Return by how much a choice's total differs from the offer's; ``total_net`` is None if it has no design."""
+    offered = session.assessment.offer_total_net if session.assessment else None
+    return _format_price(total_net, None if total_net is None or offered is None else total_net - offered)
+
+
+def _format_price(total_net: Decimal | None, difference_net: Decimal | None) -> str:
+    if total_net is None:
         return tr("does not fit")
-    if change.difference_net is None:
-        return tr("{n:number}", n=round(change.total_net))
-    return localise(signed_number(round(change.difference_net)))
+    if difference_net is None:
+        return tr("{n:number}", n=round(total_net))
+    return localise(signed_number(round(difference_net)))
 
 
 def format_extra(change: PricedChange | None) -> str:
@@ -36,18 +48,24 @@ def format_extra(change: PricedChange | None) -> str:
 class PricedTile(TileButton):
     """A checkable tile with the price of choosing it."""
 
-    def __init__(self, title: str, text: str, *, name: str, picture: Scene) -> None:
+    def __init__(self, title: str, text: str, *, name: str, picture: Scene | None = None, is_low: bool = False) -> None:
+        """A tile that ``is_low`` has its price beside the text instead of below it."""
         super().__init__(title, text, name=name, picture=picture)
         self.setCheckable(True)
         self.price = create_label("", "amount")
         self.price.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        row = QHBoxLayout()
-        row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignRight)
-        self.add_below(row)
+        if is_low:
+            self._column.setContentsMargins(14, 9, 14, 9)
+            self._text_row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignBottom)
+        else:
+            row = QHBoxLayout()
+            row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignRight)
+            self.add_below(row)
 
     def show_price(self, text: str) -> None:
         """Show a price, or the word that the tile is the current choice."""
         self.price.setText(text)
+        self.setMinimumHeight(self._layout_height(self.width()))
         self.setAccessibleDescription(", ".join(filter(None, (self.description, text))))
 
 

@@ -102,13 +102,18 @@ class SceneWidget(QWidget):
 
 
 class Pictogram(QWidget):
-    """A small, fixed, left-aligned scene. It is decorative: the adjacent text carries the same information."""
+    """A small, left-aligned scene. It is decorative: the adjacent text carries the same information."""
 
     def __init__(self, scene: Scene) -> None:
         super().__init__()
         self._scene = scene
         self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self.setFixedHeight(round(scene.height * PIXELS_PER_POINT))
+
+    def show_scene(self, scene: Scene) -> None:
+        """Replace the scene with one of the same height."""
+        self._scene = scene
+        self.update()
 
     @guard_exceptions
     def paintEvent(self, event: QPaintEvent) -> None:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QVBoxLayout
+from PySide6.QtWidgets import QHBoxLayout, QLayout, QPushButton, QSizePolicy, QVBoxLayout
 
 from wizard.documents.drawings.scene import Scene
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.base import create_label, not_none
 from wizard.ui.widgets.graphics.drawing import Pictogram
 
 
@@ -30,15 +30,29 @@ class TileButton(QPushButton):
         column = QVBoxLayout(self)
         column.setContentsMargins(14, 12, 14, 12)
         column.setSpacing(3)
-        if picture is not None:
-            column.addWidget(Pictogram(picture))
+        self._picture = None if picture is None else Pictogram(picture)
+        if self._picture is not None:
+            column.addWidget(self._picture)
             column.addSpacing(5)
         self._column = column
         self._description = create_label(text, "caption", wrap=True)
-        for text_label in (create_label(title, "tile-title", wrap=True), self._description):
+        self._title = create_label(title, "tile-title", wrap=True)
+        for text_label in (self._title, self._description):
             text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-            column.addWidget(text_label)
+        column.addWidget(self._title)
+        self._text_row = QHBoxLayout()
+        self._text_row.setSpacing(10)
+        self._text_row.addWidget(self._description, 1)
+        column.addLayout(self._text_row)
         column.addStretch(1)
+
+    def set_title(self, title: str) -> None:
+        self._title.setText(title)
+        self.setAccessibleName(title)
+
+    def set_picture(self, picture: Scene) -> None:
+        """Replace the pictogram of a tile that has one."""
+        not_none(self._picture).show_scene(picture)
 
     def add_below(self, layout: QLayout) -> None:
         """Add further content at the bottom of the tile."""
