@@ -318,7 +318,7 @@ LIMITS = {
     "four nodes with Ceph": "the loss of a host, whose data must fit on the others (at most 13.97 TiB)",
     "two sites and a tie-breaker": "when a drive fails, its data must fit on the other drives in the same host "
     "(at most 10.47 TiB). A failed host’s replicas are not rebuilt until it is repaired or replaced",
-    "two nodes on existing storage": "the storage is filled to 80 %",
+    "two nodes on existing storage": "the storage counts at its full size",
 }
 
 

@@ -168,7 +168,7 @@ CASES = [
         {**with_group(count=3, apart="db"), **with_preferences(max_nodes_per_site=3)},
         {**with_group(count=3, apart="db"), **with_preferences(max_nodes_per_site=4)},
     ),
-    # --- existing storage: the largest counts, filled to 80 %
+    # --- existing storage: the largest counts, at its full size
     (
         "cluster-shared",
         "A new storage system is required for 1,000 GiB. The project rules out buying one.",

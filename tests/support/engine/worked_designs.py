@@ -238,7 +238,7 @@ FIGURES = {
     },
     "two nodes on existing storage": {
         "compute.memory_after_failure_bytes": after_kernel(192 * GIB) - 2 * GIB,
-        "storage.usable_bytes": 48 * TIB,  # 80 % of 60
+        "storage.usable_bytes": 60 * TIB,
         "recovery.rto_minutes": 5,  # 5 guests in two rounds: 250 s
         "power.rack_units": 2 + 2,
         "backup.stored.typical_bytes": 20_000 * GIB,

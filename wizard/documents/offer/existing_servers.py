@@ -17,7 +17,7 @@ from wizard.model.results.design import Design
 from wizard.model.results.existing import has_ended
 from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.results.loads import growth_parameters
-from wizard.model.results.runway import CAPACITY_LABELS, RESOURCE_LABELS, ResourceRunway
+from wizard.model.results.runway import CAPACITY_LABELS, RESOURCE_LABELS, ResourceRunway, describe_end
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.model.values.units import TB
@@ -264,7 +264,9 @@ def _extension_option_rows(source: DocumentSource) -> Iterator[Row]:
     for option in source.extension_options:
         title = Text("{way} (chosen)", way=option.title) if option.chosen else option.title
         price_missing = source.offer.lacking if option.chosen else any(line.on_request for line in option.bill)
-        until = render(Text("no limit reached")) if option.lasts_until is None else formatter.month(option.lasts_until)
+        until = (
+            render(describe_end(option.lasting)) if option.lasts_until is None else formatter.month(option.lasts_until)
+        )
         total = source.extension_total(option)
         price = render(Text("on request")) if price_missing else source.money_cell(total)
         cells = (source.format_sentence(title), source.format_sentence(option.work), until, price)

@@ -77,6 +77,8 @@ def shared_storage_capacity(
         limited_by = Text(
             "{kept:snapshot per disk takes|snapshots per disk each take} up the full disk size", kept=snapshot_count
         )
+    elif not keeps_headroom:
+        limited_by = Text("the storage counts at its full size")
     else:
         limited_by = Text("the storage is filled to {fill:percent}", fill=fill)
     inputs: dict[str, tuple[int | Fraction, str]] = {

@@ -29,6 +29,7 @@ _WITHOUT_LATER_LIMITS = {
 _RULES_BEFORE_LOCATIONS = {
     "backup.rate_restore_hdd": "400 MB",
     "ceph.heal.osd_three_hosts": Fraction("0.92"),
+    "existing.array_full_size": 0,
     "offsite.interval_minimum": MINUTES_PER_DAY,
     "standard.entry_array_up_to.standard": sys.maxsize,
     **{

@@ -174,8 +174,14 @@ def _is_single_point_of_failure(storage: ExternalStorage, context: Context) -> b
 
 def existing_capacity(storage: ExternalStorage, context: Context) -> external.SharedStorageCapacity:
     """Return what an existing storage holds at its full size. Above the fill limit, a finding warns."""
+    rules = context.rules
+    other_bytes = storage.other_data or 0
+    if not rules("existing.array_full_size"):  # Early revisions store no result, and must keep their figures.
+        within_limit = external.shared_storage_capacity(storage.kind, storage.usable, rules, other_bytes=other_bytes)
+        if within_limit.usable_bytes >= context.demand.disk_bytes:
+            return within_limit
     return external.shared_storage_capacity(
-        storage.kind, storage.usable, context.rules, other_bytes=storage.other_data or 0, keeps_headroom=False
+        storage.kind, storage.usable, rules, other_bytes=other_bytes, keeps_headroom=False
     )
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
 
 from wizard.model.inputs.project import ExtensionKind, Project
 from wizard.model.inputs.site_settings import branch_count
@@ -14,7 +13,7 @@ from wizard.model.results.bill import BillLine, DesignPrice
 from wizard.model.results.design import Design
 from wizard.model.results.existing import ExistingAssessment, Extension, has_ended
 from wizard.model.results.findings import Finding
-from wizard.model.results.runway import ResourceRunway
+from wizard.model.results.runway import ResourceRunway, describe_end
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -67,11 +66,7 @@ def failure_case_label(failures: int) -> Text:
 
 def describe_runway_end(runway: ResourceRunway) -> Text:
     """Describe when a resource runs out."""
-    return Text("already insufficient") if runway.short_today else _format_end_month(runway.until)
-
-
-def _format_end_month(day: date | None) -> Text:
-    return Text("no limit reached") if day is None else Text("{day:month}", day=day)
+    return describe_end([runway])
 
 
 def verdict_findings(assessment: Assessment) -> list[tuple[Text, list[Finding]]]:
@@ -123,7 +118,7 @@ def upgrade_options(assessment: Assessment) -> list[UpgradeOption]:
     ]
     design = None if assessment.best is None else assessment.best.design
     if design is not None and options:
-        end = _format_end_month(design.lasts_until)
+        end = describe_end(design.runway)
         lines = _comparison_rows(end, Text("starts afresh"), design, Text("All VMs migrate to new servers"))
         chosen = assessment.chosen is None or not assessment.chosen.keeps_servers
         options.append(
@@ -137,7 +132,7 @@ def _extension_rows(extension: Extension) -> tuple[tuple[Text, Text], ...]:
         return ((Text("Effort"), extension.work),)
     ends = [server.support_until for server in extension.kept if server.support_until is not None]
     warranty = Text("until {day:month}", day=min(ends)) if ends else Text("unknown")
-    return _comparison_rows(_format_end_month(extension.lasts_until), warranty, extension, extension.work)
+    return _comparison_rows(describe_end(extension.lasting), warranty, extension, extension.work)
 
 
 def _comparison_rows(

@@ -95,3 +95,13 @@ def first_limit(runways: Iterable[ResourceRunway]) -> ResourceRunway | None:
         return months, runway.available / max(runway.today, 1)
 
     return min(runways, key=sort_key, default=None)
+
+
+def describe_end(runways: Iterable[ResourceRunway]) -> Text:
+    """Return the month in which the first resource runs out, or why there is none."""
+    first = first_limit(runways)
+    if first is not None and first.short_today:
+        return Text("already insufficient")
+    if first is None or first.until is None:
+        return Text("no limit reached")
+    return Text("{day:month}", day=first.until)
