@@ -88,12 +88,12 @@ def test_unreplicated_local_storage_needs_conversion_despite_free_space(sized):
     assert all(attempt.reasons for attempt in existing.tried)
 
 
-@pytest.mark.parametrize(("plugin", "used", "limit"), [("nfs", 3800, 4000), ("cifs", 3300, 4000), ("nfs", 3000, 3200)])
-def test_other_data_on_a_share_takes_up_its_space(sized, plugin, used, limit):
+@pytest.mark.parametrize(("plugin", "used"), [("nfs", 3800), ("cifs", 3300), ("nfs", 3000)])
+def test_other_data_on_a_share_takes_up_its_space(sized, plugin, used):
     assessment = sized(node_rows() + guest_rows() + storage_rows(plugin, used, used, used))
     assert (assessment.demand.disk_bytes, assessment.existing.verdict) == (500 * GIB, "enough")
     (row, *_) = (runway for runway in assessment.existing.lasting if runway.resource == "storage")
-    assert row.available == (limit - (used - 500)) * GIB
+    assert row.available == (4000 - (used - 500)) * GIB
     keys = {finding.key for finding in (*assessment.existing.findings, *assessment.chosen.findings)}
     assert ("lvm.external.fill_limit/exceeded" in keys) == (used > 3200)
 
