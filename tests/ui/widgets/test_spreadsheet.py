@@ -9,7 +9,7 @@ import pytest
 from PySide6.QtCore import QEvent, QEventLoop, QPoint, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QLineEdit, QPushButton
+from PySide6.QtWidgets import QApplication, QComboBox, QLabel, QLineEdit, QPushButton
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
@@ -170,12 +170,15 @@ def test_import_options_can_be_changed_and_undone_after_an_import(open_window: O
     person.click(person.found(QPushButton, "question-guests-1"))
     person.click(person.found(QPushButton, "list-take"))
     person.wait()
-    leave_out = person.found(QPushButton, "powered_off-exclude")
-    person.click(leave_out)
-    assert ([group.count for group in person.session.project.workload.groups], leave_out.isChecked()) == ([9], True)
+    answers = person.found(QComboBox, "answer-powered_off")
+    person.answer_proposal("powered_off", "exclude")
+    assert ([group.count for group in person.session.project.workload.groups], answers.currentData()) == (
+        [9],
+        "exclude",
+    )
     person.press("Ctrl+Z")
     # Undo first restores the previous import options, then the project before the import.
-    assert ([group.count for group in person.session.project.workload.groups], leave_out.isChecked()) == ([1, 9], False)
+    assert ([group.count for group in person.session.project.workload.groups], answers.currentData()) == ([1, 9], None)
     person.go(StepId.WORKLOAD)
     assert "10 VMs from rv.xlsx" in person.words()
     assert "2 templates were left out" in person.words()
@@ -254,7 +257,7 @@ def test_an_import_asks_whether_to_add_or_replace_guests(
     person.wait()
     assert [group.name for group in person.session.project.workload.groups] == names
     if answer == "question-guests-0":
-        person.click(person.found(QPushButton, "powered_off-exclude"))
+        person.answer_proposal("powered_off", "exclude")
         person.wait()
         groups = [(group.name, group.count) for group in person.session.project.workload.groups]
         assert groups == [("a", 1), ("b", 1), ("4 vCPU, 16 GiB", 9)], "counted in another way, the others stay"
