@@ -10,6 +10,7 @@ from typing import Final
 
 from wizard.importers.columns.headings import CELL_KEYWORDS
 from wizard.importers.columns.numbers import Number, detect_decimal_mark, parse_cell_number
+from wizard.importers.columns.remarks import without_remarks
 from wizard.importers.files.tables import Cell
 from wizard.model.values.units import GIB, TIB, parse_size_input
 
@@ -60,6 +61,7 @@ class SizeParser:
 
     With ``lists_disks``, “100,700” and “100 700” are two disks instead of one number. Figures between
     slashes are added if there are at least ``slashed_disks``. Else the largest counts, as in “19.5 / 32 GB”.
+    With ``skips_remarks``, any words beside the figures are ignored; the caller must mark such cells.
     """
 
     def __init__(
@@ -70,11 +72,13 @@ class SizeParser:
         lists_disks: bool = False,
         decimal_mark: str = "",
         slashed_disks: int | None = None,
+        skips_remarks: bool = False,
     ) -> None:
+        self._skips_remarks = skips_remarks
         self._slashed_disks = slashed_disks
         self.unit = unit
         self._lists_disks = lists_disks
-        texts = (cell for cell in dict.fromkeys(cells) if isinstance(cell, str))
+        texts = (cell for cell in dict.fromkeys(cells) if isinstance(cell, str) and not cell.isdigit())
         terms = (term for text in texts for term in split_disks(text, lists_disks=lists_disks))
         numbers = [number for term in terms for number in _NUMBER_PATTERN.findall(term)]
         self._decimal_mark = (
@@ -87,8 +91,17 @@ class SizeParser:
         if not isinstance(cell, str):
             return self._parse_uncached(cell)
         if cell not in self._cache:  # most sizes occur in many rows
-            self._cache[cell] = self._parse_uncached(cell)
+            size = self._parse_uncached(cell)
+            if size is None and self._skips_remarks:
+                size = self._parse_without_remarks(cell)
+            self._cache[cell] = size
         return self._cache[cell]
+
+    def _parse_without_remarks(self, cell: str) -> Number | None:
+        figures = without_remarks(cell, lists_disks=self._slashed_disks is not None)
+        if not self.unit and figures != cell and figures[-1:].isdigit():  # no plain number has told the column's unit
+            figures += " GB"
+        return self._parse_uncached(figures)
 
     def _parse_uncached(self, cell: Cell) -> Number | None:
         if isinstance(cell, bool) or is_unknown(cell):

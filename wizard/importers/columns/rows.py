@@ -22,6 +22,7 @@ from wizard.importers.columns.headings import (
     split_unit,
 )
 from wizard.importers.columns.numbers import Number
+from wizard.importers.columns.remarks import DASHES
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.model.imported.column_meanings import SumCompared
 from wizard.model.values.data_rates import split_rate_unit
@@ -151,7 +152,7 @@ def is_total_row(cells: Sequence[Cell]) -> bool:
     """Whether a row is a total: its only text is a total label and all other cells are numbers."""
     label = ""
     for cell in cells:
-        if (text := str(cell).strip()) and not text[0].isdigit():
+        if (text := str(cell).strip().strip(DASHES)) and not text[0].isdigit():
             if label:
                 return False
             label = text

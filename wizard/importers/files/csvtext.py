@@ -195,7 +195,10 @@ def _split_pipe_row(line: str) -> list[str | int | float | bool]:
     """Return the cells of a pipe-delimited line; a separator line has none."""
     if _SEPARATOR_LINE.fullmatch(line):
         return []
-    return [cell.strip() for cell in line.strip().removeprefix("|").removesuffix("|").split("|")]
+    return [
+        cell.strip().replace("**", "").strip("`")
+        for cell in line.strip().removeprefix("|").removesuffix("|").split("|")
+    ]
 
 
 def _split_fixed_width(lines: list[str]) -> list[list[str]]:
