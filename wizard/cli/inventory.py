@@ -48,12 +48,13 @@ def _column_mapping(pairs: list[tuple[str, str]]) -> dict[str, str]:
         IGNORE_ARGUMENT,
         IGNORED_COLUMN,
         OPTION_FIELDS,
+        ROW_FIELDS,
         SHEET_FIELDS,
         join_answers,
     )
     from wizard.model.values.faults import InputFault
 
-    fields = (*FIELD_LABELS, IGNORE_ARGUMENT, *SHEET_FIELDS, *OPTION_FIELDS)
+    fields = (*FIELD_LABELS, IGNORE_ARGUMENT, *SHEET_FIELDS, *OPTION_FIELDS, *ROW_FIELDS)
     if unknown := [name for name, _ in pairs if name not in fields]:
         known = ", ".join(fields)
         raise InputFault(
@@ -101,8 +102,9 @@ def import_with_defaults(path: Path, on: date, locale: Language) -> Project:
         raise FileFault(error.source, [*(question.text for question in error.questions), hint]) from None
     except MissingFigureFault as error:
         raise FileFault(error.source, [*error.faults, hint]) from None
+    inventory = _with_estimates(inventory, project, locale)
     audit = (*inventory.audit, *_further_notes(inventory, project.inventory or stored, locale))
-    doubts = [audit_line(entry) for entry in audit if entry.level != "info"]
+    doubts = [audit_line(entry) for entry in audit if entry.level != "info" or entry.mark]
     doubts += (
         Text("Proposal, not applied: {text}", text=proposal.text).render(locale)
         for proposal in _list_proposals(stored, locale)
@@ -126,6 +128,7 @@ def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: L
     stored = with_vms_changed(stored, matching_vm_names(stored, options.keep), excluded=False, plan="size")
     try:
         project = _imported_project(inventory, stored, options, locale)
+        inventory = _with_estimates(inventory, project, locale)
         inventory = inventory.model_copy(update={"plan": list_plan(project, options, locale)})
         if options.out is not None:
             stored = project.inventory or stored
@@ -150,6 +153,31 @@ def _write_and_show(inventory: Inventory, options: argparse.Namespace, locale: L
                 print_lines([_USAGE_HINT.render(locale)])
             questions = (question for table in inventory.tables for question in table.questions)
             print_lines(sanitise_line(_question_with_hint(question).render(locale)) for question in questions)
+            print_lines(hint.render(locale) for hint in _list_hints(inventory))
+
+
+def _with_estimates(inventory: Inventory, project: Project, locale: Language) -> Inventory:
+    """Return the import with the assumed figure in each mark that has none of its own."""
+    estimates = project.inventory.estimates if project.inventory else {}
+    audit = []
+    for entry in inventory.audit:
+        for figure, estimate in estimates.items():
+            if entry.mark and entry.mark.field == figure:
+                entry = entry.model_copy(update={"text": entry.mark.describe(estimate).render(locale)})
+        audit.append(entry)
+    return inventory.model_copy(update={"audit": tuple(audit)})
+
+
+def _list_hints(inventory: Inventory) -> Iterator[Text]:
+    """Yield the arguments that stand for the window's switch, Restore and Leave out."""
+    is_asked = any(question.field == "row_figures" for table in inventory.tables for question in table.questions)
+    if not is_asked and any(table.row_figures == "each" for table in inventory.tables):
+        yield Text("Sizes are read for each VM. If they are for all VMs of a row, add --map row_figures=together")
+    rows = {entry.mark.field: str(entry.mark.row) for entry in inventory.audit if entry.mark}
+    if None in rows:
+        yield Text("To restore a row, add --map keep_rows={row}", row=rows[None])
+    if "name" in rows:
+        yield Text("To leave out a row, add --map skip_rows={row}", row=rows["name"])
 
 
 def _can_size_as_used(stored: StoredInventory) -> bool:
@@ -250,7 +278,8 @@ def _further_notes(inventory: Inventory, stored: StoredInventory, locale: Langua
 
     shown = {entry.text for entry in inventory.audit}
     files = ", ".join(stored.files)[:200]
-    texts = ((note.message(with_names=True).render(locale), note.is_doubt) for note in stored.assumptions)
+    notes = (note for note in stored.assumptions if not (note.mark or note.question))
+    texts = ((note.message(with_names=True).render(locale), note.is_doubt) for note in notes)
     return [
         AuditEntry(level="warning" if is_doubt else "info", text=text, where=files)
         for text, is_doubt in texts

@@ -15,7 +15,8 @@ from wizard.flow.export.copies import copy_for_new_customer
 from wizard.flow.inventory.grouping import MAX_GUEST_GROUPS
 from wizard.flow.inventory.importing import add_import, store_inventory, without_vms
 from wizard.flow.inventory.locations import as_excluded, locations_except
-from wizard.flow.inventory.regrouping import with_choices, with_own_rows, with_vm_choices, without_note
+from wizard.flow.inventory.marks import with_notes_settled
+from wizard.flow.inventory.regrouping import with_choices, with_own_rows, with_vm_choices
 from wizard.flow.inventory.vm_search import VmSearch
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import rename_site
@@ -246,7 +247,7 @@ def test_a_doubt_is_an_assumption_without_vm_names_until_it_is_settled(project):
     assert str(doubt.message(with_names=True)) == str(DOUBT)
     assumption = "Import, to be checked: “Zebra GB” is not read for […]."
     assert assumption in [str(item.text) for item in size(project).assumptions]
-    assert assumption not in [str(item.text) for item in size(without_note(project, doubt)).assumptions]
+    assert assumption not in [str(item.text) for item in size(with_notes_settled(project, [doubt])).assumptions]
 
 
 def test_assumptions_follow_the_reader_not_the_importer(project):

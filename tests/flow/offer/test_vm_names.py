@@ -43,13 +43,14 @@ TYPED_NAME = "Accounting"
 FILES = {
     "vms.csv": """Name;Status;vCPU;RAM (GB);Disk (GB);OS
 quokka-db;on;40;128;900;Debian 12
-quokka-archive;on;4;16;12000;Debian 12
+quokka-archive;on;4;16;12000 for quokka;Debian 12
 quokka-old, east;on;2;4;60;Windows Server 2003
 quokka-dongle;on;2;6;60;Debian 12
 quokka-lab;on;2;10;60;Debian 12
 quokka-ledger;on;6;24;200;Debian 12
 quokka-web1;suspended;2;8;50;Debian 12
-quokka-web2;on;2;8;50;Debian 12
+quokka-web2;on;2;ask quokka;50;Debian 12
+quokka annex;;;;;
 quokka-web3;on;2;8;50;Debian 12
 """,
     "hosts.csv": "Host;Model;Sockets;Cores;RAM (GB)\n"
@@ -119,6 +120,7 @@ def test_no_edition_or_format_has_a_name_after_a_sent_revision(project):
     assert sum(name.endswith(".pdf") for name in contents) == len(EDITIONS) - 1
     assert {name.rpartition(".")[2] for name in contents} == set(FILE_KINDS)
     assert files_with(NAME, contents) == set()
+    assert files_with("is estimated.", contents)
     assert files_with(TYPED_NAME, contents) >= {name for name in contents if name.endswith(".pdf")}
 
 

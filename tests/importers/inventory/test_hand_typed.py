@@ -111,7 +111,7 @@ def test_a_doubt_states_the_totals_that_its_answers_give(read, text, assumed, fi
     [
         (with_column("Extra RAM GB", 8, 16), "96 GiB memory"),
         (with_column("", 100, 200), "900 GiB of disks"),
-        (with_column("Qty", "tbd", 2), "counted once; rows 2"),
+        (with_column("Qty", "tbd", 2), 'row 2, Qty: "tbd", sized with 1'),
         (with_column("Instances", 0, 2), "count of 0; rows 2"),
         (with_column("Qty", "ten", "two"), "“Qty”: not a number"),
         ("Name;vCPU;RAM GB;Disk GB\nweb;2;8;100;500\n", "beyond the last heading"),

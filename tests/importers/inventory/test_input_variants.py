@@ -17,9 +17,9 @@ from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 
 AMBIGUOUS_LISTS = {
-    "as large as all the others": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nBestand;6;24;300\n",
-    "not a number": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;150 or 50\n",
-    "whether GB is meant": "Name;CPU;RAM;Disk\na1;2;8;100\nb1;4;16384;200\n",
+    "may be a total": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;200\nBestand;6;24;300\n",
+    "no clear figure": "Name;CPU;RAM (GB);Disk (GB)\na1;2;8;100\nb1;4;16;150 or 50\n",
+    "is another unit meant": "Name;CPU;RAM;Disk\na1;2;8;100\nb1;4;16384;200\n",
     "both CPUs and cores": "Name;Sockets;Cores;RAM (GB);Disk (GB)\na1;1;2;8;100\nb1;2;2;16;200\n",
     "Windows without a version": "Name;CPU;RAM (GB);Disk (GB);OS\na1;1;8;100;Windows\nb1;1;16;200;Windows 11\n",
 }

@@ -89,9 +89,9 @@ def test_non_numeric_cell_is_unknown_and_reported(tmp_path: Path) -> None:
     inventory = import_list(tmp_path, rows)
     assert [guest.memory_bytes for guest in inventory.guests] == [None, 8 * GIB, 8 * GIB]
     assert [guest.disk_bytes for guest in inventory.guests] == [100 * GIB, None, 150 * GIB]
-    assert audit_contains(inventory, "“RAM (GB)”: not a number, treated as unknown; rows 2")
-    assert audit_contains(inventory, "“CPU”: not a number, treated as unknown; rows 3")
-    assert not audit_contains(inventory, "“Disk (GB)”")
+    assert audit_contains(inventory, 'row 2, RAM (GB): "much", no figure')
+    assert audit_contains(inventory, 'row 3, CPU: "two", no figure')
+    assert audit_contains(inventory, "row 3, Disk (GB)")
 
 
 def test_missing_name_column_produces_a_question(tmp_path: Path) -> None:
@@ -111,7 +111,7 @@ def test_values_missing_from_a_list_are_unknown(tmp_path: Path, capsys: pytest.C
     assert cli.main(["import", str(path)]) == 0
     printed = capsys.readouterr().out
     assert "unknown on" not in printed
-    assert "“RAM (GB)”: not a number, treated as unknown; rows 5 [list.csv]" in printed
+    assert 'row 5, RAM (GB): "much", assumed' in printed
 
 
 def test_a_sum_of_sizes_is_rounded_once(tmp_path: Path) -> None:
@@ -140,7 +140,7 @@ def test_non_vm_rows_are_skipped_and_reported(tmp_path: Path) -> None:
     ]
     inventory = import_list(tmp_path, rows)
     assert guest_sizes(inventory) == [tuple(ROWS[0]), tuple(ROWS[1])]
-    for fragment in ("totals below the rows; they match; rows 6", "repeated headings; rows 4", "a single cell"):
+    for fragment in ("the sum of the rows above", "repeated headings; rows 4", "a single cell"):
         assert audit_contains(inventory, fragment), fragment
     rows[5][1] = 11
     assert audit_contains(import_list(tmp_path, rows), "“CPU”: the total below the list does not match")

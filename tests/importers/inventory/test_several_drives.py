@@ -62,9 +62,9 @@ def test_a_hyper_v_report_gives_the_configured_sizes(read):
     assert {entry.level for entry in inventory.audit} == {"info"}
 
 
-def test_a_guessed_column_is_noted_only_where_no_preview_shows_it(read):
+def test_a_guessed_size_column_is_marked(read):
     inventory = read("Name;vCPU;RAM (GB);Disk wanted (GB)\nsql;4;16;100\n")
     previewed = read_machine_list("list.csv", lambda _: inventory)
     assert not previewed.is_certain
-    [note] = [entry for entry in inventory.audit if entry not in previewed.inventory.audit]
+    [note] = [entry for entry in previewed.inventory.audit if entry.mark]
     assert "is read as the disk" in note.text

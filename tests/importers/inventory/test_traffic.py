@@ -13,6 +13,7 @@ from wizard.flow.inventory import grouping
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.inventory.regrouping import with_choices, with_own_rows
 from wizard.flow.inventory.updating import update_from_import
+from wizard.importers.inventory import list_reading
 from wizard.importers.read_inventory import import_files
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
@@ -149,6 +150,7 @@ def test_an_update_renews_the_rates_but_keeps_edits_even_to_the_value_of_another
 
 def test_a_long_list_averages_similar_rates_and_a_vm_takes_its_own_to_its_row(monkeypatch):
     monkeypatch.setattr(grouping, "MAX_GUEST_GROUPS", 2)
+    monkeypatch.setattr(list_reading, "MAX_LIST_ROWS", 2)
     project = draft_project(import_list(RATES, "10|10|10", "80|0|21", "10|10|900"))
     assert rates(with_choices(project, ENGLISH)) == [(50, 10, 15.5), (20, 50, 900)]
     assert rates(with_own_rows(project, {"vm0"}, ENGLISH)) == [(20, 50, 10), (80, 0, 21), (20, 50, 900)]

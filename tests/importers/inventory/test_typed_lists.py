@@ -52,7 +52,7 @@ def test_a_title_that_names_one_host_heads_its_vms(tmp_path):
 def test_of_two_figures_the_larger_is_used(tmp_path, heading, cells, memory_gib, disk_gib):
     inventory = read(tmp_path, f"VM,vCPU,{heading}\ndc,2,{cells[0]}\nfile,4,{cells[1]}\n")
     assert (inventory.totals.memory_bytes, inventory.totals.provisioned_bytes) == (memory_gib * GIB, disk_gib * GIB)
-    assert any("counts as" in entry.text for entry in inventory.audit)
+    assert any("several figures" in entry.text for entry in inventory.audit)
 
 
 def test_the_only_column_of_texts_has_the_names(tmp_path):

@@ -130,6 +130,8 @@ def _describe_other_vms(project: Project) -> Iterator[Text]:
         yield Text("{n:more VM is|more VMs are} only stored, and not run.", n=stopped)
     if left_out := project.inventory and project.inventory.count_left_out(project.workload.groups):
         yield Text("{n:VM is|VMs are} left out.", n=left_out)
+    if estimated := project.inventory and project.inventory.count_estimated(project.workload.groups):
+        yield Text("The size of {n:VM|VMs} is estimated.", n=estimated)
 
 
 def _describe_lifetime(offer: Offer) -> Iterator[Text]:

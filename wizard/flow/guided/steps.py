@@ -183,6 +183,8 @@ def _workload_problems(project: Project, assessment: Assessment | None) -> list[
         ]
     doubts = project.inventory.points_to_check if project.inventory else 0
     if doubts and project.uses_inventory:
+        if project.inventory and project.inventory.has_list:
+            return [StepProblem("workload.groups", project.inventory.describe_points_to_check())]
         return [StepProblem("inventory", Text("Import: {n:point|points} to check", n=doubts))]
     design = offered_solution(assessment)
     findings = unaccepted_findings(project.offer, design.findings) if design else ()

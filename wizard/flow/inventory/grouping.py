@@ -45,6 +45,7 @@ class GroupProfile(NamedTuple):
     keeps_memory: bool
     ha: bool | None
     row_name: str = ""
+    list_row: int | None = None
     edits: Edits = ()
     load_class: Hashable = None
     """Keeps VMs apart whose measurements must not be averaged."""
@@ -108,14 +109,17 @@ def group_vms(
     """
     by_group: _VmsByGroup = {}
     keeps_rows = len({vm.source.row_name for vm, _ in vms}) <= MAX_GUEST_GROUPS
-    for vm, profile in vms:
-        if keeps_rows and vm.source.row_name:
+    # The marked rows of a long list come first.
+    for vm, profile in sorted(vms, key=lambda pair: not pair[0].source.list_row):
+        if vm.source.list_row:
+            profile = profile._replace(list_row=vm.source.list_row, row_name=vm.source.row_name)
+        elif keeps_rows and vm.source.row_name:
             profile = profile._replace(row_name=vm.source.row_name)
         if vm.source.measured is not None or vm.source.iops is not None or vm.source.network_mbps is not None:
             load_class = _load_class(vm.source, profile, shrink, is_exact=len(vms) <= MAX_GUEST_GROUPS)
             profile = GroupProfile._make((*profile[:-1], load_class))
         by_group.setdefault((profile, dict(profile.edits).get("disk", vm.disk)), []).append(vm.source)
-    is_averaged = len({(profile.size, disk) for profile, disk in by_group}) > MAX_GUEST_GROUPS
+    is_averaged = len({(profile.size, disk) for profile, disk in by_group if not profile.list_row}) > MAX_GUEST_GROUPS
     if is_averaged:
         by_group = _average_disks(by_group)
     namer = _GroupNamer(
@@ -168,7 +172,7 @@ def _build_group(profile: GroupProfile, disk: int, members: Sequence[SourceVm], 
         "measured": _average_usage(members),
         "members": tuple(vm.name for vm in members),
     }
-    del fields["load_class"], fields["row_name"]
+    del fields["load_class"], fields["row_name"], fields["list_row"]
     edits = dict(fields.pop("edits"))
     return GuestGroup.model_validate(fields | edits)
 
@@ -237,7 +241,7 @@ class _GroupNamer:
     def name(self, profile: GroupProfile, disk: int, members: Sequence[SourceVm]) -> str:
         if profile.row_name:
             return profile.row_name
-        if len(members) == 1 and members[0].name in self._unique_vms:
+        if profile.list_row or (len(members) == 1 and members[0].name in self._unique_vms):
             return members[0].name
         text = Text("{vcpus} vCPU, {memory:size}", vcpus=profile.vcpus, memory=profile.memory)
         if self._groups_of_profile[profile] > 1:

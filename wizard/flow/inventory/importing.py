@@ -9,16 +9,17 @@ from typing import Final
 
 from wizard.flow.inventory.regrouping import with_inventory
 from wizard.flow.inventory.source_vms import MAX_NAME_LENGTH, as_import_note, as_source_vms
+from wizard.model.imported.column_meanings import Question
 from wizard.model.imported.inventory import Inventory
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Existing, Project
-from wizard.model.inputs.stored_inventory import ImportNote, SourceDatastore, SourceHosts, StoredInventory
+from wizard.model.inputs.stored_inventory import ImportNote, ListMark, SourceDatastore, SourceHosts, StoredInventory
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.model.values.units import GIB, MIB
 
 MAX_STORED_VMS: Final = 50_000
 """With their details, more VMs could exceed the size of a project file."""
-_MAX_NOTES: Final = 1_000
+_MAX_NOTES: Final = 2_000
 
 
 def read_inventory(
@@ -64,17 +65,24 @@ def store_inventory(
     earlier = earlier or StoredInventory()
     files = tuple(file.name[:MAX_NAME_LENGTH] for file in inventory.files)
     corrected, warnings = correct_cluster_guests(inventory)
-    vms = as_source_vms(
-        corrected.guests, inventory.located_servers, earlier.vms_by_name(), GIB // MIB if memory_in_gib else 1
+    vms = tuple(
+        as_source_vms(
+            corrected.guests, inventory.located_servers, earlier.vms_by_name(), GIB // MIB if memory_in_gib else 1
+        )
     )
+    first_vms: dict[str, str] = {}
+    for guest, vm in zip(corrected.guests, vms, strict=True):
+        if guest.list_row:
+            first_vms.setdefault(guest.list_row, vm.name)
     return StoredInventory(
         files=(*earlier.files, *files),
         choices=earlier.choices,
-        file_notes=(*earlier.file_notes, *islice(_file_notes(inventory, warnings), _MAX_NOTES)),
+        file_notes=(*earlier.file_notes, *islice(_file_notes(inventory, warnings, first_vms), _MAX_NOTES)),
         vms=(*earlier.vms, *vms),
         hosts=(*earlier.hosts, *_new_hosts(inventory, earlier)),
         datastores=(*earlier.datastores, *_new_datastores(inventory, earlier)),
         exported_at=inventory.exported_at or earlier.exported_at,
+        has_list=earlier.has_list or any(table.is_hand_kept for table in inventory.tables),
     )
 
 
@@ -91,17 +99,40 @@ def _new_datastores(inventory: Inventory, earlier: StoredInventory) -> list[Sour
     return [source for source in inventory.datastores if (source.location, source.datastore.capacity) not in known]
 
 
-def _file_notes(inventory: Inventory, corrections: Sequence[Text]) -> Iterator[ImportNote]:
-    """Yield the number of rows read, the doubts, and then the remarks."""
+def _file_notes(
+    inventory: Inventory, corrections: Sequence[Text], first_vms: Mapping[str, str]
+) -> Iterator[ImportNote]:
+    """Yield the number of rows read, the doubts, and then the remarks. ``first_vms`` names one VM of each row."""
     files = ", ".join(file.name for file in inventory.files)
     totals = inventory.totals
     yield as_import_note(
         Text("{rows:row|rows} read, {guests:VM|VMs} found", rows=totals.rows, guests=totals.guests), files
     )
     yield from (as_import_note(text, files, is_doubt=True) for text in corrections)
+    numbers = {question: number for number, question in enumerate(table_questions(inventory), start=1)}
+    noted = {entry.question for entry in inventory.audit}
+    marked = {entry.question for entry in inventory.audit if entry.mark and entry.question}
+    for question, number in numbers.items():
+        if question not in noted:
+            yield as_import_note(question.text, files, is_doubt=True).model_copy(update={"question": number})
     for entry in sorted(inventory.audit, key=lambda entry: entry.level == "info"):
         text = entry.message or Text("{text}", text=entry.text)
-        yield as_import_note(text, entry.where, is_doubt=entry.level != "info")
+        mark = None
+        if found := entry.mark:
+            text = found.reason
+            vm = first_vms.get(found.list_row, "")
+            mark = ListMark(row=found.row, heading=found.heading, vm=vm, field=found.field, cell=found.cell)
+        elif entry.question in marked:
+            continue
+        note = as_import_note(text, entry.where, is_doubt=entry.level != "info")
+        yield note.model_copy(update={"mark": mark, "question": entry.question and numbers.get(entry.question)})
+
+
+def table_questions(inventory: Inventory) -> list[Question]:
+    """Return the questions that a hand-kept list leaves to the table of VMs, which ``ImportNote.question`` counts."""
+    if not any(table.is_hand_kept for table in inventory.tables):
+        return []
+    return [question for table in inventory.tables for question in table.questions]
 
 
 def add_import(project: Project, inventory: Inventory, stored: StoredInventory, language: Language) -> Project:

@@ -11,6 +11,7 @@ from wizard.model.imported.column_mappings import MachineMapping
 from wizard.model.imported.column_meanings import (
     MULTI_COLUMN_FIELDS,
     OPTION_FIELDS,
+    ROW_FIELDS,
     ROW_OPTION_FIELDS,
     SHEET_FIELDS,
     Choice,
@@ -22,6 +23,7 @@ from wizard.model.imported.column_meanings import (
     join_answers,
 )
 from wizard.model.imported.inventory import Inventory
+from wizard.model.inputs.stored_inventory import ImportNote
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Language
 from wizard.persistence.settings import read_settings, update_settings
@@ -75,6 +77,11 @@ class MachineList:
         return self.inventory is None or any(file.format == "list" for file in self.inventory.files)
 
     @property
+    def hand_kept_tables(self) -> list[TableInterpretation]:
+        """The typed lists of VMs."""
+        return [table for table in self.tables if table.is_hand_kept]
+
+    @property
     def headings_by_field(self) -> dict[str, str]:
         """The user's column mapping in the importers' format: headings by field."""
         return join_answers(self.column_answers.values())
@@ -106,6 +113,21 @@ class MachineList:
         """Return the column mapping with the answer to a question added."""
         return self._with_answer(question.field_for(choice), choice.answer)
 
+    def choose_row_figures(self, answer: str) -> ColumnAnswers:
+        """Return the column mapping in which sizes are for ``each`` VM of a row, or for all ``together``."""
+        return self._with_answer("row_figures", answer)
+
+    def choose_row(self, note: ImportNote, name: str) -> ColumnAnswers:
+        """Return the column mapping that keeps or skips the row of a mark; ``name`` is one of ``ROW_FIELDS``."""
+        answers = dict(self.column_answers)
+        if self.inventory is None:
+            return answers
+        for entry in self.inventory.audit:
+            if entry.mark and note.mark and (entry.where, entry.mark.row) == (note.where, note.mark.row):
+                row = f"{entry.mark.sheet}:{entry.mark.row}"
+                answers[f"row {row}"] = (name, row)
+        return answers
+
     def _with_answer(self, name: str, answer: str) -> ColumnAnswers:
         added = _keyed_answers(self.tables, name, answer)
         # The answer replaces the field's column in the same table; other sheets may use other headings.
@@ -129,7 +151,9 @@ class MachineList:
                 if is_guessed_column(column)
             }
             known = {
-                key: pair for key, pair in {**guessed, **self.column_answers}.items() if key not in ROW_OPTION_FIELDS
+                key: pair
+                for key, pair in {**guessed, **self.column_answers}.items()
+                if pair[0] not in (*ROW_OPTION_FIELDS, *ROW_FIELDS)
             }
             if table.columns and (known or _saved_answers([table])):  # the user may have reset the saved ones
                 mapping = MachineMapping(headings=_table_headings(table), columns=join_answers(known.values()))
@@ -166,10 +190,12 @@ def _read_list(name: str, read: ListReader, answers: ColumnAnswers) -> MachineLi
 
 
 def _without_guess_notes(inventory: Inventory) -> Inventory:
-    """The preview shows each guessed column, so it is left to check only while a question is open."""
-    from wizard.importers.inventory.list_reading import describe_guess  # slow to import
+    """The table shows the guessed columns of a list. Those of an export are left to check while a question is open."""
+    from wizard.importers.inventory.detected_columns import describe_guess  # slow to import
 
-    columns = [column for table in inventory.tables if not table.questions for column in table.columns]
+    columns = [
+        column for table in inventory.tables if table.is_hand_kept or not table.questions for column in table.columns
+    ]
     guesses = [describe_guess(column) for column in columns if is_guessed_column(column)]
     audit = tuple(entry for entry in inventory.audit if entry.message not in guesses)
     return inventory.model_copy(update={"audit": audit})

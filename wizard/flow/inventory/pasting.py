@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 _MACHINE_LIST_FIELD: Final = "vcpus"
 """A table with this field lists machines."""
+_MAX_MARKS: Final = 10
 _UNPASTED_FIELDS: Final = ("networks", "firmware", "description", "cpu_use", "memory_use", "ballooned", "swapped")
 """Fields of an imported VM that a group of VMs does not have."""
 
@@ -79,8 +80,10 @@ class PastedTable:
         from wizard.importers.inventory.column_detection import detect_columns
         from wizard.importers.inventory.doubtful_rows import read_vm_rows
         from wizard.importers.inventory.guests import note_excluded_rows, read_machines
+        from wizard.importers.inventory.list_marks import find_marks
         from wizard.importers.inventory.list_reading import combine_rows
         from wizard.importers.inventory.merging import ImportAudit
+        from wizard.importers.inventory.overrides import treat_as_hand_kept
         from wizard.importers.inventory.utilisation import rates_of_guest
 
         if has_letter_header(self._table) and (
@@ -91,8 +94,16 @@ class PastedTable:
         columns = detect_columns(self._table, column_headings, self._vocabularies)
         audit = ImportAudit("")
         if _MACHINE_LIST_FIELD in self.synonyms:
+            treat_as_hand_kept(columns, column_headings)
             listed = read_vm_rows(columns, column_headings, audit)
             combine_rows([listed], column_headings, audit)
+            marks, _ = find_marks(listed, len(listed.machines))
+            # Nothing is estimated here: a cell without a figure stays red in the table.
+            marks = [mark for mark in marks if mark.value is not None or mark.field == "name"]
+            for mark in marks[:_MAX_MARKS]:
+                audit.add_mark(mark)
+            if further_rows := {mark.row for mark in marks[_MAX_MARKS:]}:
+                audit.add("warning", "", Text("further rows have doubtful cells: check them in the file"), further_rows)
         else:
             listed = read_machines(columns, audit)
         note_excluded_rows(((machine.row, machine.excluded) for machine in listed.machines), "", audit)

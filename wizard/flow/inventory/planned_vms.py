@@ -9,11 +9,9 @@ from typing import Final, Literal, NamedTuple
 
 from wizard.model.imported.inventory import MAX_PLAUSIBLE_GUEST_BYTES
 from wizard.model.imported.vm_proposals import answer_for_kind, describe_answers, included_vms, plan_of, sql_edition_of
-from wizard.model.inputs.stored_inventory import DiskBasis, SourceVm, SqlEdition, StoredInventory
+from wizard.model.inputs.stored_inventory import DiskBasis, Figure, SourceVm, SqlEdition, StoredInventory
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
-
-Figure = Literal["vcpus", "memory", "disk"]
 
 DISK_BASIS_LABELS: Final[Mapping[DiskBasis, Text]] = {
     "disk": Text("virtual disks"),
@@ -73,12 +71,18 @@ def plan_vms(inventory: StoredInventory) -> tuple[list[PlannedVm], list[Statemen
     vms = [vm for vm in wanted if plan_of(vm, choices) != "exclude"]
     disks = [disk_size(vm, choices.storage) for vm in vms]
     statements = [*_describe_selection(inventory, wanted), *_describe_disk_basis(choices.storage, disks)]
-    vcpus = _fill_unknown([vm.vcpus for vm in vms], "vcpus", inventory, statements)
-    memory = _fill_unknown([vm.memory for vm in vms], "memory", inventory, statements)
-    disk = _fill_unknown([size for size, _ in disks], "disk", inventory, statements)
+    vcpus = _fill_unknown(vms, [vm.vcpus for vm in vms], "vcpus", inventory, statements)
+    memory = _fill_unknown(vms, [vm.memory for vm in vms], "memory", inventory, statements)
+    disk = _fill_unknown(vms, [size for size, _ in disks], "disk", inventory, statements)
     disks_only = (plan_of(vm, choices) == "disks-only" for vm in vms)
     editions = (sql_edition_of(vm, choices) for vm in vms)
     return list(map(PlannedVm, vms, vcpus, memory, disk, disks_only, editions)), statements
+
+
+def estimates_of(vms: Sequence[PlannedVm]) -> dict[Figure, int]:
+    """Return the value of each figure that was estimated for some of the VMs."""
+    incomplete = (vm for vm in vms if None in (vm.source.vcpus, vm.source.memory, vm.source.disk))
+    return {figure: getattr(vm, figure) for vm in incomplete for figure in _FIGURE_LABELS if vm.source.lacks(figure)}
 
 
 def disk_size(vm: SourceVm, basis: DiskBasis) -> tuple[int | None, DiskBasis]:
@@ -129,7 +133,11 @@ def _describe_disk_basis(basis: DiskBasis, disks: Sequence[tuple[int | None, Dis
 
 
 def _fill_unknown(
-    values: Sequence[int | None], figure: Figure, inventory: StoredInventory, statements: list[Statement]
+    vms: Sequence[SourceVm],
+    values: Sequence[int | None],
+    figure: Figure,
+    inventory: StoredInventory,
+    statements: list[Statement],
 ) -> list[int]:
     """Replace unknown values with the user's value, or else the median of the known ones."""
     known = [value for value in values if value is not None]
@@ -143,8 +151,11 @@ def _fill_unknown(
         estimate = median_low(known or _all_known_values(inventory, figure))
         text = Text("VMs with unknown {what}: {count}; estimated at {value} each, the median of the others")
     shown = Text("{value}", value=estimate) if figure == "vcpus" else Text("{value:size}", value=estimate)
-    text = text.filled(what=_FIGURE_LABELS[figure], count=len(values) - len(known), value=shown)
-    statements.append(Statement(text, is_doubt=assumed is None))
+    # A marked cell states its estimate itself.
+    marked = inventory.marked_fields() if assumed is None else set()
+    if count := sum(vm.lacks(figure) and (vm.list_row, figure) not in marked for vm in vms):
+        text = text.filled(what=_FIGURE_LABELS[figure], count=count, value=shown)
+        statements.append(Statement(text, is_doubt=assumed is None))
     return [estimate if value is None else value for value in values]
 
 

@@ -25,16 +25,16 @@ from wizard.flow.inventory.locations import (
     planned_servers,
     replace_servers,
 )
+from wizard.flow.inventory.marks import notes_settled_as_in
 from wizard.flow.inventory.migration_obstacles import collect_obstacles
 from wizard.flow.inventory.places import MAIN_PLACE, Place, SourcePlace, assign_places, current_places, source_places
-from wizard.flow.inventory.planned_vms import PlannedVm, Statement, plan_vms
+from wizard.flow.inventory.planned_vms import PlannedVm, Statement, estimates_of, plan_vms
 from wizard.flow.inventory.source_vms import as_import_note
 from wizard.flow.project.answers import remove_sites, validated_copy
 from wizard.flow.project.site_layout import site_names
 from wizard.model.imported.source_clusters import chosen_targets, summarise_clusters
 from wizard.model.inputs.project import Project, Site
 from wizard.model.inputs.stored_inventory import (
-    ImportNote,
     Location,
     SourceCluster,
     SourceHosts,
@@ -70,6 +70,10 @@ class _UserEdits:
     """The VMs whose row was deleted, or that a lower count cut off."""
     own_groups: list[GuestGroup] = field(default_factory=list)
     """The rows entered by hand, and the VMs by which a count was raised."""
+    groups_below: list[GuestGroup] = field(default_factory=list)
+    """The rows entered below those of a hand-kept list."""
+    raised: list[GuestGroup] = field(default_factory=list)
+    """The rows of a hand-kept list whose count is above the number of their members."""
     sources: dict[Location, SourcePlace] = field(default_factory=dict)
     places: dict[Location, Place] = field(default_factory=dict)
     """The place of each of these source clusters, which the user may have renamed or removed."""
@@ -113,19 +117,34 @@ def with_inventory(
     derived: dict[str, object] = {
         "choice_notes": notes,
         "average_disks": average_disks,
+        "estimates": estimates_of(vms),
         "derived_used": _derived_used_space(groups, by_vm),
     }
     if not inventory.choices.targets:
         derived["clusters"] = _with_branches(inventory.clusters, sources)
+    rows = (*edits.own_groups, *_with_raised_counts(groups, edits.raised), *edits.groups_below)
     updated = validated_copy(
         project,
         inventory=inventory.model_copy(update=derived),
-        workload=validated_copy(project.workload, groups=(*edits.own_groups, *groups), obstacles=obstacles),
+        workload=validated_copy(project.workload, groups=rows, obstacles=obstacles),
         existing=project.existing.model_copy(update={"servers": servers, "datastores": datastores}),
         sites=_with_planned_sites(project, inventory, sources, places, current),
     )
     vacated = {place.site for place in edits.places.values()} - {place.site for place in places.values()}
     return _without_vacated_sites(updated, vacated, edits.places)
+
+
+def _with_raised_counts(groups: Sequence[GuestGroup], raised: Sequence[GuestGroup]) -> list[GuestGroup]:
+    """Add the VMs by which the user has raised a count to their row, unless the list now has them itself."""
+    rows = list(groups)
+    for edited in raised:
+        members = set(edited.members)
+        for number, group in enumerate(rows):
+            if not members.isdisjoint(group.members):
+                added = max(edited.count - len(members.union(group.members)), 0)
+                rows[number] = group.model_copy(update={"count": group.count + added})
+                break
+    return rows
 
 
 def _with_branches(
@@ -201,16 +220,6 @@ def with_own_rows(project: Project, names: Collection[str], language: Language) 
     return with_inventory(split, project.inventory or StoredInventory(), language)
 
 
-def without_note(project: Project, note: ImportNote) -> Project:
-    """Return the project with a doubt settled. One about a choice returns when a choice changes."""
-    inventory = project.inventory or StoredInventory()
-    notes = {
-        name: tuple(other for other in getattr(inventory, name) if other is not note)
-        for name in ("file_notes", "choice_notes")
-    }
-    return project.model_copy(update={"inventory": inventory.model_copy(update=notes)})
-
-
 def with_vms_changed(inventory: StoredInventory, names: Collection[str], **fields: object) -> StoredInventory:
     """Return the inventory with other values for some fields of these VMs."""
     if not names:
@@ -230,7 +239,10 @@ def with_exceptions_of(inventory: StoredInventory, earlier: StoredInventory) -> 
         year = years.get((hosts.location, server_model(hosts.server))) or hosts.server.year
         return hosts.model_copy(update={"server": hosts.server.model_copy(update={"year": year})})
 
-    return inventory.model_copy(update={"vms": vms, "hosts": tuple(map(with_year, inventory.hosts))})
+    notes = notes_settled_as_in(inventory, earlier)
+    return inventory.model_copy(
+        update={"vms": vms, "file_notes": notes, "hosts": tuple(map(with_year, inventory.hosts))}
+    )
 
 
 def _find_edits(project: Project) -> _UserEdits:
@@ -239,11 +251,16 @@ def _find_edits(project: Project) -> _UserEdits:
     edits = _UserEdits()
     planned = {vm.source.name: vm for vm in plan_vms(inventory)[0]}
     groups: dict[str, GuestGroup] = {}
+    typed_rows = edits.own_groups
     for group in project.workload.groups:
         members = [name for name in group.members[: group.count] if name in planned and name not in groups]
         groups |= dict.fromkeys(members, group)
         if not members:
-            edits.own_groups.append(group)
+            typed_rows.append(group)
+        elif planned[members[0]].source.list_row:
+            typed_rows = edits.groups_below
+            if group.count > len(members):
+                edits.raised.append(group)
         elif group.count > len(members):
             edits.own_groups.append(group.model_copy(update={"count": group.count - len(members), "members": ()}))
     edits.removed = planned.keys() - groups.keys()
@@ -264,15 +281,17 @@ def _find_changed_fields(
     used = {*inventory.derived_used, None}
     sources = inventory.vms_by_name()
     unique = vms_of_unique_size(inventory, is_averaged=bool(averages))
+    typed = inventory.marked_fields(only_typed=True)
     known: dict[tuple[object, ...], Edits] = {}
     by_vm: dict[str, Edits] = {}
     for vm, group in vms:
         profile = profile_of(vm, places.get(vm.source.location, MAIN_PLACE))
         name = vm.source.name
-        is_same_disk = group.disk == vm.disk or group.disk in averages
+        is_same_disk = group.disk == vm.disk or (group.disk in averages and not vm.source.list_row)
         key = (id(group), profile, is_same_disk)
         if key not in known:
-            is_same_name = GENERATED_NAME.match(group.name) or (group.name == name and name in unique)
+            is_list_row = bool(vm.source.list_row) and not vm.source.row_name
+            is_same_name = GENERATED_NAME.match(group.name) or (group.name == name and (name in unique or is_list_row))
             expected = _DEFAULTS | profile._asdict()
             changed = [column for column in _DEFAULTS if getattr(group, column) != expected[column]]
             if not is_same_disk:
@@ -281,6 +300,7 @@ def _find_changed_fields(
             if not (is_same_name or is_row_name):
                 changed.append("name")
             changed += _edited_rates(group, sources)
+            changed += (figure for figure in ("vcpus", "memory", "disk") if (vm.source.list_row, figure) in typed)
             is_cleared = group.disk_used is None and bool(vm.source.used and inventory.derived_used)
             if is_cleared or group.disk_used not in used:
                 changed.append("disk_used")

@@ -26,7 +26,7 @@ from wizard.persistence.languages import LANGUAGES, language
 MAX_NAME_LENGTH: Final = 200
 _MAX_NETWORKS: Final = 100
 _MAX_TEXT_LENGTH: Final = 2_000
-_NAME_VALUES: Final = ("name", "names")
+_NAME_VALUES: Final = ("name", "names", "cells")
 
 
 def as_source_vms(
@@ -35,6 +35,7 @@ def as_source_vms(
     """Yield the guests as stored VMs whose names differ from each other and from ``taken_names``."""
     taken = set(taken_names)
     repeats = Counter[str]()
+    list_rows: dict[str, int] = {}
     stated = {guest.name[:MAX_NAME_LENGTH] for guest in guests}
     all_names = {name.casefold() for name in (*stated, *taken)}
     for guest, usage in zip(with_checkpoints(guests), measured_usage(guests, hosts), strict=True):
@@ -43,7 +44,11 @@ def as_source_vms(
             repeats[source_name] += 1
             name = f"{source_name} ({repeats[source_name] + 1})"
         taken.add(name)
-        yield _as_source_vm(guest, name, memory_factor, _observations(guest, usage, all_names))
+        observations = _observations(guest, usage, all_names)
+        if guest.list_row:
+            # The position of the row's first VM is unique among all imports of a project.
+            observations["list_row"] = list_rows.setdefault(guest.list_row, len(taken))
+        yield _as_source_vm(guest, name, memory_factor, observations)
 
 
 def _as_source_vm(guest: Guest, name: str, memory_factor: int, observations: dict[str, object]) -> SourceVm:

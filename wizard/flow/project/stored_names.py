@@ -12,6 +12,7 @@ from wizard.model.inputs.project import ComparedDesign, DesignAnswers, DesignOpt
 from wizard.model.inputs.stored_inventory import (
     ExcludedLocation,
     ImportNote,
+    ListMark,
     SourceCluster,
     SourceDatastore,
     SourceHosts,
@@ -103,11 +104,24 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
         }
         return vm.model_copy(update=names | location(vm))
 
+    def renamed_mark(mark: ListMark) -> ListMark:
+        texts = {
+            "vm": rename("guest", mark.vm),
+            "heading": rename("quote", mark.heading),
+            "cell": rename("quote", mark.cell),
+        }
+        return mark.model_copy(update=texts)
+
     def renamed_note(note: ImportNote) -> ImportNote:
         quotes = (rename("quote", quote) for quote in note.quotes)
         names = (rename("guest", n) for n in note.names)
         return note.model_copy(
-            update={"quotes": tuple(quotes), "names": tuple(names), "where": rename("file", note.where)}
+            update={
+                "quotes": tuple(quotes),
+                "names": tuple(names),
+                "where": rename("file", note.where),
+                "mark": note.mark and renamed_mark(note.mark),
+            }
         )
 
     excluded = tuple(place.model_copy(update=location(place)) for place in inventory.choices.excluded)
@@ -124,6 +138,9 @@ def rename_inventory(inventory: StoredInventory, rename: Renamer) -> StoredInven
         average_disks=inventory.average_disks,
         derived_used=inventory.derived_used,
         derived_iops=inventory.derived_iops,
+        estimates=inventory.estimates,
+        estimated=inventory.estimated,
+        has_list=inventory.has_list,
         vms=tuple(map(renamed_vm, inventory.vms)),
         hosts=tuple(
             hosts.model_copy(update={"server": rename_server(hosts.server, rename), **location(hosts)})

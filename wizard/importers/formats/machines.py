@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
+from wizard.importers.columns.rows import is_total_row
 from wizard.importers.files.tables import ImportSource, RawTable
 from wizard.importers.inventory.detected_columns import SAMPLE_ROWS, ColumnDetection
 from wizard.importers.inventory.format_declaration import FormatMatch, InventoryFormat
@@ -56,7 +57,15 @@ def _numbered(table: RawTable, source: ImportSource) -> RawTable | None:
         return None
     width = len(table.header)
     rows = tuple(
-        (row, [*cells[:width], *[""] * (width - len(cells)), f"VM {number}", *cells[width:]])
+        (
+            row,
+            [
+                *cells[:width],
+                *[""] * (width - len(cells)),
+                "" if is_total_row(cells) else f"VM {number}",
+                *cells[width:],
+            ],
+        )
         for number, (row, cells) in enumerate(table.rows, start=1)
     )
     note = Text("the list has no VM names, so its rows are numbered")

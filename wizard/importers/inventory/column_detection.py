@@ -23,7 +23,7 @@ from wizard.importers.columns.headings import (
     match_headings,
     split_unit,
 )
-from wizard.importers.columns.rows import has_letter_header
+from wizard.importers.columns.rows import has_letter_header, is_total_label
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.cpu_columns import choose_cpu_column, interpret_cpu_columns
 from wizard.importers.inventory.descriptions import assign_description_columns
@@ -143,13 +143,11 @@ def assign_by_heading(columns: ColumnDetection, vocabulary: HeadingVocabulary) -
         if meaning is not None:
             columns.assign(column, meaning.field, REASON_HEADING, ColumnCertainty.CERTAIN, meaning.unit)
     for column, meaning in enumerate(match_headings(headings, vocabulary)):
-        unfit = (
-            meaning is not None
-            and meaning.field in SIZING_FIELDS
-            and not columns.columns_for(meaning.field)
-            and columns.sample_cells(column)
-        )
-        if meaning is not None and unfit and column not in columns.assignments:
+        if meaning is None or columns.columns_for(meaning.field) or column in columns.assignments:
+            continue
+        if meaning.field in (*SIZING_FIELDS, "count") and columns.accepts_named_field(meaning.field, column):
+            columns.assign(column, meaning.field, REASON_HEADING, ColumnCertainty.CERTAIN, meaning.unit)
+        elif meaning.field in SIZING_FIELDS and columns.sample_cells(column):
             columns.assign(
                 column,
                 "",
@@ -231,7 +229,7 @@ def _assign_by_keyword(columns: ColumnDetection) -> None:
             column
             for column in columns.free_columns()
             if _has_keyword(columns.heading(column), name)
-            and columns.accepts_field(name, column)
+            and columns.accepts_named_field(name, column)
             # A tool has many settings with such words, so there a size must also name its unit.
             and (not columns.tool_headings or (columns.has_size_unit(column) and columns.sample_cells(column)))
         ]
@@ -266,7 +264,7 @@ def _assign_name_column(columns: ColumnDetection) -> None:
         for column in range(len(columns.table.header))
         if column not in columns.assignments or columns.assignments[column].field == "host"
     ]
-    unique = [column for column in free if columns.sample_cells(column) and all_distinct(columns.sample_cells(column))]
+    unique = [column for column in free if _names_each_row(columns.sample_cells(column))]
     texts = [column for column in unique if columns.accepts_field("name", column)]
     # Machine names may be plain numbers.
     numbers = [column for column in unique if not split_unit(columns.heading(column)).unit]
@@ -278,6 +276,11 @@ def _assign_name_column(columns: ColumnDetection) -> None:
         columns.assign(candidates[0], "name", Text("unique in every row"), ColumnCertainty.LIKELY)
     elif texts:
         _add_column_question(columns, "name", texts)
+
+
+def _names_each_row(cells: Sequence[Cell]) -> bool:
+    """Whether the cells differ from each other, apart from labels such as “Subtotal”."""
+    return bool(cells) and all_distinct([cell for cell in cells if not is_total_label(str(cell))])
 
 
 def _replace_shared_names(columns: ColumnDetection) -> None:

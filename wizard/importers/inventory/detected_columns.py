@@ -21,6 +21,7 @@ from wizard.importers.columns.byte_sizes import (
 )
 from wizard.importers.columns.cells import normalise_heading, parse_bool
 from wizard.importers.columns.headings import CELL_KEYWORDS, HEADING_KEYWORDS, POWER_STATES, heading_words, split_unit
+from wizard.importers.columns.remarks import find_size, without_remarks
 from wizard.importers.columns.rows import is_total_row
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.model.imported.column_meanings import (
@@ -32,7 +33,7 @@ from wizard.model.imported.column_meanings import (
     TableInterpretation,
     cells_as_text,
 )
-from wizard.model.inputs.stored_inventory import Firmware
+from wizard.model.inputs.stored_inventory import Figure, Firmware, MarkedField
 from wizard.model.values.data_rates import split_rate_unit
 from wizard.model.values.numerals import parse_quantities
 from wizard.model.values.text import Text
@@ -94,12 +95,27 @@ FIELD_LABELS: Final[Mapping[str, Text]] = {
     "description": Text("Description"),
 }
 """Display labels of the fields that the user can map."""
-SIZING_FIELDS: Final = ("vcpus", "memory", "disk")
+SIZING_FIELDS: Final[tuple[Figure, ...]] = ("vcpus", "memory", "disk")
 """The resources that every machine has."""
 DISK_FIELDS: Final = ("disk", "provisioned", "used")
+MARKED_FIELDS: Final[Mapping[str, MarkedField]] = {
+    "count": "count",
+    "vcpus": "vcpus",
+    "sockets": "vcpus",
+    "cores_per_socket": "vcpus",
+    "cores_per_vcpu": "vcpus",
+    "memory": "memory",
+    "disk": "disk",
+    "provisioned": "disk",
+    "used": "disk",
+}
+"""The fields of a hand-kept list whose cells are marked, each with the column of the workload that shows the mark."""
 SAMPLE_ROWS: Final = 200
 _PREVIEW_ROWS: Final = 5
 _LETTER: Final = re.compile(r"[^\W\d_]")
+_LEADING_FIGURE: Final = re.compile(r"(?:[~≈<>≥≤= ]*|(?:min|max|ca|approx)\.? |up to |je )\d", re.IGNORECASE)
+"""As in “4 (shared)”, “>= 4” or “min. 4”."""
+_COUNT_RANGE: Final = re.compile(r"(\d{1,4})(?:[-–]|to|bis)(\d{1,4})")
 _ZERO_DECIMALS: Final = re.compile(r"\d{1,3}([.,])000")
 _MULTIPLIER: Final = re.compile(r"\s*(\d{1,4})\s*(?:[x×*]\s*(\d{1,3})?|stk\.?|stück|pcs\.?|vms?)\s*", re.IGNORECASE)
 """A count such as “3x”, “3 Stk.” or “3 VMs”, or the product “2 x 4”."""
@@ -130,6 +146,11 @@ class ColumnDetection:
     """The normalised headings that the tool which wrote the table is known to use; empty for a plain list."""
     has_fixed_layout: bool = False
     """Whether a tool chose the columns, so that those not read are known to be unnecessary."""
+    is_hand_kept: bool = False
+    """Whether this is a typed list of VMs, in which remarks beside figures are skipped and marked."""
+    kept_rows: frozenset[int] = frozenset()
+    """The rows that the user counts as VMs, whatever they look like."""
+    skipped_rows: frozenset[int] = frozenset()
 
     def sample_cells(self, column: int) -> list[Cell]:
         """Return the first cells of a column, skipping empty and unknown ones."""
@@ -178,7 +199,24 @@ class ColumnDetection:
             lists_disks=column in self.disk_lists,
             decimal_mark=mark,
             slashed_disks=slashed_disks if self.may_list_disks(column) else None,
+            skips_remarks=self.skips_remarks(meaning.field),
         )
+
+    def skips_remarks(self, name: str) -> bool:
+        """Whether words beside the figures of a field are ignored, and their cells marked."""
+        return self.is_hand_kept and name in MARKED_FIELDS
+
+    def accepts_named_field(self, name: str, column: int) -> bool:
+        """Whether a column suits the field that its heading names. In a plain list, one figure is enough."""
+        if self.accepts_field(name, column):
+            return True
+        if self.tool_headings or name not in MARKED_FIELDS or self.has_rate_heading(column):
+            return False
+        # “SAN 2” and “Xeon 6226” are names.
+        texts = [text for text in map(str, self.sample_cells(column)) if _LEADING_FIGURE.match(text) or find_size(text)]
+        if name in COUNT_FIELDS:
+            return any(map(parse_remarked_count, texts))
+        return any(map(find_size, texts)) or any(map(SizeParser(texts, "GB", skips_remarks=True).parse_bytes, texts))
 
     def may_list_disks(self, column: int) -> bool:
         """Whether slashes in an assigned column may separate disks, unlike under “Disk (used/total)”."""
@@ -288,6 +326,26 @@ def parse_count(cell: Cell) -> int | None:
         return parse_count(int(times[1]) * int(times[2] or 1))
     values = parse_quantities(cell.removesuffix("(s)"), "vCPU")
     return int(values[-1]) if values and values[-1].denominator == 1 and 0 <= values[-1] <= 1 << 16 else None
+
+
+def parse_remarked_count(cell: Cell) -> int | None:
+    """Parse a count that may have words beside it; of a range, the larger end counts."""
+    count = parse_count(cell)
+    if count is not None or not isinstance(cell, str):
+        return count
+    figures = without_remarks(cell.lstrip("x×"))
+    if bounds := _COUNT_RANGE.fullmatch(figures):
+        return max(map(int, bounds.groups()))
+    return parse_count(figures)
+
+
+def describe_guess(column: ColumnMeaning) -> Text:
+    """Describe how an uncertain column was interpreted."""
+    if column.field in FIELD_LABELS:
+        text = Text("“{heading}” is read as the {what}: {reason}", what=FIELD_LABELS[column.field])
+    else:
+        text = Text("“{heading}” is ignored: {reason}")
+    return text.filled(heading=column.heading, reason=column.reason or "")
 
 
 def is_power_state(cell: Cell) -> bool:

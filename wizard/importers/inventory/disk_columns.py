@@ -42,7 +42,7 @@ def assign_extra_disks(columns: ColumnDetection) -> None:
     extra = [
         column
         for column in columns.free_columns()
-        if _is_disk_heading(columns.heading(column)) and columns.accepts_field("disk", column)
+        if _is_disk_heading(columns.heading(column)) and columns.accepts_named_field("disk", column)
     ]
     if not extra or (not taken and columns.columns_for("provisioned")):
         return
@@ -77,7 +77,12 @@ def sample_sizes(columns: ColumnDetection, column: int) -> list[Number]:
     """Return the bytes in the first rows of a column, 0 if unknown; numbers without any unit count as GB."""
     meaning = columns.assignments.get(column)
     unit = (meaning and meaning.unit) or split_unit(columns.heading(column)).unit or "GB"
-    parser = SizeParser(columns.sample_cells(column), unit, lists_disks=column in columns.disk_lists)
+    parser = SizeParser(
+        columns.sample_cells(column),
+        unit,
+        lists_disks=column in columns.disk_lists,
+        skips_remarks=not columns.tool_headings,
+    )
     rows = columns.table.rows[:SAMPLE_ROWS]
     return [(parser.parse_bytes(cells[column]) or 0) if column < len(cells) else 0 for _, cells in rows]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import partial
 from typing import Final
@@ -14,11 +14,12 @@ from wizard.importers.columns.byte_sizes import has_several_figures
 from wizard.importers.columns.cells import format_row_numbers
 from wizard.importers.columns.headings import HEADING_KEYWORDS, heading_words
 from wizard.importers.columns.numbers import Number
-from wizard.importers.inventory.detected_columns import DISK_FIELDS, SIZING_FIELDS, ColumnDetection
+from wizard.importers.inventory.detected_columns import DISK_FIELDS, MARKED_FIELDS, SIZING_FIELDS, ColumnDetection
 from wizard.importers.inventory.guests import (
     MIN_PLAUSIBLE_MEMORY,
     MachineRow,
     MachineTable,
+    RowDoubt,
     describe_readings,
     read_machines,
 )
@@ -41,6 +42,16 @@ _NAME_RANGE: Final = re.compile(r"(\D+?)\[?(\d{1,3}) ?(?:[-–…]|\.{2,3}|to|bi
 _THREE_FIGURES: Final = re.compile(r"/ ?[\d.,]+ ?[a-zA-Z]{0,3} ?/")
 """The middle of “120/500/250” or “1 TB / 2 TB / 1 TB”."""
 _UNIT_STEP: Final = KIB
+_PER_VM: Final = re.compile(r"\b(?:each|per|pro|je)\b|/ ?(?:vm|server|node)", re.IGNORECASE)
+_USUAL_VCPUS: Final = 8
+_RARE_VCPUS: Final = 32
+_SUMMED_FIELDS: Final = (*SIZING_FIELDS, "provisioned", "used")
+_MARK_REASONS: Final = {
+    "multiples": Text("the name may stand for several VMs"),
+    "slashes": Text("two disks, or one with its used or free space?"),
+    "memory_sizes": Text("this size is unusual; is another unit meant?"),
+    "disk_sizes": Text("this size is unusual; is another unit meant?"),
+}
 _RARE_MEMORY: Final = 4 * TIB
 _RARE_MEMORY_PER_VCPU: Final = 256 * GIB
 _RARE_DISK: Final = 4 * GIB
@@ -73,13 +84,16 @@ def read_vm_rows(
     written = read_machines(columns, first_audit, measurement)
     doubts = [] if columns.has_fixed_layout else list(_doubt_slashes(columns))
     if not columns.tool_headings:
-        doubts += _find_doubts(written)
+        doubts += _find_doubts(written, doubts, answers)
     applied = [doubt for doubt in doubts if doubt.applies(answers)]
     if applied:
         sheet = read_machines(columns, audit, measurement, partial(_corrected, applied))
     else:
         sheet = written
         audit.notes += first_audit.notes
+    _round_up_vcpus(sheet)
+    if columns.is_hand_kept and any(machine.count > 1 for machine in sheet.machines):
+        sheet.row_figures = "together" if any(doubt.option == "row_figures" for doubt in applied) else "each"
     for doubt in doubts:
         chosen, other = doubt.labels if doubt in applied else reversed(doubt.labels)
         if doubt.option in answers:
@@ -88,19 +102,41 @@ def read_vm_rows(
             )
             continue
         choices = tuple(map(Choice, ROW_OPTION_FIELDS[doubt.option], doubt.labels))
-        columns.questions.append(Question(doubt.option, doubt.question, choices, is_blocking=False))
+        question = Question(doubt.option, doubt.question, choices, is_blocking=False)
+        columns.questions.append(question)
+        if doubt.option in _MARK_REASONS:
+            for field, rows in doubt.amounts.items():
+                sheet.doubts += (
+                    RowDoubt(row, MARKED_FIELDS[field], _MARK_REASONS[doubt.option], question=question) for row in rows
+                )
         # The other reading reverses this doubt and leaves the rest as they are.
         toggled = [candidate for candidate in doubts if (candidate in applied) != (candidate is doubt)]
-        other_machines = read_machines(columns, ImportAudit(""), measurement, partial(_corrected, toggled)).machines
-        audit.add(
-            "warning", sheet.name, describe_readings(doubt.question, chosen, sheet.machines, other, other_machines)
-        )
+        other_sheet = read_machines(columns, ImportAudit(""), measurement, partial(_corrected, toggled))
+        _round_up_vcpus(other_sheet)
+        readings = describe_readings(doubt.question, chosen, sheet.machines, other, other_sheet.machines)
+        audit.add("warning", sheet.name, readings, question=question)
     return sheet
 
 
-def _find_doubts(sheet: MachineTable) -> list[_Doubt]:
+def _round_up_vcpus(sheet: MachineTable) -> None:
+    """Give each VM whole vCPUs, after the exact shares were compared with the list's totals."""
+    for machine in sheet.machines:
+        share = machine.amounts.get("vcpus")
+        if type(share) is Fraction:
+            machine.amounts["vcpus"] = ceil_exact(share)
+            if share.denominator > 1:
+                sheet.doubts.append(RowDoubt(machine.row, "vcpus", Text("the share of each VM is rounded up")))
+
+
+def _find_doubts(sheet: MachineTable, earlier: Sequence[_Doubt], answers: Mapping[str, str]) -> list[_Doubt]:
+    doubts = list(_doubt_counts(sheet))
+    applied = [doubt for doubt in (*earlier, *doubts) if doubt.applies(answers)]
+    counted = replace(sheet, machines=[_corrected(applied, machine) for machine in sheet.machines])
+    sums = list(_doubt_row_sums(counted, is_answered="row_figures" in answers))
     # The sums of many VMs would look too large for one.
-    return [*_doubt_counts(sheet), *(list(_doubt_row_sums(sheet)) or _doubt_sizes(sheet))]
+    if sums and sums[0].applies(answers):
+        sheet = replace(sheet, machines=[_corrected(sums, machine) for machine in counted.machines])
+    return [*doubts, *sums, *_doubt_sizes(sheet)]
 
 
 def _corrected(doubts: Sequence[_Doubt], machine: MachineRow) -> MachineRow:
@@ -171,29 +207,52 @@ def _range_lengths(names: Mapping[int, str]) -> dict[int, int]:
     return {row: int(match[3]) - int(match[2]) + 1 for row, match in matches.items() if match[1] not in numbered}
 
 
-def _doubt_row_sums(sheet: MachineTable) -> Iterator[_Doubt]:
-    """Ask whether “Total RAM” beside a number of VMs is that of all of them."""
-    headings = {
-        meaning.field: meaning.heading
-        for meaning in sheet.columns.assignments.values()
-        if meaning.field in (*SIZING_FIELDS, "network_mbps")
-        and heading_words(meaning.heading) & HEADING_KEYWORDS["total"]
-    }
+def _doubt_row_sums(sheet: MachineTable, *, is_answered: bool) -> Iterator[_Doubt]:
+    """Ask whether the sizes beside a number of VMs are those of all of them, if headings or figures suggest it."""
     groups = [machine for machine in sheet.machines if machine.count > 1]
-    if not headings or not groups:
+    if not groups:
         return
+    headings = {meaning.field: meaning.heading for meaning in sheet.columns.assignments.values()}
+    sizes = [field for field in _SUMMED_FIELDS if field in groups[0].amounts]
+    unstated = [field for field in sizes if not _PER_VM.search(headings.get(field, ""))]
+    totals = [
+        field
+        for field in (*sizes, "network_mbps")
+        if heading_words(headings.get(field, "")) & HEADING_KEYWORDS["total"]
+    ]
+    may_be_sums = unstated == sizes and _may_be_sums(sheet, groups)
+    if not (totals or may_be_sums or is_answered):
+        return
+    looks_summed = may_be_sums and _looks_summed(sheet, groups)
+    fields = totals or unstated or sizes
+    if looks_summed:
+        fields = list(dict.fromkeys((*sizes, *totals)))
     shares = {
-        field: {group.row: _share(field, total, group.count) for group in groups if (total := group.amounts.get(field))}
-        for field in headings
+        field: {group.row: Fraction(total, group.count) for group in groups if (total := group.amounts.get(field))}
+        for field in fields
     }
-    question = Text("“{heading}”: for all VMs of a row together, or for each?", heading=", ".join(headings.values()))
+    cited = ", ".join(headings[field] for field in fields if field in headings)
+    question = Text("“{heading}”: for all VMs of a row together, or for each?", heading=cited)
     # One VM has a total of its disks or cores, but hardly of its memory.
-    yield _Doubt("row_figures", shares, question, (Text("For all together"), Text("For each VM")), "memory" in headings)
+    is_likely = looks_summed or "memory" in totals
+    yield _Doubt("row_figures", shares, question, (Text("For all together"), Text("For each VM")), is_likely)
 
 
-def _share(field: str, total: Number, count: int) -> Number:
-    share = Fraction(total, count)
-    return ceil_exact(share) if field == "vcpus" else share
+def _may_be_sums(sheet: MachineTable, groups: Sequence[MachineRow]) -> bool:
+    """Whether a row is large for one VM, each VM would have a vCPU, and no total confirms the rows as written."""
+    if sheet.sums and all(total.fits for total in sheet.sums):
+        return False
+    stated = [(vcpus, group.count) for group in groups if (vcpus := group.amounts.get("vcpus"))]
+    is_large = not stated or any(vcpus > _USUAL_VCPUS for vcpus, _ in stated)
+    return is_large and all(vcpus >= count for vcpus, count in stated)
+
+
+def _looks_summed(sheet: MachineTable, groups: Sequence[MachineRow]) -> bool:
+    """Whether the list's total ignores the counts, or more than a pair of VMs would be very large."""
+    column_sum = sum(machine.amounts.get("vcpus") or 0 for machine in sheet.machines)
+    if any(total.stated == column_sum for total in sheet.sums):
+        return True
+    return any(group.count > 2 and (group.amounts.get("vcpus") or 0) > _RARE_VCPUS for group in groups)
 
 
 def _doubt_sizes(sheet: MachineTable) -> Iterator[_Doubt]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final
@@ -21,17 +21,28 @@ from wizard.importers.inventory.guests import (
 from wizard.importers.inventory.merging import ImportedGuest
 from wizard.importers.inventory.utilisation import rates_of_guest
 from wizard.model.imported.inventory import Guest
+from wizard.model.imported.list_marks import MAX_LIST_ROWS
 
 _CONTAINER_TYPES: Final = frozenset({"container", "lxc", "ct"})
 
 
-def expand_to_guests(machines: Sequence[MachineRow], digest: str) -> Iterator[ImportedGuest]:
-    """Yield the machines as inventory guests, expanding a row with a count into separate guests."""
+def expand_to_guests(
+    machines: Sequence[MachineRow], digest: str, own_rows: Container[int] | None = None
+) -> Iterator[ImportedGuest]:
+    """Yield the machines as inventory guests, expanding a row with a count into separate guests.
+
+    ``own_rows`` are the rows of a hand-kept list that stay rows of the workload.
+    """
     lists_groups = any(machine.count > 1 for machine in machines)
+    if lists_groups and own_rows is not None:
+        # So many names are host names, and must stay private in the marked rows.
+        lists_groups = len({machine.name for machine in machines}) <= MAX_LIST_ROWS
     for machine in machines:
         # Without a count, a row is one VM under its host name, which is private.
         is_group = lists_groups and machine.amounts.get("count") is not None
         guest = _build_guest(machine, digest, machine.name if is_group else "")
+        if own_rows and machine.row in own_rows:
+            guest = replace(guest, guest=guest.guest.model_copy(update={"list_row": guest.guest.key}))
         if machine.count == 1:
             yield guest
             continue
@@ -70,6 +81,10 @@ def _build_guest(machine: MachineRow, digest: str, row_name: str) -> ImportedGue
     provisioned = "provisioned" if "provisioned" in rounded else "disk"
     power = parse_power_state(texts.get("power", ""))
     utilisation = {} if power in ("off", "suspended") else _utilisation_fields(machine)
+    # A record remembers the fields that it was given, so passing unknown ones costs memory for every VM.
+    if "file_systems" in rounded or "file_systems_used" in rounded:
+        utilisation["file_system_bytes"] = rounded.get("file_systems")
+        utilisation["file_system_used_bytes"] = rounded.get("file_systems_used")
     guest = Guest(
         name=machine.name,
         row_name=row_name,
@@ -80,8 +95,6 @@ def _build_guest(machine: MachineRow, digest: str, row_name: str) -> ImportedGue
         provisioned_bytes=rounded.get(provisioned),
         used_bytes=used,
         disk_bytes=rounded.get("disk"),
-        file_system_bytes=rounded.get("file_systems"),
-        file_system_used_bytes=rounded.get("file_systems_used"),
         os=sanitise_name(texts.get("os", "")) or None,
         site=location_name(texts.get("site", "")) or None,
         cluster=location_name(texts.get("cluster", "")) or None,

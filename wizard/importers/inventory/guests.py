@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import lru_cache
 from itertools import repeat
-from typing import Final, Literal, TypeVar
+from typing import Final, Literal, NamedTuple, TypeVar
 
 from wizard.importers.columns.byte_sizes import SizeParser, is_unknown
 from wizard.importers.columns.cells import column_texts, map_distinct, normalise_heading, parse_bool
-from wizard.importers.columns.headings import CELL_KEYWORDS, POWER_STATES
+from wizard.importers.columns.headings import CELL_KEYWORDS, POWER_STATES, TOTAL_LABELS
 from wizard.importers.columns.numbers import Number
+from wizard.importers.columns.remarks import is_blank
 from wizard.importers.columns.rows import RunningTotals, is_total_label, is_total_row, repeats_header
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.inventory.descriptions import read_descriptions
@@ -22,17 +23,22 @@ from wizard.importers.inventory.detected_columns import (
     DISK_FIELDS,
     IOPS_FIELDS,
     LOAD_FIELDS,
+    MARKED_FIELDS,
     RATE_FIELDS,
     SIZE_FIELDS,
+    SIZING_FIELDS,
     ColumnDetection,
     parse_count,
+    parse_remarked_count,
 )
 from wizard.importers.inventory.load_columns import column_statistic
 from wizard.importers.inventory.merging import ExclusionReason, ImportAudit
 from wizard.importers.inventory.os_names import is_bare_windows, join_os_version
 from wizard.importers.inventory.surplus_cells import check_surplus_cells
 from wizard.importers.inventory.utilisation import SNAPSHOT, UNSPECIFIED, Measurement, read_percentages, read_rates
-from wizard.model.imported.column_meanings import SumCompared
+from wizard.model.imported.column_meanings import Question, SumCompared, cell_as_text
+from wizard.model.imported.list_marks import MAX_CELL_LENGTH, MAX_LIST_ROWS, FoundMark
+from wizard.model.inputs.stored_inventory import MarkedField
 from wizard.model.values.progress import iter_with_progress
 from wizard.model.values.text import Text
 from wizard.model.values.units import MIB
@@ -151,6 +157,8 @@ class MachineRow:
     memory_percent: Fraction | None = None
     measurement: Measurement = UNSPECIFIED
     description: str = ""
+    merged_rows: tuple[int, ...] = ()
+    """The further rows that list its disks."""
 
     @property
     def declines_ha(self) -> bool:
@@ -168,6 +176,20 @@ class MachineRow:
         return replace(self, amounts=self.amounts | {name: amount}, count=count)
 
 
+class RowDoubt(NamedTuple):
+    """A reason to mark one field of a row."""
+
+    row: int
+    field: MarkedField
+    reason: Text
+    column: int | None = None
+    """The doubtful column, if not all of the field."""
+    question: Question | None = None
+    excerpt: str = ""
+    """What to cite instead of the whole cell."""
+    is_about_column: bool = False
+
+
 @dataclass
 class MachineTable:
     """The machines of one table, with its row counts and total comparisons."""
@@ -177,6 +199,11 @@ class MachineTable:
     rows: int = 0
     unnamed: int = 0
     sums: tuple[SumCompared, ...] = ()
+    last_total: int = 0
+    """The number of the last row with a total."""
+    doubts: list[RowDoubt] = field(default_factory=list)
+    """The figures that have a second reading."""
+    row_figures: str = ""
 
     @property
     def name(self) -> str:
@@ -250,7 +277,12 @@ def read_machines(
         iter_with_progress(columns.table.rows), map(correct, parsed) if correct else parsed, strict=True
     ):
         result.rows += 1
-        if is_total_row(cells) or (machine.name and _is_labelled_total(machine, totals, result.machines)):
+        if number in columns.skipped_rows:
+            issues.left_out[number] = Text("as you specified")
+        elif number in columns.kept_rows:
+            result.machines.append(_as_restored(machine))
+            totals.add_row(machine.amounts, machine.count or 1)
+        elif is_total_row(cells) or (machine.name and _is_labelled_total(machine, totals, result.machines)):
             totals.compare_total_row(number, _total_row_values(cells, columns, parsers))
         elif repeats_header(cells, header):
             issues.headings.append(number)
@@ -259,33 +291,78 @@ def read_machines(
             for name in machine.amounts.keys() & _DRIVE_FIELDS:
                 above.amounts[name] = _add_sizes(above.amounts[name], machine.amounts[name])
             totals.add_row(machine.amounts, above.count)
+            above.merged_rows += (number,)
             issues.disks.append(number)
         elif not machine.name:
             result.unnamed += 1
             issues.unnamed.append(number)
-        elif len(cells) - cells.count("") == 1 < len(columns.assignments):
+        elif _is_title(machine, cells, columns):
             issues.titles.append(number)
         else:
             result.machines.append(machine)
             if None in machine.amounts.values():
                 issues.record_unreadable_cells(number, cells, columns, machine)
             totals.add_row(machine.amounts, machine.count)
-    for note in columns.table.notes:
-        audit.add("warning", columns.table.name, note)
-    audit.add_total_rows(columns.table.name, totals)
-    issues.report_to_audit(columns.table.name, audit)
+    if columns.is_hand_kept:
+        _note_left_out_rows(result, issues, totals, audit)
+        _note_wrong_totals(columns, totals, audit)
+    else:
+        audit.add_total_rows(columns.table.name, totals)
+        _note_doubtful_figures(result, audit)
+    issues.report_to_audit(columns.table, audit)
     _note_suspicious_rows(result, audit)
     result.sums = tuple(totals.comparisons)
+    result.last_total = max(totals.rows, default=0)
     return result
 
 
+def _as_restored(machine: MachineRow) -> MachineRow:
+    named = replace(machine, name=machine.name or f"VM {machine.row}")
+    return named if named.count else named.with_amount("count", 1)
+
+
+def _is_title(machine: MachineRow, cells: Sequence[Cell], columns: ColumnDetection) -> bool:
+    empty = cells.count("")
+    if columns.is_hand_kept and not any(machine.amounts.values()):
+        empty = sum(map(is_blank, cells))
+    return len(cells) - empty <= 1 < len(columns.assignments)
+
+
+def _note_left_out_rows(sheet: MachineTable, issues: _RowIssues, totals: RunningTotals, audit: ImportAudit) -> None:
+    """Cite the rows that the user can restore, without their free text, which may be secret."""
+    reasons = {
+        **dict.fromkeys(totals.rows, Text("the sum of the rows above")),
+        **{total.row: Text("a total") for total in totals.comparisons if not total.fits},
+        **dict.fromkeys(issues.unnamed, Text("a row without a name")),
+        **dict.fromkeys(issues.titles, Text("a row without figures")),
+        **{machine.row: Text("a count of 0") for machine in sheet.machines if not machine.count},
+        **issues.left_out,
+    }
+    cited = sorted(column for name in ("name", *MARKED_FIELDS) for column in sheet.columns.columns_for(name))
+    rows = [(number, cells) for number, cells in sheet.columns.table.rows if number in reasons]
+    for number, cells in rows[:MAX_LIST_ROWS]:
+        texts = [cell_as_text(cells[column]) for column in cited if column < len(cells) and not is_blank(cells[column])]
+        if texts:
+            audit.add_mark(
+                FoundMark(sheet.name, number, sanitise_name(" · ".join(texts))[:MAX_CELL_LENGTH], reasons[number])
+            )
+
+
+def _note_wrong_totals(columns: ColumnDetection, totals: RunningTotals, audit: ImportAudit) -> None:
+    counts = set(map(columns.heading, columns.columns_for("vcpus")))
+    for total in [total for total in totals.comparisons if not total.fits][:MAX_LIST_ROWS]:
+        audit.add("warning", columns.table.name, total.describe(is_size=total.heading not in counts))
+
+
 def _is_labelled_total(machine: MachineRow, totals: RunningTotals, above: Sequence[MachineRow]) -> bool:
-    """Whether a row is labelled as a total and has no machine-specific text.
+    """Whether a row is labelled as a total, and has no machine-specific text or the exact sums.
 
     “Summe IT” may be a machine; it counts as a total if it equals the sum of the rows above.
     """
     if len(texts := list(machine.texts.values())) - texts.count("") > 1:
-        return False
+        if len(above) < 2 or machine.name.casefold() not in TOTAL_LABELS:
+            return False
+        return totals.matches_totals({name: machine.amounts.get(name) for name in SIZING_FIELDS})
     if is_total_label(machine.name):
         return True
     if above and machine.name.casefold().rstrip(":") in CELL_KEYWORDS["all_vms"]:
@@ -316,15 +393,20 @@ def _note_suspicious_rows(machine_table: MachineTable, audit: ImportAudit) -> No
     machines = machine_table.machines
     if rows := [machine.row for machine in machines if not machine.count]:
         audit.add("warning", machine_table.name, Text("skipped: rows with a VM count of 0"), rows)
+    if rows := [machine.row for machine in machines if is_bare_windows(machine.texts.get("os", ""))]:
+        text = Text("Windows without a version is not counted as Windows Server: mark the VMs that need its licences")
+        audit.add("warning", machine_table.name, text, rows)
+
+
+def _note_doubtful_figures(machine_table: MachineTable, audit: ImportAudit) -> None:
+    """Report the doubts of a table whose cells get no marks, such as a tool's export or a list of hosts."""
+    machines = machine_table.machines
     if rows := [machine.row for machine in machines if machine.amounts.get("count", 1) is None]:
         audit.add("warning", machine_table.name, Text("rows without a count are counted once"), rows)
     if rows := [
         machine.row for machine in machines if 0 < (machine.amounts.get("memory") or 0) <= MIN_PLAUSIBLE_MEMORY
     ]:
         text = Text("memory of {least:size} or less: check whether GB is meant", least=MIN_PLAUSIBLE_MEMORY)
-        audit.add("warning", machine_table.name, text, rows)
-    if rows := [machine.row for machine in machines if is_bare_windows(machine.texts.get("os", ""))]:
-        text = Text("Windows without a version is not counted as Windows Server: mark the VMs that need its licences")
         audit.add("warning", machine_table.name, text, rows)
     last = {name: amount for name, amount in machines[-1].without_rates.items() if amount} if len(machines) > 2 else {}
     if len(last) > 1 and all(sum_amounts(machines[:-1], name) == last[name] for name in last):
@@ -343,6 +425,7 @@ class _RowIssues:
         self.unnamed: list[int] = []
         self.disks: list[int] = []
         self.titles: list[int] = []
+        self.left_out: dict[int, Text] = {}
         self.unreadable: dict[str, list[int]] = {}
 
     def record_unreadable_cells(
@@ -350,13 +433,16 @@ class _RowIssues:
     ) -> None:
         """Record the cells of a row that are invalid for their column."""
         for name, amount in machine.amounts.items():
-            if amount is not None or name in LOAD_FIELDS:
+            if amount is not None or name in LOAD_FIELDS or columns.skips_remarks(name):
                 continue
             for column in columns.columns_for(name):
                 if column < len(cells) and not is_unknown(cells[column]) and str(cells[column]) not in ("0", "0.0"):
                     self.unreadable.setdefault(columns.assignments[column].heading, []).append(number)
 
-    def report_to_audit(self, sheet: str, audit: ImportAudit) -> None:
+    def report_to_audit(self, table: RawTable, audit: ImportAudit) -> None:
+        sheet = table.name
+        for note in table.notes:
+            audit.add("warning", sheet, note)
         for heading, rows in self.unreadable.items():
             audit.add("warning", sheet, Text("“{heading}”: not a number, treated as unknown", heading=heading), rows)
         if self.headings:
@@ -430,9 +516,8 @@ def _parse_columns(
             sizes = map_distinct(parsers[column].parse_bytes, cells)
             amounts[name] = list(map(_add_sizes, amounts[name], sizes)) if name in amounts else sizes
         elif name in COUNT_FIELDS:
-            amounts[name] = map_distinct(
-                parse_count if name == "count" else lambda cell: parse_count(cell) or None, cells
-            )
+            counts = map_distinct(parse_remarked_count if columns.skips_remarks(name) else parse_count, cells)
+            amounts[name] = list(counts) if name == "count" else [count or None for count in counts]
         elif name == "networks" and name in texts:
             texts[name] = list(map("\n".join, zip(texts[name], column_texts(cells), strict=True)))
         elif name == "os" and name in texts:

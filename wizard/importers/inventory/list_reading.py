@@ -11,7 +11,11 @@ from wizard.importers.columns.headings import GUEST_HEADINGS, match_headings
 from wizard.importers.columns.rows import split_host_rows, split_machine_lists
 from wizard.importers.files.tables import ImportSource, RawTable
 from wizard.importers.inventory.column_detection import detect_columns
-from wizard.importers.inventory.detected_columns import FIELD_LABELS, ColumnDetection, summarise_detection
+from wizard.importers.inventory.detected_columns import (
+    ColumnDetection,
+    describe_guess,
+    summarise_detection,
+)
 from wizard.importers.inventory.disk_sheets import add_disk_sheet
 from wizard.importers.inventory.doubtful_rows import read_vm_rows
 from wizard.importers.inventory.guest_building import expand_to_guests
@@ -22,8 +26,9 @@ from wizard.importers.inventory.guests import (
 )
 from wizard.importers.inventory.host_lists import detect_host_columns, read_host_list
 from wizard.importers.inventory.host_rows import VM_ROWS_SUFFIX, ask_about_host_rows, split_off_hosts
+from wizard.importers.inventory.list_marks import find_marks
 from wizard.importers.inventory.merging import ImportAudit, ImportedGuest, InventoryPart, join_first
-from wizard.importers.inventory.overrides import sheet_answer
+from wizard.importers.inventory.overrides import sheet_answer, treat_as_hand_kept
 from wizard.importers.inventory.repeats import compare_sheets, drop_replicas, merge_repeated_rows
 from wizard.importers.inventory.retired import (
     ask_about_sheets_set_aside,
@@ -46,11 +51,11 @@ from wizard.model.imported.column_meanings import (
     IGNORED_SHEET,
     VM_SHEET,
     ColumnCertainty,
-    ColumnMeaning,
     OpenQuestions,
     TableInterpretation,
 )
 from wizard.model.imported.inventory import SourceFile
+from wizard.model.imported.list_marks import MAX_LIST_ROWS
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import map_with_progress, progress_stage
 from wizard.model.values.text import Text
@@ -134,13 +139,14 @@ def read_lists(source: ImportSource, lists: Sequence[ColumnDetection], origin: L
     tables = (*map(_summarise_sheet, sheets), *map(summarise_detection, (*kinds.disks, *host_lists, *kinds.doubtful)))
     require_answers(source.name, tables)
     _note_other_sheets(source, kinds, origin, audit)
+    guests = tuple(_build_guests(sheets, source.digest, audit))
     return InventoryPart(
         file=origin.file,
         digest=source.digest,
         created=None,
         rows=sum(sheet.rows for sheet in sheets),
         unnamed=sum(sheet.unnamed for sheet in sheets),
-        guests=tuple(_build_guests(sheets, source.digest)),
+        guests=guests,
         hosts=hosts if host_lists else None,
         notes=tuple(audit.notes),
         tables=tables,
@@ -155,9 +161,28 @@ def _require_machines(file: str, kinds: SortedLists, sheets: Sequence[MachineTab
         raise FileFault(file, [NO_NAMES])
 
 
-def _build_guests(sheets: Sequence[MachineTable], digest: str) -> Iterator[ImportedGuest]:
+def _build_guests(sheets: Sequence[MachineTable], digest: str, audit: ImportAudit) -> Iterator[ImportedGuest]:
+    """Yield the VMs of all sheets, and add the marks of hand-kept ones to the audit."""
+    is_short = sum(len(sheet.machines) for sheet in sheets) <= MAX_LIST_ROWS
+    free_rows = MAX_LIST_ROWS
     for number, sheet in enumerate(sheets):
-        yield from expand_to_guests(sheet.machines, f"{digest}{number or ''}")
+        key = f"{digest}{number or ''}"
+        own_rows = None
+        if sheet.columns.is_hand_kept:
+            marked = _note_marks(sheet, key, free_rows, audit)
+            free_rows -= len(marked)
+            own_rows = {machine.row for machine in sheet.machines} if is_short else marked
+        yield from expand_to_guests(sheet.machines, key, own_rows)
+
+
+def _note_marks(sheet: MachineTable, key: str, max_rows: int, audit: ImportAudit) -> set[int]:
+    """Add the marks of a sheet's first doubtful rows to the audit, and return these rows."""
+    marks, further_rows = find_marks(sheet, max_rows)
+    for mark in marks:
+        audit.add_mark(replace(mark, list_row=f"{key}/{mark.vm_row}"))
+    if further_rows:
+        audit.add("warning", sheet.name, Text("further rows have doubtful cells: check them in the file"), further_rows)
+    return {mark.vm_row for mark in marks}
 
 
 def require_answers(file: str, tables: Sequence[TableInterpretation]) -> None:
@@ -178,6 +203,8 @@ def combine_rows(sheets: Sequence[MachineTable], overrides: Mapping[str, str], a
 
 
 def _read_sheet(columns: ColumnDetection, source: ImportSource, origin: ListOrigin, audit: ImportAudit) -> MachineTable:
+    if origin.file.format == "list":
+        treat_as_hand_kept(columns, source.column_overrides)
     sheet = read_vm_rows(columns, source.column_overrides, audit, origin.measurement)
     note_load_columns(columns, origin.measurement, audit)
     origin.adjust(sheet, audit)
@@ -204,7 +231,10 @@ def _may_be_active_memory(columns: ColumnDetection, source: ImportSource, origin
 
 
 def _summarise_sheet(sheet: MachineTable) -> TableInterpretation:
-    return summarise_detection(sheet.columns, sheet.sums, sheet.vm_count)
+    columns = sheet.columns
+    answered = (columns.kept_rows | columns.skipped_rows).intersection(row for row, _ in columns.table.rows)
+    summary = summarise_detection(columns, sheet.sums, sheet.vm_count)
+    return replace(summary, is_hand_kept=columns.is_hand_kept, answered_rows=answered, row_figures=sheet.row_figures)
 
 
 def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
@@ -214,7 +244,7 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
         audit.add("warning", sheet.name, Text("the sheet has headings but no VMs"))
     note_excluded_rows(((machine.row, machine.excluded) for machine in sheet.machines), sheet.name, audit)
     for meaning in columns.assignments.values():
-        if meaning.sure is ColumnCertainty.LIKELY:
+        if meaning.sure is ColumnCertainty.LIKELY and not columns.skips_remarks(meaning.field):
             audit.add("warning", sheet.name, describe_guess(meaning))
     for column in sorted(columns.disk_lists):
         text = Text("“{heading}”: several disks in one cell are added", heading=columns.heading(column))
@@ -225,7 +255,7 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
             is_asked = columns.may_list_disks(column) and size != columns.size_parser(
                 column, slashed_disks=2
             ).parse_bytes(example)
-            if size and not is_asked:
+            if size and not is_asked and not columns.is_hand_kept:
                 text = Text("“{heading}”: {cell} counts as {size:size}", cell=example, size=round(size))
                 audit.add("info", sheet.name, text.filled(heading=columns.heading(column)))
     for column in columns.columns_for("cores_per_vcpu" if columns.columns_for("vcpus") else "cores_per_socket"):
@@ -235,15 +265,6 @@ def _review_sheet(sheet: MachineTable, audit: ImportAudit) -> None:
     note_unread_text_columns(columns, audit)
     if rows := [machine.row for machine in sheet.machines if machine.declines_ha]:
         audit.add("warning", sheet.name, Text("VMs that the list marks as not needing HA are planned without it"), rows)
-
-
-def describe_guess(column: ColumnMeaning) -> Text:
-    """Describe how an uncertain column was interpreted."""
-    if column.field in FIELD_LABELS:
-        text = Text("“{heading}” is read as the {what}: {reason}", what=FIELD_LABELS[column.field])
-    else:
-        text = Text("“{heading}” is ignored: {reason}")
-    return text.filled(heading=column.heading, reason=column.reason or "")
 
 
 def _note_other_sheets(source: ImportSource, kinds: SortedLists, origin: ListOrigin, audit: ImportAudit) -> None:

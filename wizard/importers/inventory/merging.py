@@ -16,7 +16,7 @@ from wizard.importers.inventory.datastores import ImportedDatastore, locate_data
 from wizard.importers.inventory.hosts import VIRTUAL_MODEL, ImportedHost, group_hosts, group_hosts_by_location
 from wizard.importers.inventory.platform import parse_times
 from wizard.model.imported.cluster_report import Cluster
-from wizard.model.imported.column_meanings import TableInterpretation
+from wizard.model.imported.column_meanings import Question, TableInterpretation
 from wizard.model.imported.inventory import (
     AuditEntry,
     Excluded,
@@ -28,6 +28,7 @@ from wizard.model.imported.inventory import (
     Totals,
     list_questions,
 )
+from wizard.model.imported.list_marks import FoundMark
 from wizard.model.imported.measured import Sample, sum_samples
 from wizard.model.inputs.project import Existing
 from wizard.model.inputs.stored_inventory import SourceDatastore
@@ -44,10 +45,19 @@ class AuditNote:
     level: AuditLevel
     text: Text
     where: str
+    mark: FoundMark | None = None
+    question: Question | None = None
 
     def as_entry(self, language: Language) -> AuditEntry:
         """Return the note in a language."""
-        return AuditEntry(level=self.level, text=self.text.render(language), where=self.where, message=self.text)
+        return AuditEntry(
+            level=self.level,
+            text=self.text.render(language),
+            where=self.where,
+            message=self.text,
+            mark=self.mark,
+            question=self.question,
+        )
 
 
 @dataclass
@@ -57,14 +67,28 @@ class ImportAudit:
     file: str
     notes: list[AuditNote] = field(default_factory=list)
 
-    def add(self, level: AuditLevel, sheet: str, template: Text, rows: Iterable[int] = ()) -> None:
+    def add(
+        self,
+        level: AuditLevel,
+        sheet: str,
+        template: Text,
+        rows: Iterable[int] = (),
+        *,
+        question: Question | None = None,
+    ) -> None:
         """Add a note about a sheet and, optionally, some of its rows."""
         row_list = format_row_numbers(rows)
+        text = Text("{text}; rows {rows}", text=template, rows=row_list) if row_list else template
+        self.notes.append(AuditNote(level, text, self._place(sheet), question=question))
+
+    def add_mark(self, mark: FoundMark) -> None:
+        """Add a doubtful cell, or a row that is left out."""
+        level: AuditLevel = "warning" if mark.field else "info"
+        self.notes.append(AuditNote(level, mark.describe(), self._place(mark.sheet), mark, mark.question))
+
+    def _place(self, sheet: str) -> str:
         # Each CSV file is its own sheet, and several may form one source.
-        where = sheet if sheet in self.file.split(", ") else ", ".join(filter(None, (self.file, sheet)))
-        self.notes.append(
-            AuditNote(level, Text("{text}; rows {rows}", text=template, rows=row_list) if row_list else template, where)
-        )
+        return sheet if sheet in self.file.split(", ") else ", ".join(filter(None, (self.file, sheet)))
 
     def add_sheet_notes(self, sheet: FieldSheet) -> None:
         """Add a sheet's notes on how its columns were interpreted."""

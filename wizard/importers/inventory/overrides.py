@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Final
 
@@ -12,10 +13,13 @@ from wizard.importers.inventory.detected_columns import SIZE_FIELDS, ColumnDetec
 from wizard.model.imported.column_meanings import (
     HEADING_SEPARATOR,
     IGNORED_COLUMN,
+    KEEP_ROWS,
     MULTI_COLUMN_FIELDS,
     OPTION_FIELDS,
     REASON_USER_CHOICE,
+    ROW_FIELDS,
     SHEET_FIELDS,
+    SKIP_ROWS,
     ColumnCertainty,
     TableInterpretation,
 )
@@ -24,6 +28,8 @@ from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
 
 _MAX_NAMES_SHOWN: Final = 30
+_ROW_ANSWER: Final = re.compile(r"(?:(.+?):)??(\d{1,7})\s*(?:[,+]\s*|$)")
+"""One row of an answer such as “8,9” or “Servers:8 + Test:3”, with its sheet."""
 
 
 def find_column(headings: Sequence[str], answer: str) -> tuple[int, str] | None:
@@ -63,7 +69,7 @@ def split_answer(headings: Sequence[str], answer: str) -> list[str]:
 def column_answers(overrides: Mapping[str, str], headings: Sequence[str]) -> Iterator[tuple[str, str]]:
     """Yield the field and the answer for each column that the user has mapped."""
     for name, answers in overrides.items():
-        if name not in SHEET_FIELDS and name not in OPTION_FIELDS:
+        if name not in (*SHEET_FIELDS, *OPTION_FIELDS, *ROW_FIELDS):
             yield from ((name, answer) for answer in split_answer(headings, answers))
 
 
@@ -80,6 +86,18 @@ def apply_overrides(columns: ColumnDetection, overrides: Mapping[str, str]) -> N
         column, unit = match
         fits_field = name == "network_mbps" if unit in MBPS_PER_UNIT else name in SIZE_FIELDS
         columns.assign(column, name, REASON_USER_CHOICE, ColumnCertainty.CERTAIN, unit if fits_field else "")
+
+
+def treat_as_hand_kept(columns: ColumnDetection, overrides: Mapping[str, str]) -> None:
+    """Have a list read with its remarks skipped, and with the rows that the user has restored or left out."""
+
+    def rows_of(name: str) -> frozenset[int]:
+        answers = _ROW_ANSWER.findall(overrides.get(name, ""))
+        return frozenset(int(row) for sheet, row in answers if sheet in ("", columns.table.name))
+
+    columns.is_hand_kept = True
+    columns.kept_rows = rows_of(KEEP_ROWS)
+    columns.skipped_rows = rows_of(SKIP_ROWS)
 
 
 def sheet_answer(overrides: Mapping[str, str], sheet: str) -> str | None:
@@ -105,6 +123,8 @@ def check_overrides(
     sheets = {*(source.name for source in sources), *(table.name for table in raw_tables)}
     sheets |= {table.name for table in tables or ()}
     reasons = [*_check_options(overrides), *_check_sheets(overrides, sheets)]
+    if tables is not None:
+        reasons += _check_rows(overrides, tables)
     columns = [column for table in tables or () for column in table.columns]
     raw_headings = [heading for table in raw_tables for heading in table.header]
     headings = [column.heading for column in columns] or raw_headings
@@ -121,6 +141,15 @@ def _check_options(overrides: Mapping[str, str]) -> Iterator[Text]:
     for name, words in OPTION_FIELDS.items():
         if overrides.get(name, words[0]) not in words:
             yield Text("“{field}” must be one of: {words}", field=name, words=", ".join(words))
+
+
+def _check_rows(overrides: Mapping[str, str], tables: Sequence[TableInterpretation]) -> Iterator[Text]:
+    applied = {(sheet, row) for table in tables for sheet in ("", table.name) for row in table.answered_rows}
+    for name in ROW_FIELDS:
+        answer = overrides.get(name, "")
+        rows = {(sheet, int(row)) for sheet, row in _ROW_ANSWER.findall(answer)}
+        if _ROW_ANSWER.sub("", answer) or not rows <= applied:
+            yield Text("“{field}” must name rows of a hand-kept list, such as 8,9 or SHEET:8", field=name)
 
 
 def _check_sheets(overrides: Mapping[str, str], sheets: Collection[str]) -> Iterator[Text]:

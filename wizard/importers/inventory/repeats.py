@@ -113,6 +113,8 @@ def _has_disk_labels(sheet: MachineTable, repeated: Sequence[_Group]) -> bool:
 def _merge_group(group: _Group, *, adds_disks: bool) -> None:
     """Merge the rows into the first one. Beside a disk column, a figure that every row repeats is the VM's total."""
     first = group[0]
+    if adds_disks:
+        first.merged_rows += tuple(machine.row for machine in group[1:])
     for name in first.amounts:
         values = [value for machine in group if (value := machine.amounts.get(name)) is not None]
         is_total = name != "disk" and "disk" in first.amounts and len(set(values)) == 1

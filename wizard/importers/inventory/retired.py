@@ -78,8 +78,14 @@ def settle_out_of_scope_vms(sheet: MachineTable, answer: str | None, audit: Impo
     )
     if answer is None:
         choices = (Choice("exclude", _LEAVE_OUT), Choice("include", _COUNT))
-        columns.questions.append(Question("out_of_scope", question, choices, is_blocking=False))
-        audit.add("warning", sheet.name, describe_readings(question, _COUNT, sheet.machines, _LEAVE_OUT, others))
+        asked = Question("out_of_scope", question, choices, is_blocking=False)
+        columns.questions.append(asked)
+        audit.add(
+            "warning",
+            sheet.name,
+            describe_readings(question, _COUNT, sheet.machines, _LEAVE_OUT, others),
+            question=asked,
+        )
         return
     chosen = _LEAVE_OUT if answer == "exclude" else _COUNT
     audit.add("info", sheet.name, Text("{question} Your answer: {answer}", question=question, answer=chosen))

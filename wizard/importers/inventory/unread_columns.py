@@ -69,7 +69,12 @@ def ask_about_unread_columns(
         columns.questions.append(question)
         if not question.is_blocking:
             optional_count += 1
-            audit.add("warning", columns.table.name, _describe_effect(columns, column, question.field, machines))
+            audit.add(
+                "warning",
+                columns.table.name,
+                _describe_effect(columns, column, question.field, machines),
+                question=question,
+            )
     return left_out
 
 

@@ -47,6 +47,10 @@ OPTION_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     **ROW_OPTION_FIELDS,
 }
 """Fields whose answer is one of these words: for rows with the same name, cells such as 100,700, and unwanted VMs."""
+KEEP_ROWS: Final = "keep_rows"
+SKIP_ROWS: Final = "skip_rows"
+ROW_FIELDS: Final = (KEEP_ROWS, SKIP_ROWS)
+"""Fields whose answer names rows of a hand-kept list, such as ``8,9`` or ``Servers:8``."""
 MULTI_COLUMN_FIELDS: Final = frozenset(
     {"disk", "used", "networks", "os", "iops", "network_mbps", "description", IGNORED_COLUMN}
 )
@@ -120,6 +124,16 @@ class SumCompared:
         """Whether the two are equal apart from rounding, as in “1.8 TB”."""
         return abs(self.stated - self.counted) * 33 <= max(self.stated, self.counted)
 
+    def describe(self, *, is_size: bool) -> Text:
+        """Return both figures."""
+        figure = Text("{value:size}") if is_size else Text("{value}")
+        return Text(
+            "“{heading}”: the totals row shows {stated}, but the rows add up to {counted}",
+            heading=self.heading,
+            stated=figure.filled(value=self.stated),
+            counted=figure.filled(value=self.counted),
+        )
+
 
 @dataclass(frozen=True, slots=True)
 class TableInterpretation:
@@ -135,6 +149,11 @@ class TableInterpretation:
     """The last totals row, as written in the file."""
     machines: int = 0
     """Number of machines in the table, as far as it is known."""
+    is_hand_kept: bool = False
+    answered_rows: frozenset[int] = frozenset()
+    """The rows that the user has restored or left out."""
+    row_figures: str = ""
+    """Whether sizes were read for ``each`` VM of a row or for all ``together``; empty if no row has several."""
 
 
 def cells_as_text(cells: Iterable[object]) -> tuple[str, ...]:

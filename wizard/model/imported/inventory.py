@@ -11,7 +11,8 @@ from pydantic import BaseModel, ConfigDict, Field, InstanceOf
 from pydantic.json_schema import SkipJsonSchema
 
 from wizard.model.imported.cluster_report import Cluster
-from wizard.model.imported.column_meanings import TableInterpretation
+from wizard.model.imported.column_meanings import Question, TableInterpretation
+from wizard.model.imported.list_marks import FoundMark
 from wizard.model.imported.measured import MeasuredUse
 from wizard.model.inputs.offer_terms import VmwareEdition
 from wizard.model.inputs.project import Hypervisor
@@ -85,6 +86,8 @@ class Guest(_FrozenModel):
     file_system_used_bytes: int | None = None
     row_name: SkipJsonSchema[str] = Field(default="", exclude=True)
     """The name of its row, in a list whose rows stand for several VMs."""
+    list_row: SkipJsonSchema[str] = Field(default="", exclude=True)
+    """Identifies its row of a hand-kept list, if that stays a row of the workload."""
 
     @property
     def has_outside_data(self) -> bool:
@@ -148,6 +151,10 @@ class AuditEntry(_FrozenModel):
     where: str
     message: SkipJsonSchema[InstanceOf[Text] | None] = Field(default=None, exclude=True, repr=False)
     """``text`` before translation. Names of VMs and hosts appear only in values called ``name`` or ``names``."""
+    mark: SkipJsonSchema[InstanceOf[FoundMark] | None] = Field(default=None, exclude=True, repr=False)
+    """The cell or row that the entry is about. A project stores this instead of ``message``, which cites it."""
+    question: SkipJsonSchema[InstanceOf[Question] | None] = Field(default=None, exclude=True, repr=False)
+    """The question whose answer settles the entry."""
 
 
 class ImportAnswer(_FrozenModel):

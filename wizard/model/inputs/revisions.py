@@ -30,7 +30,9 @@ _NO_EFFECT_ON_HARDWARE = frozenset(
 
 def without_revisions(project: Project) -> Project:
     """Return the project without its revisions, VM details and handover data, leaving only the inputs of an offer."""
-    inventory = project.inventory.without_names() if project.inventory and project.uses_inventory else None
+    inventory = None
+    if project.inventory and project.uses_inventory:
+        inventory = project.inventory.without_names(project.workload.groups, counts_left_out=False)
     cleared: dict[str, object] = {"revisions": (), "handover": {}, "next_revision": None, "inventory": inventory}
     return project.model_copy(update=cleared | ({"unnamed_designs": ()} if project.unnamed_designs else {}))
 

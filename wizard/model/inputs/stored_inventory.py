@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from operator import not_
 from typing import Annotated, Final, Literal, NamedTuple
@@ -25,6 +25,8 @@ ClusterTarget = Literal["main", "own", "standby", "branch", "exclude"]
 """Where a source cluster goes: into the main cluster, a further one, the standby site or a branch, or nowhere."""
 HardwareWay = Literal["keep", "new-storage", "new-servers", "new"]
 """Whether a planned cluster keeps today's servers and array, only the array, or nothing."""
+Figure = Literal["vcpus", "memory", "disk"]
+MarkedField = Literal["name", "count", "vcpus", "memory", "disk"]
 Power = Literal["on", "off", "suspended"]
 Firmware = Literal["bios", "uefi"]
 OpenProposal = Literal["open-replicas", "open-appliances", "open-backup-servers", "open-powered-off", "open-sql-server"]
@@ -116,6 +118,13 @@ class SourceVm(_Located):
     """False if the list says that the VM needs no HA. Default: ``availability.ha``."""
     row_name: Name = Field(default="", exclude_if=not_)
     """Name of its row in a list with a number of VMs. Its group has this name, also in customer files."""
+    list_row: Count | None = Field(default=None, exclude_if=not_)
+    """A number that the VMs of one row of a hand-kept list share. They form a group of their own."""
+
+    def lacks(self, figure: Figure) -> bool:
+        """Return whether a figure must be estimated."""
+        has_other_size = figure == "disk" and bool(self.provisioned or self.used)
+        return getattr(self, figure) is None and not has_other_size
 
     @property
     def is_stopped(self) -> bool:
@@ -196,6 +205,23 @@ class ImportChoices(InputModel):
     """Disk size of a VM that has no figure. Default: the median of the others."""
 
 
+class ListMark(InputModel):
+    """A doubtful cell of a hand-kept list, or a row that is left out."""
+
+    row: Count
+    """The row in the file."""
+    heading: Name = ""
+    """The heading of the cell's column."""
+    vm: Name = ""
+    """The first VM of the row. No customer file contains it."""
+    field: MarkedField | None = None
+    """The field of its group that is doubtful; unset for a row that is left out."""
+    cell: Name = ""
+    """The original text. No customer file contains it."""
+    is_typed: bool = False
+    """Whether the user has entered the value since."""
+
+
 class ImportNote(InputModel):
     """A statement about an import. What it cites from the files is kept apart, so that it can be withheld."""
 
@@ -211,6 +237,15 @@ class ImportNote(InputModel):
     """Whether the figures may be wrong until someone has checked this."""
     key: Literal["sites"] | None = None
     """Set by the program for a note that it must recognise: ``sites`` says that several sites are planned together."""
+    mark: ListMark | None = Field(default=None, exclude_if=not_)
+    """The cell or row that the statement is about."""
+    question: Count | None = Field(default=None, exclude_if=not_)
+    """The number of the import's question that settles the doubt, from 1."""
+
+    def without_names(self) -> ImportNote:
+        """Return the note without its VMs, its file and the text of its cell."""
+        mark = self.mark and ListMark(row=self.mark.row, heading=self.mark.heading, field=self.mark.field)
+        return self.model_copy(update={"names": (), "where": "", "mark": mark, "question": None})
 
     @property
     def is_site_question(self) -> bool:
@@ -218,6 +253,13 @@ class ImportNote(InputModel):
         return self.is_doubt and (self.key == "sites" or self.text.get("en", "").endswith(_STORED_SITE_QUESTION))
 
     def message(self, *, with_names: bool = False) -> Text:
+        """Return the statement, after the place of its cell if it has one."""
+        statement = self.statement(with_names=with_names)
+        if self.mark is None or self.mark.field is None:
+            return statement
+        return Text("row {row}, {heading}: {text}", row=str(self.mark.row), heading=self.mark.heading, text=statement)
+
+    def statement(self, *, with_names: bool = False) -> Text:
         """Return the statement with its quotes."""
 
         def completed(text: str) -> str:
@@ -266,6 +308,12 @@ class StoredInventory(InputModel):
 
     left_out: Count = Field(default=0, exclude_if=not_)
     """In a file without ``vms``: how many of them are not planned."""
+    estimates: dict[Figure, int] = Field(default={}, exclude_if=not_)
+    """The vCPUs, and the bytes of memory and disk, that were given to VMs without such a figure."""
+    estimated: Count = Field(default=0, exclude_if=not_)
+    """In a file without ``vms``: how many of them are planned with an estimate."""
+    has_list: bool = Field(default=False, exclude_if=not_)
+    """Whether one of the files is a hand-kept list."""
 
     def vms_by_name(self) -> dict[str, SourceVm]:
         """Return the VMs by their unique name."""
@@ -281,6 +329,44 @@ class StoredInventory(InputModel):
         """The number of open doubts, other than the question about the sites."""
         return sum(note.is_doubt and not note.is_site_question for note in self.assumptions)
 
+    @property
+    def open_marks(self) -> tuple[ImportNote, ...]:
+        """The doubts about single cells."""
+        return tuple(note for note in self.file_notes if note.is_doubt and note.mark)
+
+    def describe_points_to_check(self) -> Text:
+        """Return how many cells are marked, or how many points are open if some concern no cell."""
+        if len(self.open_marks) == self.points_to_check:
+            return Text("{n:cell|cells} to check", n=self.points_to_check)
+        return Text("{n:point|points} to check", n=self.points_to_check)
+
+    def marked_fields(self, *, only_typed: bool = False) -> set[tuple[int | None, str | None]]:
+        """Return the ``list_row`` and the field of each mark, whether open or settled."""
+        marks = [note.mark for note in self.file_notes if note.mark and (note.mark.is_typed or not only_typed)]
+        vms = self.vms_by_name() if marks else {}
+        return {(vms[mark.vm].list_row, mark.field) for mark in marks if mark.vm in vms}
+
+    def count_estimated(self, groups: Iterable[GuestGroup]) -> int:
+        """Return how many VMs of a project's groups have an estimate that nobody has replaced."""
+        if not self.estimates:
+            return self.estimated
+        vms = self.vms_by_name()
+        typed = self.marked_fields(only_typed=True)
+
+        def has_estimate(vm: SourceVm, group: GuestGroup, figure: Figure) -> bool:
+            if not vm.lacks(figure) or (vm.list_row, figure) in typed:
+                return False
+            is_average = figure == "disk" and not vm.list_row and group.disk in self.average_disks
+            return is_average or getattr(group, figure) == self.estimates[figure]
+
+        total = 0
+        for group in groups:
+            members = [vms[name] for name in group.members[: group.count] if name in vms]
+            count = sum(any(has_estimate(vm, group, figure) for figure in self.estimates) for vm in members)
+            # A raised count adds VMs of the same estimated size.
+            total += group.count if members and count == len(members) else count
+        return total
+
     def count_left_out(self, groups: Iterable[GuestGroup]) -> int:
         """Return how many imported VMs are in none of a project's groups."""
         if not self.vms:
@@ -288,11 +374,13 @@ class StoredInventory(InputModel):
         planned = {name for group in groups for name in group.members[: group.count]}
         return sum(vm.name not in planned for vm in self.vms)
 
-    def without_names(self, groups: Iterable[GuestGroup] | None = None) -> StoredInventory:
+    def without_names(self, groups: Sequence[GuestGroup], *, counts_left_out: bool = True) -> StoredInventory:
         """Return only the assumptions and the totals of the clusters, without any VM or file.
 
-        With the project's ``groups``, the result also says how many VMs are left out.
+        The result also says how many VMs of the project's ``groups`` are estimated, and how many are left out.
         """
-        left_out = 0 if groups is None else self.count_left_out(groups)
-        notes = (note.model_copy(update={"names": (), "where": ""}) for note in self.assumptions)
-        return StoredInventory(choice_notes=tuple(notes), clusters=self.clusters, left_out=left_out)
+        left_out = self.count_left_out(groups) if counts_left_out else 0
+        notes = (note.without_names() for note in self.assumptions)
+        return StoredInventory(
+            choice_notes=tuple(notes), clusters=self.clusters, left_out=left_out, estimated=self.count_estimated(groups)
+        )

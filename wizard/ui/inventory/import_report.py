@@ -8,8 +8,8 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.flow.inventory.marks import with_notes_settled
 from wizard.flow.inventory.migration_obstacles import migration_summary
-from wizard.flow.inventory.regrouping import without_note
 from wizard.model.inputs.stored_inventory import ImportNote, StoredInventory
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
@@ -66,7 +66,8 @@ class ImportReport(QWidget):
     def _show_notes(self) -> None:
         inventory = self._shown or StoredInventory()
         notes = sorted((*inventory.file_notes, *inventory.choice_notes), key=lambda note: not note.is_doubt)
-        notes = [note for note in notes if not note.is_site_question]  # the Today step asks it
+        # The Today step asks about the sites, and the list shows its marks.
+        notes = [note for note in notes if not (note.is_site_question or note.mark)]
         first = min(_MAX_DOUBTS, sum(note.is_doubt for note in notes))
         rest = notes[first:]
         self.notes.set_title(tr("{n:note|notes}", n=len(rest)))
@@ -97,4 +98,4 @@ class ImportReport(QWidget):
 
     def _on_settled(self, note: ImportNote) -> None:
         self.notes.button.setFocus(Qt.FocusReason.OtherFocusReason)  # the button disappears
-        self._session.apply_change(without_note(self._session.project, note), Text("Import note checked"))
+        self._session.apply_change(with_notes_settled(self._session.project, [note]), Text("Import note checked"))
