@@ -15,7 +15,6 @@ from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import StepId, shown_step
 from wizard.ui.branding.tool import BrandingTool
-from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.offer.review.sending import SendCard
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.rules.standard import RuleWaivers
@@ -181,18 +180,6 @@ class Person:
             if isValid(card) and card.isVisible() and card.gap_notice.pricer.busy:  # Sending waits for it.
                 assert wait_while(lambda card=card: card.gap_notice.pricer.busy)
                 self.wait()
-
-    def confirm_preview(self) -> None:
-        """Accept the preview of a plain list, and wait for the import."""
-        self.wait()
-
-        def shown() -> list[ImportReviewDialog]:
-            return [dialog for dialog in self.window.findChildren(ImportReviewDialog) if dialog.isVisible()]
-
-        assert wait_while(lambda: not shown())
-        [dialog] = shown()
-        dialog.accept()
-        self.wait()
 
     def open_tool(self, kind: type[_Tool], keys: str) -> _Tool:
         """Open a tool by its shortcut and wait until it has loaded."""

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QComboBox, QLabel, QPushButton
 
 from tests.support.importers.books import Rows, write_workbook
 from tests.support.importers.list_variants import LIST_VARIANTS, write_list
+from tests.support.importers.marked_list import MARKED_LIST
 from tests.support.ui.dropping import drop_files
 from tests.support.ui.list_review import click_named_button, is_review_dialog_open, select_column_meaning
 from tests.support.ui.person import Person
@@ -20,6 +21,8 @@ from wizard.flow.guided.steps import StepId, new_project
 from wizard.model.values.text import Text
 from wizard.model.values.units import GIB
 from wizard.persistence.settings import read_settings
+from wizard.ui.inventory.list_marks import MarkBand
+from wizard.ui.pages.workload import WorkloadPage
 
 pytestmark = pytest.mark.slow
 
@@ -65,17 +68,15 @@ def test_ambiguous_column_prompts_only_once(person: Person, tmp_path: Path) -> N
     assert not is_review_dialog_open(person)
     assert [name for name, _, _ in guest_sizes(person)] == ["a", "b"]
     assert [group.memory for group in person.session.project.workload.groups] == [GIB // 2, GIB]
-    # The preview of the next list with the same headings has no question.
+    # The next list with the same headings has no question.
     person.session.open(new_project("en"), None)
     drop_files(person, write_workbook(tmp_path / "later.xlsx", {"Servers": [AMBIGUOUS_ROWS[0], ["c", 2048, 2, 100]]}))
-    click_named_button(person, "list-take")
     assert not is_review_dialog_open(person)
     assert guest_sizes(person) == [("c", 2, 100)]
 
 
-def test_unambiguous_list_imports_after_its_preview_and_can_be_reviewed(person: Person, tmp_path: Path) -> None:
+def test_unambiguous_list_imports_at_once_and_can_be_reviewed(person: Person, tmp_path: Path) -> None:
     drop_files(person, write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS}))
-    person.confirm_preview()
     assert not is_review_dialog_open(person)
     assert guest_sizes(person) == [("a", 8, 100), ("b", 16, 200)]
     person.go(StepId.WORKLOAD)
@@ -96,7 +97,6 @@ def test_unambiguous_list_imports_after_its_preview_and_can_be_reviewed(person: 
 def test_saved_answers_can_be_reset(person: Person, tmp_path: Path) -> None:
     path = write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS})
     drop_files(person, path)
-    person.confirm_preview()
     person.go(StepId.WORKLOAD)
     click_named_button(person, "show-columns")
     select_column_meaning(person, "Backup (GB)", "Disk, GB")
@@ -106,13 +106,11 @@ def test_saved_answers_can_be_reset(person: Person, tmp_path: Path) -> None:
     assert guest_sizes(person) == [("a", 8, 100), ("b", 16, 200)]
     person.session.open(new_project("en"), None)
     drop_files(person, path)
-    person.confirm_preview()
     assert guest_sizes(person) == [("a", 8, 100), ("b", 16, 200)]
 
 
 def test_ignoring_the_name_column_is_rejected(person: Person, tmp_path: Path) -> None:
     drop_files(person, write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS}))
-    person.confirm_preview()
     person.go(StepId.WORKLOAD)
     click_named_button(person, "show-columns")
     select_column_meaning(person, "Name", "Ignored")
@@ -137,10 +135,10 @@ def test_totals_row_is_checked_against_the_rows(person: Person, tmp_path: Path, 
         ["Sum", total, 6, 300],
     ]
     drop_files(person, write_workbook(tmp_path / "servers.xlsx", {"Servers": rows}))
+    assert (person.window.findChild(MarkBand).explanation.text() == words) == (total == 34)
+    click_named_button(person, "show-columns")
     assert person.found(QLabel, "list-proof").text() == words
-    assert person.found(QPushButton, "list-take").text() == "Add 2 VMs"
     click_named_button(person, "list-cancel")
-    assert guest_sizes(person) == []
 
 
 @pytest.mark.parametrize("name", ["long.xlsx", "long.csv"])
@@ -158,7 +156,6 @@ def test_progress_bar_advances_during_import(person: Person, tmp_path: Path, nam
 def test_lists_in_various_styles_import_by_drop(person: Person, tmp_path: Path) -> None:
     for style, text in LIST_VARIANTS.items():
         drop_files(person, write_list(tmp_path, text))
-        click_named_button(person, "list-take")
         groups = person.session.project.workload.groups
         assert sum(group.count * (group.disk or 0) for group in groups) == 300 * GIB, style
         person.session.undo()
@@ -169,7 +166,6 @@ def test_import_dates_the_figures_and_a_review_keeps_the_date(person: Person, tm
     session = person.session
     earlier = date(2026, 3, 1)
     drop_files(person, write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS}))
-    person.confirm_preview()
     assert session.project.workload.as_of == session.services.today()
     session.apply_change(session.project.with_workload_date(earlier), Text("Figures as of"))
     person.go(StepId.WORKLOAD)
@@ -184,5 +180,24 @@ def test_import_into_a_dated_project_renews_the_date(person: Person, tmp_path: P
     session = person.session
     session.apply_change(session.project.with_workload_date(date(2026, 3, 1)), Text("Figures as of"))
     person.window.files.read_inventory([write_workbook(tmp_path / "servers.xlsx", {"Servers": UNAMBIGUOUS_ROWS})])
-    person.confirm_preview()
+    person.wait()
     assert session.project.workload.as_of == session.services.today()
+
+
+def test_edits_and_settled_marks_survive_reading_the_list_again(person: Person, tmp_path: Path) -> None:
+    drop_files(person, write_list(tmp_path, MARKED_LIST))
+    page = person.window.findChild(WorkloadPage)
+    model = page.table.model
+    assert (page.band.title.text(), set(model.marks)) == ("3 cells to check", {(1, 1), (3, 4), (4, 3)})
+    assert page.table.view.horizontalScrollBar().maximum() == 0
+    model.setData(model.index(1, 1), "5")
+    model.setData(model.index(4, 3), "16")
+    click_named_button(person, "sizes-together")
+    assert [group.count for group in model.rows] == [2, 5, 2, 1, 1, 4]
+    assert guest_sizes(person)[2:5] == [("Databases", 32, 250), ("Files", 16, 4096), ("Mail", 16, 800)]
+    click_named_button(person, "sizes-each")
+    assert set(model.marks) == {(3, 4)}
+    click_named_button(person, "marks-checked")
+    assert not page.band.isVisible()
+    click_named_button(person, "restore-row")
+    assert (model.rows[-1].name, {row for row, _ in model.marks}) == ("Total", {6})

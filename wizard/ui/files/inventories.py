@@ -6,6 +6,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -91,7 +92,7 @@ class InventoryCommands(QObject):
         self._files = files
 
     def read(self, paths: list[Path], new_project: Project | None) -> None:
-        """Import an inventory, asking the user first if it is a plain list or ambiguous, or the project has VMs."""
+        """Import an inventory, asking the user first if it cannot go on without an answer, or the project has VMs."""
         from wizard.flow.inventory.machine_lists import read_machine_list
 
         def start(machines: MachineList, *, replaces: bool, updates: bool = False) -> None:
@@ -103,7 +104,8 @@ class InventoryCommands(QObject):
             groups = (new_project or self._session.project).workload.groups
             # A file that lists only servers replaces no VMs.
             replaces_vms = groups and machines.inventory and machines.inventory.totals.guests
-            if machines.is_certain and not machines.is_plain_list and not replaces_vms:
+            is_clear = self._opens_in_table(machines) or (machines.is_certain and not machines.is_plain_list)
+            if is_clear and machines.inventory is not None and not replaces_vms:
                 start(machines, replaces=not groups)
                 return
             imported = (new_project or self._session.project).inventory
@@ -125,6 +127,19 @@ class InventoryCommands(QObject):
 
         self._run(with_busy_bar_progress(self._window, read), on_read)
 
+    def _opens_in_table(self, machines: MachineList) -> bool:
+        """Whether Workload's table will show the marks. A pasted list has none, and the self-assessment no table."""
+        return bool(machines.name and machines.hand_kept_tables) and not self._session.plain
+
+    def reread(self, answers: ColumnAnswers) -> None:
+        """Import the latest list again with other answers; the user's edits stay."""
+        if (imported := self._session.last_import()) is not None:
+            self._run(lambda: imported.machines.reread(answers), partial(self._import_again, imported))
+
+    def _import_again(self, imported: InventoryImport, machines: MachineList) -> None:
+        choices = (self._session.project.inventory or StoredInventory()).choices
+        self._import(_ImportRequest(machines, imported.earlier, choices), is_review=True)
+
     def review_columns(self) -> None:
         """Show the column mapping of the latest import, and import it again if the user changes it."""
         if (imported := self._session.last_import()) is None:
@@ -132,8 +147,7 @@ class InventoryCommands(QObject):
 
         def on_accepted() -> None:
             if dialog.machines is not imported.machines:
-                choices = (self._session.project.inventory or StoredInventory()).choices
-                self._import(_ImportRequest(dialog.machines, imported.earlier, choices), is_review=True)
+                self._import_again(imported, dialog.machines)
 
         dialog = self.open_review_dialog(imported.machines, is_review=True)
         dialog.accepted.connect(on_accepted)
@@ -156,7 +170,14 @@ class InventoryCommands(QObject):
         """Open the import review dialog; accepted answers are saved for later lists from the same sender."""
         from wizard.ui.files.list_dialog import ImportReviewDialog
 
-        dialog = ImportReviewDialog(machines, existing_guests, self._window, is_review=is_review, imported=imported)
+        dialog = ImportReviewDialog(
+            machines,
+            existing_guests,
+            self._window,
+            is_review=is_review,
+            imported=imported,
+            opens_in_table=self._opens_in_table(machines),
+        )
 
         def reread(answers: ColumnAnswers) -> MachineList | FileFault:
             try:
@@ -175,7 +196,8 @@ class InventoryCommands(QObject):
             self._run(lambda: reread(answers), show_result)
 
         dialog.answers_changed.connect(on_answers_changed)
-        dialog.accepted.connect(lambda: self._save_mapping(dialog.machines))
+        if dialog.shows_columns:
+            dialog.accepted.connect(lambda: self._save_mapping(dialog.machines))
         dialog.rejected.connect(self._files.cancel)
         dialog.finished.connect(dialog.deleteLater)
         dialog.open()
@@ -212,7 +234,8 @@ class InventoryCommands(QObject):
             else:
                 self._apply(request, result, keeps_date=is_review or not (request.replaces or request.updates))
                 if request.new_project is not None or not (is_review or session.plain):
-                    self._files.opened.emit(StepId.EXISTING)
+                    shows_list = self._opens_in_table(request.machines) and not inventory.servers
+                    self._files.opened.emit(StepId.WORKLOAD if shows_list else StepId.EXISTING)
 
         self._run(build, on_built)
 

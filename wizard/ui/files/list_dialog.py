@@ -43,7 +43,9 @@ class ImportReviewDialog(QDialog):
         *,
         is_review: bool = False,
         imported: StoredInventory | None = None,
+        opens_in_table: bool = False,
     ) -> None:
+        """With ``opens_in_table``, the table of VMs shows what the import can go on without."""
         super().__init__(parent)
         apply_style_sheet(self)
         self.machines = machines
@@ -58,12 +60,14 @@ class ImportReviewDialog(QDialog):
             self.replaces = False
             self.updates = True
         self._rereading = self._accept_pending = False
-        self._shows_columns = is_review or machines.is_plain_list or not machines.is_certain
+        self._opens_in_table = opens_in_table
+        needs_preview = not opens_in_table and (machines.is_plain_list or not machines.is_certain)
+        self.shows_columns = is_review or machines.inventory is None or needs_preview
         self.setObjectName("list-dialog")
         column = QVBoxLayout(self)
         column.setContentsMargins(28, 24, 28, 24)
         column.setSpacing(14)
-        title = tr("Has your list been read correctly?") if self._shows_columns else tr("Add or replace?")
+        title = tr("Has your list been read correctly?") if self.shows_columns else tr("Add or replace?")
         self.setWindowTitle(title)
         column.addWidget(create_label(title, "title", wrap=True))
         column.addWidget(create_label(machines.name[:200] or tr("From the clipboard"), "lead", wrap=True))
@@ -112,11 +116,11 @@ class ImportReviewDialog(QDialog):
         focused_name = focused.objectName() if focused is not None else ""
         self.machines = machines
         self._rereading = False
-        self._tables.setVisible(self._shows_columns and any(table.columns for table in machines.tables))
-        if self._shows_columns:
+        self._tables.setVisible(self.shows_columns and any(table.columns for table in machines.tables))
+        if self.shows_columns:
             self._tables.show_tables(machines.tables, machines.has_question_about)
             self._tables.setMaximumHeight(self._tables.sizeHint().height())
-        self._reset_button.setVisible(self._shows_columns and bool(machines.column_answers))
+        self._reset_button.setVisible(self.shows_columns and bool(machines.column_answers))
         self._show_questions()
         self._show_totals()
         if not focused_name.startswith("meaning-"):
@@ -138,13 +142,14 @@ class ImportReviewDialog(QDialog):
     def _show_questions(self) -> None:
         clear_layout(self._questions)
         self._first_open_answer = None
-        for number, question in enumerate(self.machines.open_questions):
+        for number, question in enumerate(self.machines.open_questions if self.shows_columns else ()):
             answers: list[tuple[str, Callable[[], None]]] = [
                 (localise(choice.text), partial(self._request_reread, self.machines.choose_answer(question, choice)))
                 for choice in question.choices
             ]
             text = localise(question.text)
-            self._add_question(f"question-{number}", text[:1].upper() + text[1:], answers)
+            is_required = question.is_blocking or not self._opens_in_table
+            self._add_question(f"question-{number}", text[:1].upper() + text[1:], answers, unanswered=is_required)
         if self._existing_guests:
             text = tr("The project already has {n:VM|VMs}. What do you want to do with them?", n=self._existing_guests)
             answers = [(tr("Add to them"), self._on_add), (tr("Replace them"), self._on_replace)]
@@ -280,14 +285,5 @@ class ImportReviewDialog(QDialog):
 
 def _describe_sum_mismatch(table: TableInterpretation, comparison: SumCompared) -> str:
     """Describe the mismatch between a sum row and the total of its rows."""
-    language = i18n.current_language()
     field = next((column.field for column in table.columns if column.heading == comparison.heading), "")
-    format_value = language.number if field == "vcpus" else language.size
-    stated = format_value(comparison.stated)
-    counted = format_value(comparison.counted)
-    return tr(
-        "“{heading}”: the totals row shows {stated}, but the rows add up to {counted}.",
-        heading=comparison.heading,
-        stated=stated,
-        counted=counted,
-    )
+    return localise(comparison.describe(is_size=field != "vcpus")) + "."

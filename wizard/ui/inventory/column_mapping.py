@@ -221,14 +221,8 @@ class ColumnMappingTable(QWidget):
         for number, cells in enumerate(rows):
             self._add_row(2 + 2 * number, cells, "caption" if number == 0 else "")
         grid_row = 2 + 2 * len(rows)
-        remaining = table.machines - len(table.first_rows)
-        if remaining > 0:
-            self._grid.addWidget(create_separator(), grid_row, 0, 1, len(indices))
-            remaining_label = create_label(tr("{n:more VM|more VMs}", n=remaining), "caption")
-            remaining_label.setContentsMargins(10, 0, 10, 0)
-            self._grid.addWidget(remaining_label, grid_row + 1, 0, 1, len(indices))
         if table.sum_row:
-            self._add_row(grid_row + 2, table.sum_row, "quiet")
+            self._add_row(grid_row, table.sum_row, "quiet")
 
     def show_mappings(self, table: TableInterpretation, has_question: HasOpenQuestion) -> None:
         """Show the field that each column is mapped to, and the reason."""
@@ -311,7 +305,7 @@ def _has_sample_values(table: TableInterpretation, index: int) -> bool:
 def _content_key(table: TableInterpretation) -> object:
     """Return all displayed data of a table except its mappings, for detecting changes."""
     headings = [(index, table.columns[index].heading) for index in _visible_column_indices(table)]
-    return table.name, headings, table.first_rows, table.sum_row, table.machines
+    return table.name, headings, table.first_rows, table.sum_row
 
 
 def _mapping_reason(column: ColumnMeaning) -> str:

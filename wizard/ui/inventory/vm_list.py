@@ -46,6 +46,7 @@ class VmList(CollapsibleSection):
         self._session = session
         self._rows = rows
         self._search = search
+        self._shows_details = False
         self.table: RecordsTable[ListedVm] = RecordsTable(
             tr("Imported VMs"), _columns(), max_rows=8, min_stretch_width=170
         )
@@ -74,7 +75,7 @@ class VmList(CollapsibleSection):
         """Show the number of imported VMs, and the list if it is expanded."""
         project = self._session.project
         total = len(project.inventory.vms) if project.inventory else 0
-        self.setVisible(bool(total))
+        self.setVisible(bool(total) and (self.is_open or self._shows_details or not self._table_shows_all()))
         self.set_title(tr("{n:imported VM|imported VMs}", n=total))
         if not total or not self.is_open:
             return
@@ -86,6 +87,17 @@ class VmList(CollapsibleSection):
         self._caption.setText(tr("{n:number} of {all:VM|VMs}", n=len(listed), all=total))
         self.all_button.setVisible(bool(selected))
         self._show_actions()
+
+    def show_details(self, shows_details: bool) -> None:
+        """Offer the list even if it only repeats the rows of the table."""
+        self._shows_details = shows_details
+        self.refresh()
+
+    def _table_shows_all(self) -> bool:
+        project = self._session.project
+        if project.inventory is None or not all(vm.list_row for vm in project.inventory.vms):
+            return False
+        return not project.inventory.count_left_out(project.workload.groups)
 
     def _on_filtered(self, text: str) -> None:
         if text and not self.is_open and self._search.find(self._session.project, text.casefold().split(), ()):

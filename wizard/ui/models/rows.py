@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import compress, count
 from operator import is_not
-from typing import Any
+from typing import Any, NamedTuple
 
 from pydantic import BaseModel
 from PySide6.QtCore import QObject, QPersistentModelIndex, Qt
@@ -15,6 +15,7 @@ from wizard.flow.project.answers import get_answer, with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.models.grid import AnyModelIndex, BaseTableModel, draft_role_data
 from wizard.ui.models.row_texts import RowTextCache
@@ -37,6 +38,13 @@ _SUPPORTED_ROLES = (_DISPLAY_ROLE, _EDIT_ROLE, _VALUE_ROLE)
 """The roles that have data for a cell without a draft. Qt queries a dozen others for every cell it paints."""
 
 
+class CellMark(NamedTuple):
+    """What a doubtful cell shows beside its value, and why."""
+
+    original: str
+    explanation: str
+
+
 class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
     """The project rows at ``path``. Unparsable input stays in its cell as a session draft."""
 
@@ -48,6 +56,12 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         self.path = path
         self._drafts: dict[str, InputDraft] = {}
         self.text_cache = RowTextCache(self.columns)
+        self.marks: Mapping[tuple[int, int], CellMark] = {}
+        """The doubtful cells, by row and column."""
+        self.subtitles: Mapping[str, str] = {}
+        """A second line for the titles of some columns, by their key."""
+        self.after_typing: Callable[[Project, int, str], Project] = lambda project, row, key: project
+        """Completes the change of one cell."""
 
     @property
     def rows(self) -> tuple[BaseModel, ...]:
@@ -86,18 +100,29 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         if role == Qt.ItemDataRole.ToolTipRole:
             terms = terms_in_templates(self.columns[section].title.template)
             return escape_tooltip("\n".join(term.definition(i18n.current_language()) for term in terms))
-        return super().headerData(section, orientation, role)
+        title = super().headerData(section, orientation, role)
+        if self.subtitles and role == _DISPLAY_ROLE:
+            return f"{title}\n{self.subtitles.get(self.columns[section].key, '')}"
+        return title
 
     def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         """Return a cell's display text, edit text, value or validation error."""
         drafts = self.session.drafts
-        if not (drafts or role in _SUPPORTED_ROLES) or not index.isValid():
+        if not (drafts or self.marks or role in _SUPPORTED_ROLES) or not index.isValid():
             return None
         row = index.row()
         column_index = index.column()
         draft = drafts.get(self.draft_key(row, column_index)) if drafts else None
         if draft is not None and (draft_data := draft_role_data(draft, role)) is not None:
             return draft_data
+        if mark := self.marks.get((row, column_index)):
+            match role:
+                case Qt.ItemDataRole.BackgroundRole:
+                    return theme.colour("amber-soft")
+                case Qt.ItemDataRole.ToolTipRole:
+                    return escape_tooltip(mark.explanation)
+                case Qt.ItemDataRole.AccessibleDescriptionRole:
+                    return mark.explanation
         column = self.columns[column_index]
         if role == _DISPLAY_ROLE:
             return self._display_text(row, column)
@@ -123,7 +148,7 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         key = self.draft_key(row, persistent.column())
         try:
             parsed = column.entry.parse(value, i18n.current_language()) if column.options is None else value
-            project = self._project_with_value(row, column, parsed)
+            project = self.after_typing(self._project_with_value(row, column, parsed), row, column.key)
         except INPUT_ERRORS as error:
             self._keep_draft(key, row, column, str(value), describe_input_error(error))
         else:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
@@ -16,6 +16,8 @@ from wizard.model.values.text import Text
 from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.inventory.guest_columns import default_guest_group, guest_columns
 from wizard.ui.inventory.import_report import ImportReport
+from wizard.ui.inventory.list_marks import MarkBand
+from wizard.ui.inventory.list_source import LeftOutRows, ListSource
 from wizard.ui.inventory.more_columns import MoreColumns
 from wizard.ui.inventory.presets import PresetMenu
 from wizard.ui.inventory.roles import RoleOverview
@@ -44,6 +46,7 @@ class TotalsRow(QWidget):
         grid = QGridLayout(self)
         grid.setContentsMargins(0, 2, 0, 0)
         grid.setHorizontalSpacing(28)
+        grid.setVerticalSpacing(2)
         names = {
             "guests": tr("VMs"),
             "vcpus": tr("vCPU"),
@@ -55,9 +58,8 @@ class TotalsRow(QWidget):
         self._captions = {key: create_label(name, "caption") for key, name in names.items()}
         for column, key in enumerate(names):
             self.values[key].setObjectName(f"total-{key}")
-            grid.addWidget(self._captions[key], 0, column)
-            grid.addWidget(self.values[key], 1, column)
-        grid.setColumnStretch(len(names), 1)
+            grid.addWidget(self._captions[key], 0, column, Qt.AlignmentFlag.AlignRight)
+            grid.addWidget(self.values[key], 1, column, Qt.AlignmentFlag.AlignRight)
 
     def refresh(self) -> None:
         """Show the project's workload totals."""
@@ -78,6 +80,8 @@ class WorkloadPage(Page):
 
     import_requested = Signal()
     columns_requested = Signal()
+    reread_requested = Signal(object)
+    """The latest list must be read again with these answers."""
     review_requested = Signal(object, object, bool)
     """The user must review a pasted list's column mapping; forwarded from the table's controller."""
 
@@ -106,6 +110,9 @@ class WorkloadPage(Page):
         self.totals = TotalsRow(self.session)
         card = self.create_card("", self.sections, self.totals)
         card.setAccessibleName(tr("VMs"))
+        self._card_body = card.body
+        self.list_section.toggled.connect(self._place_totals)
+        self._place_totals()
         yield card
         self.licences_card = LicencesCard(self.session)
         self.dim_while_outdated(self.licences_card.comparison)
@@ -113,6 +120,11 @@ class WorkloadPage(Page):
         growth = ProjectFields(self.session, "workload.years", "workload.growth_percent_per_year")
         yield self.create_card("", growth, self.licences_card.comparison)
         yield self._build_more()
+
+    def _place_totals(self) -> None:
+        layout = self.table.button_row if self.list_section.is_open else self._card_body
+        layout.addWidget(self.totals, 0, Qt.AlignmentFlag.AlignRight)
+        self.totals.refresh()
 
     def _build_list(self) -> TabSection:
         session = self.session
@@ -131,7 +143,15 @@ class WorkloadPage(Page):
         self.register_refreshable(self.more_columns)
         size_doubt = ListSizeDoubt(session, self.table.view)
         self.register_refreshable(size_doubt)
-        content = (self.table, size_doubt, self.presets.notice, self.vm_list)
+        self.more_columns.toggled.connect(self.vm_list.show_details)
+        self.source = ListSource(session, self.table)
+        self.source.columns_requested.connect(self.columns_requested)
+        self.band = MarkBand(session, self.table)
+        self.left_out = LeftOutRows(session, self.table)
+        self.register_refreshable(self.left_out)
+        for widget in (self.source, self.band, self.left_out):
+            widget.reread_requested.connect(self.reread_requested)
+        content = (self.source, self.band, self.table, size_doubt, self.presets.notice, self.vm_list)
         self.list_section = TabSection(tr("List"), "workload-list", *content)
         return self.list_section
 
@@ -178,7 +198,9 @@ class WorkloadPage(Page):
         files = project.inventory.files if project.inventory and project.uses_inventory else ()
         if files == self._shown_import:
             return
-        if files:
+        if files and project.inventory and project.inventory.has_list:
+            self.list_section.button.setChecked(True)
+        elif files:
             self.import_section.button.setChecked(True)
         elif self._shown_import is None:
             is_typed = only_totals and bool(project.workload.groups)

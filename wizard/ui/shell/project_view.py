@@ -204,6 +204,7 @@ class ProjectView(QWidget):
             page.import_requested.connect(files.import_inventory)
         if isinstance(page, WorkloadPage):
             page.columns_requested.connect(files.inventories.review_columns)
+            page.reread_requested.connect(files.inventories.reread)
             page.review_requested.connect(files.inventories.review_pasted_list)
         if isinstance(page, OfferPage):
             self._connect_offer(page)

@@ -181,6 +181,10 @@ class Session(Undoable[Project, str], QObject):
         if project.sites and not before.sites:
             project = with_hardware_at_named_site(project)
         project = with_branch_defaults(before, project)
+        if project.inventory is not None and project.inventory.open_marks:
+            from wizard.flow.inventory.marks import with_changed_cells_settled
+
+            project = with_changed_cells_settled(project)
         if project.offer != before.offer or project.rules != before.rules:
             project = with_entered_currency(project, entered_currency(before) or self.services.currency())
         is_commercial = project.offer != before.offer or has_shares(project)

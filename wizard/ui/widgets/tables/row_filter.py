@@ -17,6 +17,8 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.text_edits import LineEdit
 
+_VISIBLE_LIST_ROWS: Final = 10
+"""Up to this many rows, a hand-kept list is in view as a whole."""
 _MIN_ROWS_FOR_FILTER: Final = 6
 """Row count from which the filter is shown."""
 _ROWS_PER_STEP: Final = 500
@@ -58,6 +60,9 @@ class RowFilter(QWidget):
     def is_needed(self) -> bool:
         """Whether the table has enough rows to filter or rows with members, or a filter is active."""
         has_members = any(getattr(row, "members", ()) for row in self._model.rows[:_MIN_ROWS_FOR_FILTER])
+        inventory = self._model.session.project.inventory
+        if has_members and inventory is not None and all(vm.list_row for vm in inventory.vms):
+            return self._model.rowCount() > _VISIBLE_LIST_ROWS or bool(self.search_edit.text())
         return self._model.rowCount() >= _MIN_ROWS_FOR_FILTER or has_members or bool(self.search_edit.text())
 
     def apply_filter(self) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
 from typing import Any, Final
 
 from pydantic import BaseModel
@@ -27,6 +27,7 @@ from wizard.ui.widgets.tables.table_view import ROW_HEIGHT
 
 _MAX_MESSAGES: Final = 4
 _MIN_FIRST_COLUMN_WIDTH: Final = 110
+_USUAL_TEXT_WIDTH: Final = 136
 _SCROLLED_FIRST_COLUMN_WIDTH: Final = 190
 
 
@@ -64,6 +65,7 @@ class RowsTable(QWidget):
         self.copy_row: Callable[[Any], BaseModel] = lambda row: row
         """Returns the duplicate of a row."""
         self._last_row: QWidget | None = None
+        self._wanted_widths: Mapping[int, int] | None = None
         self._shown_columns: Container[str] | None = None
         self.model = RowsModel(session, path, columns, self)
         self.view = SpreadsheetView(allow_paste=allow_paste)
@@ -139,6 +141,36 @@ class RowsTable(QWidget):
         self._grid_column.addWidget(widget)
         self.add_button.hide()
 
+    def add_below_rows(self, widget: QWidget) -> None:
+        """Put a widget between the table and its row for new entries."""
+        self._grid_column.insertWidget(1, widget)
+
+    def widen_columns(self, widths: Mapping[int, int]) -> None:
+        """Give some columns more room, as far as the table need not scroll sideways for it."""
+        self._wanted_widths = widths
+        self.fit_first_column()
+        self._fit_height()
+
+    def _share_width(self, wanted: Mapping[int, int]) -> None:
+        columns = self.model.columns
+        widths = {
+            number: columns[number].width for number in range(1, len(columns)) if not self.view.isColumnHidden(number)
+        }
+        extras = {number: max(wanted.get(number, 0) - width, 0) for number, width in widths.items()}
+        needed = sum(extras.values())
+        granted = needed
+        if self._shown_columns is not None:
+            room = self.view.viewport().width() - _USUAL_TEXT_WIDTH - sum(widths.values())
+            # The last column holds text, which gives way to figures.
+            last = max(widths)
+            yielded = max(min(needed - room, widths[last] - _USUAL_TEXT_WIDTH), 0)
+            widths[last] -= yielded
+            granted = max(min(needed, room + yielded), 0)
+            if room + yielded < 0:
+                widths[last] += (room + yielded) // 2
+        for number, width in widths.items():
+            self.view.setColumnWidth(number, width + extras[number] * granted // max(needed, 1))
+
     def add_beside_buttons(self, widget: QWidget) -> None:
         """Give a widget the free room in the row of buttons."""
         spacer = self.button_row.count() - 1
@@ -186,9 +218,14 @@ class RowsTable(QWidget):
 
     def fit_first_column(self) -> None:
         """Give the first column the remaining width; if that is below its minimum, the table scrolls instead."""
+        if self._wanted_widths is not None:
+            self._share_width(self._wanted_widths)
         fixed_width = sum(self.view.columnWidth(number) for number in range(1, len(self.model.columns)))
         remaining = self.view.viewport().width() - fixed_width
-        self.view.setColumnWidth(0, remaining if remaining >= _MIN_FIRST_COLUMN_WIDTH else _SCROLLED_FIRST_COLUMN_WIDTH)
+        must_fit = self._wanted_widths is not None and self._shown_columns is not None
+        self.view.setColumnWidth(
+            0, remaining if must_fit or remaining >= _MIN_FIRST_COLUMN_WIDTH else _SCROLLED_FIRST_COLUMN_WIDTH
+        )
 
     # --- display ------------------------------------------------------------------------------------------------------
 
