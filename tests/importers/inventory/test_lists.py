@@ -143,7 +143,7 @@ def test_non_vm_rows_are_skipped_and_reported(tmp_path: Path) -> None:
     for fragment in ("the sum of the rows above", "repeated headings; rows 4", "a single cell"):
         assert audit_contains(inventory, fragment), fragment
     rows[5][1] = 11
-    assert audit_contains(import_list(tmp_path, rows), "“CPU”: the total below the list does not match")
+    assert audit_contains(import_list(tmp_path, rows), "“CPU”: the totals row shows 11, but the rows add up to 10")
 
 
 def test_total_row_is_recognised_by_its_label_in_any_column(tmp_path: Path) -> None:
