@@ -44,6 +44,7 @@ _THREE_FIGURES: Final = re.compile(r"/ ?[\d.,]+ ?[a-zA-Z]{0,3} ?/")
 _UNIT_STEP: Final = KIB
 _PER_VM: Final = re.compile(r"\b(?:each|per|pro|je)\b|/ ?(?:vm|server|node)", re.IGNORECASE)
 _USUAL_VCPUS: Final = 8
+_USUAL_MEMORY: Final = 64 * GIB
 _RARE_VCPUS: Final = 32
 _SUMMED_FIELDS: Final = (*SIZING_FIELDS, "provisioned", "used")
 _MARK_REASONS: Final = {
@@ -243,7 +244,9 @@ def _may_be_sums(sheet: MachineTable, groups: Sequence[MachineRow]) -> bool:
     if sheet.sums and all(total.fits for total in sheet.sums):
         return False
     stated = [(vcpus, group.count) for group in groups if (vcpus := group.amounts.get("vcpus"))]
-    is_large = not stated or any(vcpus > _USUAL_VCPUS for vcpus, _ in stated)
+    if not stated:
+        return any((group.amounts.get("memory") or 0) > _USUAL_MEMORY for group in groups)
+    is_large = any(vcpus > _USUAL_VCPUS for vcpus, _ in stated)
     return is_large and all(vcpus >= count for vcpus, count in stated)
 
 
