@@ -173,7 +173,7 @@ def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
                 pass
             return hidden
         box = _BoundingBox()
-        for text in _iter_xml_chunks(stream):
+        for text in iter_xml_chunks(stream):
             _reject_entities(text)
             box.add_all_cells(text)
             if b"hidden=" in text:
@@ -187,7 +187,7 @@ def _scan_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> list[int]:
         # The fast scan also counts empty cells, and users often format whole columns, so rescan precisely.
         with archive.open(entry) as stream:
             box = _BoundingBox()
-            for text in _iter_xml_chunks(stream):
+            for text in iter_xml_chunks(stream):
                 box.add_filled_cells(text)
         box.reject_if_too_large()
     return hidden
@@ -204,7 +204,7 @@ def read_xml_part(archive: zipfile.ZipFile, name: str, limit: int) -> Iterator[b
     if (size := archive.getinfo(name).file_size) > limit:
         raise RefusedError("expanded", expanded=size, limit=limit)
     with archive.open(name) as stream:
-        for text in _iter_xml_chunks(stream):
+        for text in iter_xml_chunks(stream):
             _reject_entities(text)
             yield text
 
@@ -214,7 +214,7 @@ def _reject_entities(text: bytes) -> None:
         raise RefusedError("entities")
 
 
-def _iter_xml_chunks(stream: IO[bytes]) -> Iterator[bytes]:
+def iter_xml_chunks(stream: IO[bytes]) -> Iterator[bytes]:
     """Yield the XML in chunks that do not split a tag."""
     rest = b""
     first = True

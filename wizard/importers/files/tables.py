@@ -281,7 +281,9 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     rows: list[list[Cell]] = []
     hidden: list[int] = []
     hidden_sheets: set[str] = set()
+    struck: dict[str, list[int]] = {}
     for message in messages:
+        struck.update(message.get("struck", {}))
         hidden_sheets.update(message.get("hidden_sheets", ()))
         names = tuple(message.get("sheets", names))
         if "sheet" in message:
@@ -292,20 +294,23 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     tables: dict[str, RawTable] = {}
     for name, (rows, hidden) in with_checkpoints(sheets.items()):
         table = replace(build_table(name, enumerate(rows, 1)), is_hidden=name in hidden_sheets)
-        tables.setdefault(normalise_sheet_name(name), _note_hidden_rows(table, hidden))
+        table = _note_rows(table, hidden, Text("hidden or filtered rows, still counted: {count}; rows {rows}"))
+        table = _note_rows(
+            table, struck.get(name, ()), Text("rows with struck-through cells, still counted: {count}; rows {rows}")
+        )
+        tables.setdefault(normalise_sheet_name(name), table)
     unloaded = tuple(name for name in names if name not in sheets)
     return ImportSource(path.name, tables, names, hash_files((path,)), unloaded_sheets=unloaded)
 
 
-def _note_hidden_rows(table: RawTable, hidden: Iterable[int]) -> RawTable:
-    """Add a note listing the rows that are hidden in the file but still counted."""
-    hidden_rows = set(hidden)
-    rows = [number for number, _ in table.rows if number in hidden_rows] if hidden_rows else []
+def _note_rows(table: RawTable, numbers: Iterable[int], note: Text) -> RawTable:
+    """Add a note that lists some rows, if the table has any of them."""
+    wanted = set(numbers)
+    rows = [number for number, _ in table.rows if number in wanted] if wanted else []
     if not rows:
         return table
     shown = ", ".join(map(str, rows[:_MAX_ROWS_SHOWN])) + (" …" if len(rows) > _MAX_ROWS_SHOWN else "")
-    note = Text("hidden or filtered rows, still counted: {count}; rows {rows}", count=len(rows), rows=shown)
-    return replace(table, notes=(*table.notes, note))
+    return replace(table, notes=(*table.notes, note.filled(count=len(rows), rows=shown)))
 
 
 def _too_large_fault(path: Path, limit: int) -> FileFault:

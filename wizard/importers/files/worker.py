@@ -24,6 +24,7 @@ from typing import IO, Any
 from unicodedata import normalize
 
 from wizard.importers.files import limits, pdf_text, prescan, xls_prescan, xlsx_fast
+from wizard.importers.files.struck_rows import rows_with_styles, struck_styles
 from wizard.importers.files.xlsx_trim import trim_workbook
 
 SheetSelection = Mapping[str, Sequence[int]]
@@ -133,6 +134,9 @@ def _read_xlsx(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter) -
         selected = _select_sheets(parts, wanted)
         sent: set[str] = set()
         writer.send(sheets=list(parts), hidden_sheets=prescan.hidden_sheets(archive))
+        if styles := struck_styles(archive):
+            with suppress(*xlsx_fast.FALLBACK_ERRORS):  # The readers below report a damaged sheet.
+                writer.send(struck={name: rows_with_styles(archive, parts[name], styles) for name in selected})
         with suppress(*xlsx_fast.FALLBACK_ERRORS):
             done, total_bytes = 0, sum(archive.getinfo(parts[name]).file_size for name in selected)
             reader = xlsx_fast.FastXlsxReader(archive)

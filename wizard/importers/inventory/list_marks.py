@@ -8,7 +8,7 @@ from typing import Final
 
 from wizard.importers.columns.byte_sizes import has_unit
 from wizard.importers.columns.cells import parse_bool
-from wizard.importers.columns.headings import TOTAL_LABELS, split_unit
+from wizard.importers.columns.headings import CELL_KEYWORDS, TOTAL_LABELS, split_unit
 from wizard.importers.columns.numbers import Number
 from wizard.importers.columns.remarks import count_figures, find_size, is_blank, is_plain_size
 from wizard.importers.files.tables import Cell
@@ -31,12 +31,18 @@ from wizard.model.values.text import Text
 _PLAIN_COUNT: Final = re.compile(r"\s*\d+(?:[.,]00?)?\D*")
 _SEVERAL_NAMES: Final = re.compile(r"\d ?(?:[,/&+]|and|und) ?[\w-]*\d|^\d{1,3} [^\W\d]|\(\d{1,3}(?: \w+)?\)")
 """Such as “dc1, dc2”, “web01/02”, “3 web servers” or “Web (3 nodes)”."""
+_PRODUCT: Final = re.compile(r"\d ?[x×*] ?\d")
 _WORD: Final = re.compile(r"[^\s:()*]+")
 _MIN_SUMMED_ROWS: Final = 2
 
-_WORDS_IGNORED: Final = Text("only the figure counts")
+_WORDS_IGNORED: Final = Text("we read the figure, and ignored the rest of the cell")
 _SEVERAL_FIGURES: Final = Text("the cell has several figures")
 _NOT_COUNTED: Final = Text("this cell is unclear, and adds nothing")
+_RETIRED: Final = re.compile(
+    rf"\b(?:{'|'.join(map(re.escape, CELL_KEYWORDS['retired']))}|(?:not|no|nicht|keine) migr\w+)\b", re.IGNORECASE
+)
+"""Such as “decommissioned” or “do not migrate”."""
+_MAY_BE_RETIRED: Final = Text("a remark says that this VM may not be needed, but it counts")
 _MAY_BE_TOTAL: Final = Text("this row may be a total, but counts as a VM")
 
 
@@ -50,7 +56,7 @@ def find_marks(sheet: MachineTable, max_rows: int = MAX_LIST_ROWS) -> tuple[list
         *_doubt_totals(sheet, machines),
         *_doubt_names(machines),
         *_doubt_columns(sheet.columns, machines),
-        *_doubt_unread_sizes(sheet.columns),
+        *_doubt_remarks(sheet.columns),
     ]
     if not doubts:
         return [], []
@@ -144,7 +150,7 @@ def _size_judge(columns: ColumnDetection, column: int) -> Callable[[Cell], Text 
 
 
 def _describe_reading(cell: str) -> Text:
-    return _SEVERAL_FIGURES if count_figures(cell) > 1 else _WORDS_IGNORED
+    return _SEVERAL_FIGURES if count_figures(cell) > 1 or _PRODUCT.search(cell) else _WORDS_IGNORED
 
 
 def _doubt_missing_figures(columns: ColumnDetection, machines: Sequence[MachineRow]) -> Iterator[RowDoubt]:
@@ -238,8 +244,8 @@ def _doubt_columns(columns: ColumnDetection, machines: Sequence[MachineRow]) -> 
                 yield RowDoubt(row, "disk", Text("the disk has no unit, and is smaller than the memory"), column)
 
 
-def _doubt_unread_sizes(columns: ColumnDetection) -> Iterator[RowDoubt]:
-    """Yield the sizes in columns of text, such as “plus 2 TB archive”. The rest of such a cell may be secret."""
+def _doubt_remarks(columns: ColumnDetection) -> Iterator[RowDoubt]:
+    """Yield remarks such as “plus 2 TB archive” or “decommissioned”. The rest of such a cell may be secret."""
     unfit = (column for column in columns.columns_for("") if columns.assignments[column].reason != REASON_USER_CHOICE)
     unread = {*columns.free_columns(), *columns.columns_for("description"), *unfit}
     for column in sorted(unread.difference(unread_number_columns(columns))):
@@ -247,3 +253,5 @@ def _doubt_unread_sizes(columns: ColumnDetection) -> Iterator[RowDoubt]:
         for (row, _), cell in zip(columns.table.rows, columns.column_cells(column), strict=True):
             if size := find_size(str(cell)):
                 yield RowDoubt(row, "disk", reason, column, excerpt=size)
+            if retired := _RETIRED.search(str(cell)):
+                yield RowDoubt(row, "name", _MAY_BE_RETIRED, column, excerpt=retired[0])
