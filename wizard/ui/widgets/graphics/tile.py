@@ -90,6 +90,8 @@ class TileButton(QPushButton):
         super().resizeEvent(event)
         if event.oldSize().width() != event.size().width():
             self.setMinimumHeight(self._layout_height(event.size().width()))
+            # A tile that grows while it is first shown gets no second event, which would lay out its text again.
+            self._column.setGeometry(self.rect())
 
     def _layout_height(self, width: int) -> int:
         layout = self.layout()
