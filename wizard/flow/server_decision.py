@@ -58,6 +58,7 @@ def describe_server_decision(
         sentences = (
             _describe_keeping(project, verdict, design, on),
             _UNKNOWN_DRIVES if assumes_no_drives(design.findings) else None,
+            Text("Your storage system must grow.") if design.array_expansion_bytes else None,
             _describe_due_date(project, design, on),
         )
         return join_texts(filter(None, sentences), " ")

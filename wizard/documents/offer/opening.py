@@ -88,7 +88,10 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
     yield from _describe_node_failure(offer)
     yield from _describe_site_loss(design)
     if design.uses_owned_storage and _needs_thin_provisioning(design):
-        yield Text("Your storage system holds the VMs only with thin provisioning.")
+        if design.array_expansion_bytes:
+            yield Text("Even after its expansion, your storage system needs thin provisioning.")
+        else:
+            yield Text("Your storage system holds the VMs only with thin provisioning.")
     yield from describe_support_end(offer)
 
 

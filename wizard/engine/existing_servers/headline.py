@@ -11,6 +11,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.existing_servers.verdict_assumptions import check_host_datastores, datastore_condition
 from wizard.engine.gpu.refusals import GPU_RULE
 from wizard.engine.requirements.grown_demand import project_demand
+from wizard.engine.topologies.preconditions import expansion_bytes
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.upgrade_search.rebuild import rebuild_reason
 from wizard.engine.upgrade_search.search import ExtensionSearch
@@ -103,6 +104,10 @@ def _verdict_reasons(plan: ExtensionPlan) -> list[Text]:
                 "They can run the VMs until the end of the planning period, even with {n:server|servers} down.",
                 n=failures,
             )
+        array = plan.cluster.external
+        if array is not None and (missing := expansion_bytes(array, plan.context)):
+            text = Text("The servers have enough cores and memory, but the storage system needs {size:size} more.")
+            explanation = text.filled(size=missing)
         return [explanation]
     shortfalls = [amount for _, amount in describe_shortfall(plan.shortfall)]
     if shortfalls:

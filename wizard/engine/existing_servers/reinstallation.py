@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
+from wizard.engine.requirements.design_standard import stored_bytes
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
 from wizard.model.labels.names import join_with_and
@@ -69,7 +70,9 @@ def _check_free_storage(plan: ExtensionPlan) -> Iterator[Finding]:
             )
             yield context.finding(Level.WARNING, f"{_RULE}/erased", text)
         return
-    free = max(0, system.usable - (system.other_data or 0) - (plan.existing.storage_used or data))
+    free = max(
+        0, system.usable - (system.other_data or 0) - (plan.existing.storage_used or stored_bytes(context.answers))
+    )
     if free < largest:
         text = Text("The storage has {free:size} free; copying the largest VM needs {size:size}. Plan interim storage.")
         yield context.finding(Level.WARNING, f"{_RULE}/free-space", text.filled(free=free, size=largest))

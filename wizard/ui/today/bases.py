@@ -66,7 +66,7 @@ class BasisTile(PricedTile):
         need_row.setSpacing(self._text_row.spacing())
         need_row.addWidget(self._need, 1)
         self._column.insertLayout(1, need_row)
-        names = (create_label(tr("Need"), "caption"), create_label(tr("Design"), "caption"))
+        names = (create_label(tr("Need now"), "caption"), create_label(tr("Design"), "caption"))
         width = max(name.sizeHint().width() for name in names)
         for row, name in zip((need_row, self._text_row), names, strict=True):
             name.setMinimumWidth(width)
