@@ -10,6 +10,7 @@ from functools import cache
 from wizard.engine.cluster.shape import Shape, StorageKind
 from wizard.engine.part_search.cheapest import SearchResult
 from wizard.engine.part_search.search_cache import SearchCache
+from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import (
     LOOSEST_LIMITS,
@@ -20,7 +21,7 @@ from wizard.engine.requirements.design_standard import (
 )
 from wizard.engine.storage.node_pools import is_allowed_by_pins
 from wizard.engine.topologies.node_counts import missed_node_limits
-from wizard.model.inputs.standard import STANDARD_RULES, DesignStandard, StandardRule
+from wizard.model.inputs.standard import DESIGN_STANDARDS, STANDARD_RULES, DesignStandard, StandardRule
 
 _OTHER_RULES: tuple[StandardRule, ...] = ("subscription", "restore", "zfs")
 _SEARCH_RULES = tuple(rule for rule in STANDARD_RULES if rule not in _OTHER_RULES)
@@ -28,12 +29,13 @@ _SEARCH_RULES = tuple(rule for rule in STANDARD_RULES if rule not in _OTHER_RULE
 
 
 def search_closest_to_standard(
-    search: Callable[[Limits], SearchResult], wanted: Limits, context: Context
+    search: Callable[[Limits], SearchResult], wanted: Limits, context: Context, floor: Limits | None = None
 ) -> tuple[SearchResult, Limits]:
     """Return the cheapest design within the limits, or else within as many rules as can be kept, with those limits.
 
     Wide nodes and the assumed IOPS are kept first, then the rules from the most important to the least. A rule that
     cannot be kept is lowered one standard at a time, and dropped only if not even economy's limit can be kept.
+    If a design keeps all of ``floor``, no rule falls below that.
     """
     search = cache(search)
 
@@ -53,6 +55,12 @@ def search_closest_to_standard(
     if context.answers.standard == "performance":
         levels = ("standard", "economy")
     lower_standards = [standard_limits(context.answers, context.rules, level) for level in levels]
+    if floor is not None:
+        for rule in _OTHER_RULES:
+            floor = floor.with_rule(rule, NO_LIMITS)
+        if has_design(floor):
+            kept = floor
+            lower_standards = []
     undecided = [rule for rule in reversed(_SEARCH_RULES) if kept.with_rule(rule, wanted) != kept]
     while undecided:
         # Step n keeps the first n undecided rules, so each step is stricter than the one before.
@@ -69,10 +77,22 @@ def search_closest_to_standard(
     return search(kept), kept
 
 
-def topology_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits:
+def next_lower_limits(shapes: Sequence[Shape], cache: SearchCache) -> Limits | None:
+    """Return the limits that a design from own parts keeps, even if it cannot meet its standard.
+
+    Otherwise one rule of a higher standard could be met at the cost of several of the lower one, and for less money.
+    """
+    context = cache.context
+    rank = DESIGN_STANDARDS.index(context.answers.standard or "economy")
+    if rank == 0 or context.catalogue.indicative:
+        return None
+    return topology_limits(shapes, cache, replace(context.answers, standard=DESIGN_STANDARDS[rank - 1]))
+
+
+def topology_limits(shapes: Sequence[Shape], cache: SearchCache, answers: Answers | None = None) -> Limits:
     """Return the limits to search within, without those that rule out all these shapes of a topology."""
     context = cache.context
-    limits = enforced_limits(context.answers, context.rules)
+    limits = enforced_limits(answers or context.answers, context.rules)
     if any(shape.array for shape in shapes):
         limits = _attainable_array_limits(limits, cache)
     if limits.max_small_drives is not None and not _may_choose_large_drives(limits, shapes[0], context):

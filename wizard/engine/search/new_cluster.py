@@ -25,7 +25,7 @@ from wizard.engine.part_search.pins import (
 from wizard.engine.part_search.port_pins import with_pinned_ports
 from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
-from wizard.engine.part_search.within_standard import search_closest_to_standard, topology_limits
+from wizard.engine.part_search.within_standard import next_lower_limits, search_closest_to_standard, topology_limits
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, Limits
 from wizard.engine.search.node_reasons import describe_node_count
@@ -62,11 +62,12 @@ def search_new_cluster(
     search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
     wanted = topology_limits(shapes, cache)
     if limit is None:
-        result, limits = search_closest_to_standard(search.run, wanted, context)
+        floor = next_lower_limits(shapes, cache)
+        result, limits = search_closest_to_standard(search.run, wanted, context, floor)
         if result.candidate is None and result.unplaced is not None:
             # Pins or the catalogue may allow only nodes that hold all guests, but cannot restart each.
             search = replace(search, needs_restart=False)
-            result, limits = search_closest_to_standard(search.run, wanted, context)
+            result, limits = search_closest_to_standard(search.run, wanted, context, floor)
     else:
         limits = wanted
         result = search.run(limits, limit)
