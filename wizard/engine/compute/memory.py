@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import lru_cache
+from itertools import product
 
 from wizard.engine.calculation.formula import BoundFormula, Formula
 from wizard.engine.cluster.shape import StorageKind
@@ -160,17 +161,68 @@ def platform_memory_sets(
 
     Every socket gets the same number of identical modules. With up to one per channel, that number is one that vendors
     support and at least the rule's share of the channels; two per channel are used if there are enough slots. A design
-    standard may ask for a higher share, and for one module per channel.
+    standard may ask for a higher share, and for one module per channel. See :func:`sparse_memory_sets` for exceptions.
     """
     fewest_modules = sockets * platform.channels_per_socket * limits.min_channel_share
     most_modules = limits.max_modules_of(platform, sockets) or platform.dimm_slots
-    cheapest: dict[int, MemorySet] = {}
+    options: list[MemorySet] = []
     for module in modules_for(platform, catalogue, rules):
-        for option in _sets_for_module(module, platform, sockets, rules):
-            is_cheaper = option.bytes not in cheapest or option.cents < cheapest[option.bytes].cents
-            if fewest_modules <= option.count <= most_modules and is_cheaper:
-                cheapest[option.bytes] = option
+        sets = _sets_for_module(module, platform, sockets, rules)
+        options += (option for option in sets if fewest_modules <= option.count <= most_modules)
+    options += sparse_memory_sets(platform, sockets, catalogue, rules, limits)
+    cheapest: dict[int, MemorySet] = {}
+    for option in options:
+        if option.bytes not in cheapest or option.cents < cheapest[option.bytes].cents:
+            cheapest[option.bytes] = option
     return tuple(sorted(cheapest.values(), key=lambda option: (option.cents, option.bytes)))
+
+
+def sparse_memory_sets(
+    platform: Platform, sockets: int, catalogue: Catalogue, rules: Rulebook, limits: Limits
+) -> Iterator[MemorySet]:
+    """Yield the sets of the vendor's own modules that may fill fewer channels than the shares ask for.
+
+    That is so if the vendor lacks a usual module which would fill the channels with less memory than the own ones do.
+    """
+    own = [module for module in modules_for(platform, catalogue, rules) if module.price.is_own]
+    if catalogue.indicative or not own:
+        return
+    own_sizes = {module.size for module in own}
+    lacking_sizes = _usual_module_sizes(platform, max(own_sizes), rules) - own_sizes
+    if not lacking_sizes:
+        return
+    channels = platform.channels_per_socket
+    most = min(channels, platform.dimm_slots // platform.sockets)
+    counts = [count for count in range(1, most + 1) if is_supported_population(count, channels, rules)]
+    minimums = (channels * rules("host.channel_share"), channels * limits.min_channel_share)
+
+    def least_filled(sizes: set[int], fewest: Fraction, needed: int) -> int:
+        totals = (size * count for size, count in product(sizes, counts) if count >= fewest)
+        return min((total for total in totals if total >= needed), default=sys.maxsize)
+
+    for module, count in product(own, counts):
+        per_socket = count * module.size
+        missed = [fewest for fewest in minimums if count < fewest]
+        if not missed or per_socket > platform.maximum_memory // platform.sockets:
+            continue
+        if all(
+            least_filled(lacking_sizes, fewest, per_socket) < least_filled(own_sizes, fewest, per_socket)
+            for fewest in missed
+        ):
+            yield MemorySet(module, count * sockets, per_socket * sockets, count * sockets * module.cents)
+
+
+def _usual_module_sizes(platform: Platform, largest: int, rules: Rulebook) -> set[int]:
+    """Return the sizes below ``largest`` in which a server's modules are sold [bytes]."""
+    sizes = set()
+    size = rules.whole("host.smallest_module")
+    while 0 < size < largest:
+        sizes.add(size)
+        size *= 2
+    if sizes and "DDR5" in platform.memory_type:
+        non_binary = rules.whole("host.non_binary_module")
+        sizes.update(size for size in (non_binary, 2 * non_binary) if size < largest)
+    return sizes
 
 
 def exact_memory_set(

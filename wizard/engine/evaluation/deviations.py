@@ -10,6 +10,7 @@ from wizard.engine.backup.deviations import missed_backup_limits
 from wizard.engine.cluster.resolved import ClusterPool, ResolvedCluster
 from wizard.engine.cluster.shape import Fabric, StorageKind
 from wizard.engine.compute.chassis import occupied_bays
+from wizard.engine.compute.memory import sparse_memory_sets
 from wizard.engine.network.installed_networks import known_speeds
 from wizard.engine.network.planning import needs_two_cards
 from wizard.engine.network.port_findings import single_card_networks
@@ -50,7 +51,7 @@ def cluster_deviations(
 
     def check(limits: Limits) -> MissedLimits:
         checks: dict[StandardRule, Iterator[Text]] = {
-            "memory": _check_memory_channels(cluster, limits),
+            "memory": _check_memory_channels(cluster, limits, context),
             "bays": _check_bays(cluster, limits),
             "drives": _check_drives(cluster, limits),
             "switches": _check_switches(cluster, limits, context),
@@ -145,14 +146,15 @@ def _new_groups(cluster: ResolvedCluster) -> Iterator[NodeGroup]:
     return (group for group, _ in cluster.kinds if not group.owned)
 
 
-def _check_memory_channels(cluster: ResolvedCluster, limits: Limits) -> Iterator[Text]:
+def _check_memory_channels(cluster: ResolvedCluster, limits: Limits, context: Context) -> Iterator[Text]:
     for group in _new_groups(cluster):
         if group.chassis is None or group.cpus is None:
             continue
         channels = group.cpus.count * group.chassis.part.channels_per_socket
         least = ceil_exact(channels * limits.min_channel_share)
         modules = total_count(group.memory)
-        if modules < least:
+        sparse = sparse_memory_sets(group.chassis.part, group.cpus.count, context.catalogue, context.rules, limits)
+        if modules < least and all((kit.count, kit.bytes) != (modules, group.memory_bytes) for kit in sparse):
             text = Text(
                 "A node uses {n} of its {channels} memory channels; with {least} or more, the memory would be faster."
             )

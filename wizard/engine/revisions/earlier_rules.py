@@ -30,6 +30,7 @@ _RULES_BEFORE_LOCATIONS = {
     "backup.rate_restore_hdd": "400 MB",
     "ceph.heal.osd_three_hosts": Fraction("0.92"),
     "existing.array_full_size": 0,
+    "host.smallest_module": 0,
     "offsite.interval_minimum": MINUTES_PER_DAY,
     "standard.entry_array_up_to.standard": sys.maxsize,
     **{
