@@ -31,7 +31,7 @@ from wizard.model.inputs.standard import (
 )
 from wizard.model.labels.names import NETWORK_LABELS, join_labels
 from wizard.model.parts.catalogue import Drive, Switch
-from wizard.model.parts.configuration import ClusterConfiguration, Configuration
+from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup, total_count
 from wizard.model.parts.topology import Topology
 from wizard.model.results.backup import BackupDesign
@@ -106,15 +106,9 @@ def project_deviations(
 
 def subscription_level(configuration: Configuration) -> SubscriptionLevel | None:
     """Return the subscription level of the best supported cluster, if any has one. Branches may have a lower one."""
-    levels = [cluster_subscription_level(cluster) for cluster in configuration.clusters]
+    levels = [cluster.subscription_level for cluster in configuration.clusters]
     subscribed = [level for level in levels if level is not None]
     return max(subscribed, key=SUBSCRIPTION_LEVELS.index, default=None)
-
-
-def cluster_subscription_level(cluster: ClusterConfiguration) -> SubscriptionLevel | None:
-    """Return the lowest subscription level of a cluster's nodes, if they have any."""
-    levels = (group.subscription.part.level for group in cluster.groups if group.subscription)
-    return min(levels, key=SUBSCRIPTION_LEVELS.index, default=None)
 
 
 def in_rule_order(deviations: Sequence[Deviation]) -> tuple[Deviation, ...]:

@@ -9,7 +9,6 @@ from wizard.engine.backup.planning import resolve_backup
 from wizard.engine.bill_edits.paths import with_value
 from wizard.engine.bill_edits.quantity import with_subscription_level
 from wizard.engine.compute.fitting_products import with_products
-from wizard.engine.evaluation.deviations import cluster_subscription_level
 from wizard.engine.fixed_parts.sources import GivenParts
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.network import with_backup_of
@@ -166,7 +165,7 @@ def _with_subscriptions(hardware: Configuration, given: GivenParts, context: Con
     unchanged = {part for part in servers if given.state(part) in ("fixed", "sent")}
     main_servers = DesignPart("servers")
     main = given.cluster(main_servers) if given.state(main_servers) in ("fixed", "sent") else None
-    level = None if main is None else cluster_subscription_level(main)
+    level = None if main is None else main.subscription_level
     if level is not None:
         # The machines beside the main cluster share its level.
         context = replace(context, answers=replace(context.answers, subscription=level))

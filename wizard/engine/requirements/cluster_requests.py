@@ -187,7 +187,7 @@ def _cluster_request(
     storage = tuple(system for system in _storage_in(names, project) if site.cluster_of(system) is further)
     answers = replace(_for_one_cluster(answers, rooms, role), storage=storage)
     if role != "main" and rooms[0].role == "branch" and project.has_own_subscription_levels:
-        answers = replace(answers, subscription=assumed_subscription(answers, rules))
+        answers = replace(answers, subscription=assumed_subscription(answers, rules, rooms[0].name))
     own_pins = [room.preferences for room in rooms] if further is None else [further.preferences]
     topologies = CLUSTER_TOPOLOGIES
     if len(rooms) == 1:

@@ -1,0 +1,20 @@
+"""A next revision keeps the support level that was sent."""
+
+from tests.support.deals import Deal, deal_of, vm_groups
+from tests.support.flow.sending import send
+from wizard.engine.evaluation.deviations import subscription_level
+
+
+def test_more_vms_keep_the_sent_level_and_advise_the_higher_one():
+    more = vm_groups((42, 4, 12, 150), (4, 8, 48, 600))
+    assert subscription_level(deal_of(workload__groups=more).hardware) == "standard"
+    deal = Deal(send(deal_of(workload__groups=vm_groups((30, 4, 12, 150), (4, 8, 48, 600))).project))
+    deal.answer({"workload.groups": more})
+    assert (subscription_level(deal.hardware), deal.hardware.backup.servers.subscription.part.level) == (
+        "basic",
+        "basic",
+    )
+    assert [str(deviation.text) for deviation in deal.design.deviations] == [
+        "The design has Basic subscriptions; we recommend Standard subscriptions."
+    ]
+    assert subscription_level(deal.answer({"preferences.subscription": "standard"}).hardware) == "standard"
