@@ -16,7 +16,13 @@ from wizard.engine.network.planning import needs_two_cards
 from wizard.engine.network.port_findings import single_card_networks
 from wizard.engine.network.traffic import ceph_port_gbps
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.design_standard import Limits, enforced_limits, lowered_level, standard_limits
+from wizard.engine.requirements.design_standard import (
+    Limits,
+    cluster_subscription_level,
+    enforced_limits,
+    lowered_level,
+    standard_limits,
+)
 from wizard.engine.storage.arrays import missed_array_limits
 from wizard.engine.storage.bays_and_boot_drives import missed_drive_sizes
 from wizard.engine.topologies.node_counts import missed_node_limits
@@ -106,7 +112,7 @@ def project_deviations(
 
 def subscription_level(configuration: Configuration) -> SubscriptionLevel | None:
     """Return the subscription level of the best supported cluster, if any has one. Branches may have a lower one."""
-    levels = [cluster.subscription_level for cluster in configuration.clusters]
+    levels = [cluster_subscription_level(cluster) for cluster in configuration.clusters]
     subscribed = [level for level in levels if level is not None]
     return max(subscribed, key=SUBSCRIPTION_LEVELS.index, default=None)
 

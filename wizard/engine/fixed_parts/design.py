@@ -15,6 +15,7 @@ from wizard.engine.hardware_changes.network import with_backup_of
 from wizard.engine.hardware_changes.switches import with_fixed_switches, with_planned_switches
 from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.context import Context
+from wizard.engine.requirements.design_standard import cluster_subscription_level
 from wizard.engine.search.layout import Layout
 from wizard.engine.search.project_search import ProjectSearch
 from wizard.engine.search.standby_replication import size_layout
@@ -165,7 +166,7 @@ def _with_subscriptions(hardware: Configuration, given: GivenParts, context: Con
     unchanged = {part for part in servers if given.state(part) in ("fixed", "sent")}
     main_servers = DesignPart("servers")
     main = given.cluster(main_servers) if given.state(main_servers) in ("fixed", "sent") else None
-    level = None if main is None else main.subscription_level
+    level = None if main is None else cluster_subscription_level(main)
     if level is not None:
         # The machines beside the main cluster share its level.
         context = replace(context, answers=replace(context.answers, subscription=level))

@@ -12,7 +12,6 @@ from typing import Annotated, Any, NamedTuple, Self, TypeVar
 
 from pydantic import BaseModel, Field, model_validator
 
-from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS, SubscriptionLevel
 from wizard.model.parts.catalogue import (
     Array,
     Connector,
@@ -201,12 +200,6 @@ class ClusterConfiguration(_Changeable):
         if self.topology is Topology.STRETCH_CEPH and self.rooms == 1:
             raise FieldFault("groups", Text("a stretch cluster needs two sites with the same number of nodes"))
         return self
-
-    @property
-    def subscription_level(self) -> SubscriptionLevel | None:
-        """The lowest subscription level of the nodes, if they have any."""
-        levels = (group.subscription.part.level for group in self.groups if group.subscription)
-        return min(levels, key=SUBSCRIPTION_LEVELS.index, default=None)
 
     @property
     def key(self) -> str | None:
