@@ -1,11 +1,13 @@
 """Reading the quote for a configured server."""
 
 from datetime import date
+from unittest.mock import patch
 
 import pytest
 
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote_rows, write_csv, write_workbook
 from wizard.flow.prices.price_list_import import import_price_list
+from wizard.importers.part_descriptions import describe_part
 from wizard.importers.server_quote import format_contents, is_quote, open_quote, parse_contents, read_quote
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.persistence.catalogues import bundled_catalogue
@@ -153,3 +155,10 @@ def test_a_price_list_that_begins_with_a_server_is_no_quote(tmp_path, rows):
 def test_priced_rows_can_still_be_imported_as_prices(tmp_path):
     path = write_csv(tmp_path / "quote.csv", [[*HEADINGS, "Unit price"], *PRICED])
     assert import_price_list(path, bundled_catalogue(), date(2026, 11, 22)).report.rows == len(PRICED)
+
+
+def test_each_row_of_a_long_quote_is_described_once(tmp_path):
+    options = [("", "Server option", 3, "")] * 60
+    with patch("wizard.importers.quotes.rows.describe_part", wraps=describe_part) as described:
+        read_rows(tmp_path, ["Unit price"], [PRICED[0], *options])
+    assert described.call_count <= 1 + len(options)

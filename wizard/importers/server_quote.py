@@ -13,7 +13,7 @@ from typing import NamedTuple
 from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.price_list import open_price_list
-from wizard.importers.quotes.contents import MIN_UNKNOWN_CONTENTS, has_cpu_and_memory
+from wizard.importers.quotes.contents import ESSENTIAL_KINDS, MIN_UNKNOWN_CONTENTS
 from wizard.importers.quotes.layout import with_quote_layout
 from wizard.importers.quotes.rows import QuoteRow, QuoteRows, read_rows
 from wizard.model.imported.price_list import PriceTable
@@ -187,14 +187,17 @@ def _with_unknown_contents(rows: Sequence[QuoteRow]) -> Iterator[_Block]:
 
 
 def _has_cpu_and_memory(rows: Sequence[QuoteRow]) -> bool:
-    return has_cpu_and_memory(row.text for row in rows)
+    return ESSENTIAL_KINDS.issubset(row.part.kind for row in rows)
 
 
 def _before_next_server(rows: list[QuoteRow]) -> list[QuoteRow]:
     """Return the rows up to a further server whose price is missing."""
-    starts = (index for index, row in enumerate(rows) if _names_a_server(row))
-    ends = (index for index in starts if _has_cpu_and_memory(rows[:index]) and _has_cpu_and_memory(rows[index:]))
-    return rows[: next(ends, len(rows))]
+    kinds_above = set[str | None]()
+    for index, row in enumerate(rows):
+        if ESSENTIAL_KINDS.issubset(kinds_above) and _names_a_server(row):
+            return rows[:index] if _has_cpu_and_memory(rows[index:]) else rows
+        kinds_above.add(row.part.kind)
+    return rows
 
 
 def _added_up(rows: Sequence[QuoteRow], *, has_total: bool) -> Iterator[_Block]:

@@ -10,6 +10,8 @@ from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
 from wizard.importers.part_descriptions import describe_part
 from wizard.model.parts.catalogue import ServerContent
 
+ESSENTIAL_KINDS = frozenset({"cpu", "memory"})
+"""The parts that tell a configured server from other items."""
 MIN_UNKNOWN_CONTENTS = 3
 """So many counted parts are taken for a server's, even if none is recognised."""
 _BULLET = re.compile(r"^[-–•·*▪●◦+>]\s*")
@@ -63,7 +65,7 @@ def may_be_content(note: str) -> bool:
 
 
 def has_cpu_and_memory(texts: Iterable[str]) -> bool:
-    return {"cpu", "memory"} <= {describe_part(text).kind for text in texts}
+    return ESSENTIAL_KINDS.issubset(describe_part(text).kind for text in texts)
 
 
 def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:

@@ -7,8 +7,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
+from functools import cached_property
 from itertools import filterfalse, islice, takewhile
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.importers.columns.amounts import named_currency, parse_amount, parse_quantity
@@ -28,7 +29,7 @@ from wizard.importers.quotes.contents import (
 from wizard.importers.quotes.terms import find_further_terms, read_currency, read_validity
 from wizard.importers.quotes.totals import LabelledAmount, labelled_amount, net_total
 from wizard.model.imported.price_list import PriceTable
-from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, ServerContent
+from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, MAX_CONTENTS, ServerContent
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PriceField
 from wizard.model.parts.server_quote import ServerQuote, adds_up
@@ -43,11 +44,11 @@ _POSITION = re.compile(r"\d{1,3}(?:\.\d*)?")
 _PERCENT = re.compile(r"(\d{1,2}(?:[.,]\d{1,2})?) ?%")
 
 
-@dataclass(slots=True, eq=False)
+@dataclass(eq=False)
 class QuoteRow:
     """An item, or a part of the server above it."""
 
-    lines: list[str]
+    lines: Final[Sequence[str]]
     number: str = ""
     quantity: int | None = None
     price: Decimal | None = None
@@ -61,13 +62,17 @@ class QuoteRow:
     contents: Sequence[ServerContent] = ()
     """The parts of one piece that its description and its notes list."""
 
-    @property
+    @cached_property
     def text(self) -> str:
         return join_wrapped(self.lines)[:300]
 
-    @property
+    @cached_property
     def part(self) -> PartDescription:
         return describe_part(self.text)
+
+    @cached_property
+    def is_adjustment(self) -> bool:
+        return _is_adjustment(self.text)
 
     @property
     def count(self) -> int:
@@ -123,6 +128,8 @@ class _RowReader:
         self._table = table
         self._rows: list[QuoteRow] = []
         self._notes: list[str] = []
+        self._sum_of_rows = ZERO
+        self._follows_tax = False
         self._is_in_options = False
         self._may_have_unknown_tax = False
         self._taxed_rows: int | None = None
@@ -150,7 +157,7 @@ class _RowReader:
             amount = -abs(stated.amount) if self.sums and text.endswith(")") else stated.amount
             row = QuoteRow([stated.label.rstrip(":")], row.number if row.lines else "", None, amount, amount)
         elif stated is not None and stated.label and not row.lines:
-            row.lines = [stated.label]
+            row = replace(row, lines=[stated.label])
         if row.lines and (row.quantity is not None or row.price or row.amount):
             self._add_item(row, cells)
             self.last_days += parse_dates(str(fields.get("valid_until", "")).partition("T")[0])
@@ -168,17 +175,18 @@ class _RowReader:
         if stated.kind is not None:
             return stated
         # Whatever its label, the sum of the rows above is no further item.
-        above = sum(other.amount or other.net for other in self._rows if not other.is_optional)
+        above = self._sum_of_rows
         return stated._replace(kind="sum") if above and stated.amount == above else None
 
     def _add_sum(self, stated: LabelledAmount) -> None:
         if stated.kind == "aside" or (self._is_in_options and self._taxed_rows is not None):
             return
-        follows_tax = any(other.kind == "tax" for other in self.sums)
-        if stated.kind == "sum" and self._may_have_unknown_tax and not follows_tax:
+        if stated.kind == "sum" and self._may_have_unknown_tax and not self._follows_tax:
             return
-        if stated.kind == "gross" or (stated.kind == "sum" and follows_tax):
+        if stated.kind == "gross" or (stated.kind == "sum" and self._follows_tax):
             self._taxed_rows = len(self._rows)
+        if stated.kind == "tax":
+            self._follows_tax = True
         self.sums.append(stated)
         self._attach_notes()
         self._is_in_options = False
@@ -190,12 +198,14 @@ class _RowReader:
             row.is_optional = False
         else:
             is_marked = any(QUOTE_PATTERNS["optional"].search(str(cell).partition("\n")[0]) for cell in cells)
-            is_under_caption = self._is_in_options and not _is_adjustment(row.text)
+            is_under_caption = self._is_in_options and not row.is_adjustment
             row.is_optional = row.is_optional or is_marked or is_under_caption
-        if row.quantity is None and (self.sums or "%" in row.text) and not _is_adjustment(row.text):
+        if row.quantity is None and (self.sums or "%" in row.text) and not row.is_adjustment:
             self._may_have_unknown_tax = True
         self._attach_notes()
         self._rows.append(row)
+        if not row.is_optional:
+            self._sum_of_rows += row.amount or row.net
 
     def _attach_notes(self) -> None:
         if self._rows:
@@ -219,7 +229,7 @@ class _RowReader:
             return self._rows
         rows = self._rows[: self._taxed_rows]
         for row in self._rows[self._taxed_rows :]:
-            if _is_adjustment(row.text):
+            if row.is_adjustment:
                 rows.append(row)
             elif row.quantity:
                 rows.append(replace(row, is_optional=True))
@@ -327,24 +337,24 @@ def _spread_discounts(rows: Sequence[QuoteRow]) -> list[QuoteRow]:
 
 def _discounted_rows(discount: QuoteRow, above: Sequence[QuoteRow]) -> list[QuoteRow]:
     """Return the last rows of which a discount is the stated percentage, or else all goods above it."""
-    priced = [row for row in above if row.net > 0]
     if stated := _PERCENT.search(discount.text):
         share = (parse_amount(stated[1]) or ZERO) / 100
         base = ZERO
-        for length, row in enumerate(reversed(priced), start=1):
+        last_rows = []
+        for row in (row for row in reversed(above) if row.net > 0):
+            last_rows.append(row)
             base += row.net
-            if adds_up(base * share, -discount.net, length):
-                return priced[-length:]
-    return [row for row in priced if not _is_adjustment(row.text)]
+            if adds_up(base * share, -discount.net, len(last_rows)):
+                return last_rows
+    return [row for row in above if row.net > 0 and not row.is_adjustment]
 
 
-def _find_contents(rows: Sequence[QuoteRow]) -> None:
+def _find_contents(rows: list[QuoteRow]) -> None:
     for index, row in enumerate(rows):
         if not (row.price or row.has_unreadable_price):
             continue
         name, contents = split_contents([*row.lines, *row.notes])
-        below = takewhile(lambda other: not other.price, rows[index + 1 :])
+        below = takewhile(lambda other: not other.price, rows[index + 1 : index + 1 + MAX_CONTENTS])
         # A description may sum up the rows below it.
         if contents and not has_cpu_and_memory(other.text for other in below):
-            row.lines = [name]
-            row.contents = contents
+            rows[index] = replace(row, lines=[name], contents=contents)
