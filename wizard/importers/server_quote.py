@@ -13,7 +13,7 @@ from typing import NamedTuple
 from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.price_list import open_price_list
-from wizard.importers.quotes.contents import ESSENTIAL_KINDS, MIN_UNKNOWN_CONTENTS
+from wizard.importers.quotes.contents import ESSENTIAL_KINDS, MIN_UNKNOWN_CONTENTS, with_counted_ports
 from wizard.importers.quotes.layout import with_quote_layout
 from wizard.importers.quotes.rows import QuoteRow, QuoteRows, read_rows
 from wizard.model.imported.price_list import PriceTable
@@ -285,7 +285,7 @@ def with_contents(quote: ServerQuote, contents: Sequence[ServerContent]) -> Serv
     return replace(
         quote,
         name=" ".join(_WARRANTY.sub("", quote.name).rpartition(" : ")[2].split()).strip(" -–,") or quote.number,
-        contents=tuple(contents),
+        contents=tuple(map(with_counted_ports, contents)),
         warranty=next((match[1].strip() for match in warranties), "") or next(services, ""),
     )
 

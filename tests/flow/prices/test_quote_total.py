@@ -114,3 +114,18 @@ def test_the_user_says_which_row_is_the_server(tmp_path):
 def test_a_price_list_with_stock_and_a_described_server_is_imported(tmp_path):
     path = write_csv(tmp_path / "list.csv", [("SKU", "Description", "Qty", "Price"), ("S-1", TEXT, 7, 5000)])
     assert import_price_list(path, bundled_catalogue(), DAY).report.rows == 1
+
+
+@pytest.mark.parametrize(
+    ("line", "cards", "ports"),
+    [
+        ("2x 1 Gbit/s LAN onboard (RJ45)", 1, 2),
+        ("2x 1 Gbit/s", 1, 2),
+        ("4x 25GbE SFP28", 1, 4),
+        ("2x 25GbE dual-port SFP28", 2, 2),
+    ],
+)
+def test_a_count_before_a_bare_speed_counts_ports(tmp_path, line, cards, ports):
+    (block,) = blocks_of(tmp_path, (f"{TEXT}\n{line}", *SERVER[1:]))
+    content = block.server.quote.contents[-1]
+    assert (content.count, block.server.parts[content.text].values["ports"]["count"]) == (cards, ports)

@@ -31,6 +31,12 @@ _COMMA = re.compile(r", (?![^()]*\))| (?:with|mit) (?=\d{1,3} ?[x×] )")
 _SUM_OF_MODULES = re.compile(r"^\d+ ?[GT]B([^()]*?) \((\d+ ?[x×]) ?([^()]+)\)")
 """As in “512GB RAM (16 x 32GB)”."""
 _PRICE = re.compile(r"[€$£] ?\d|\d ?(?:€|(?:EUR|USD|CHF|GBP)\b)|\b(?:EUR|USD|CHF|GBP) ?\d")
+_BARE_SPEED = re.compile(
+    r"(?:on-?board )?\d[\d/.,]* ?(?:g|gbe|gb/s|gbps|gbit(?:/s)?|gigabit|gbase-?t)"
+    r"(?:\W+(?:lan|lom|ethernet|on-?board|ports?|anschlüsse|rj-?45|base-?t|q?sfp\d*))*\W*",
+    re.IGNORECASE,
+)
+"""A speed that names no card, as in “25GbE SFP28” or “1 Gbit/s LAN onboard (RJ45)”."""
 _FULL_LINE = 0.85
 """A line that its next word makes longer than this share of the longest one was probably wrapped."""
 
@@ -81,6 +87,8 @@ def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:
             pieces = enumerated
         if not has_cpu_and_memory(pieces[1:]):  # some parts have no count
             pieces = [*_COMMA.split(name), *_COMMA.split(join_wrapped(listed))]
+            if _ENUMERATION.search(name) and listed and not _starts_content(listed[0]):  # a part was wrapped
+                pieces = _COMMA.split(join_wrapped(lines))
         has_cpu = any(describe_part(piece).kind == "cpu" for piece in pieces[1:])
         is_better = has_cpu and _has_counted_parts(pieces[1:]) and not _has_counted_parts(listed)
         if has_cpu_and_memory(pieces[1:]) or is_better:
@@ -96,6 +104,17 @@ def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:
         if text and not text.endswith(":") and not QUOTE_PATTERNS["optional"].search(line):
             contents.append(ServerContent(count=int(counted[1]) if counted else 1, text=text[:300]))
     return name.rstrip(":,"), contents
+
+
+def with_counted_ports(content: ServerContent) -> ServerContent:
+    """Return “2x 1 Gbit/s” as one part with two ports. The count of a card or of a part number stays."""
+    # A count of 1 may only mean that none was written.
+    if content.number or content.count == 1 or not _BARE_SPEED.fullmatch(content.text):
+        return content
+    text = f"{content.count}-Port {content.text}"
+    if describe_part(text).kind != "nic":
+        text = f"{text} NIC"
+    return ServerContent(text=text[:300])
 
 
 def _has_counted_parts(lines: Sequence[str]) -> bool:

@@ -16,6 +16,7 @@ from wizard.flow.prices.configured_server import (
 )
 from wizard.flow.prices.described_parts import draft_as
 from wizard.flow.prices.part_drafts import PartDraft
+from wizard.importers.quotes.contents import with_counted_ports
 from wizard.importers.server_quote import format_contents, parse_contents
 from wizard.model.labels.names import PART_GROUP_LABELS
 from wizard.model.parts.catalogue import Catalogue, ServerContent
@@ -204,6 +205,7 @@ class QuoteBlockEditor(QWidget):
             return False
         self.message.clear()
         self._read_fields()
+        contents = tuple(row if row.text in self._entered else with_counted_ports(row) for row in contents)
         self._quote = replace(self._quote, contents=contents)
         self._selected = None
         self._show_rows()
