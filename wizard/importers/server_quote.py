@@ -11,9 +11,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
-from wizard.importers.part_descriptions import describe_part
 from wizard.importers.price_list import open_price_list
-from wizard.importers.quotes.contents import ESSENTIAL_KINDS, MIN_UNKNOWN_CONTENTS, with_counted_ports
+from wizard.importers.quotes.contents import ESSENTIAL_KINDS, MIN_UNKNOWN_CONTENTS, is_warranty, with_counted_ports
 from wizard.importers.quotes.layout import with_quote_layout
 from wizard.importers.quotes.rows import QuoteRow, QuoteRows, read_rows
 from wizard.model.imported.price_list import PriceTable
@@ -100,7 +99,8 @@ def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
     if len(blocks) > _MAX_BLOCKS:
         raise FileFault(table.file, [too_long])
     terms = replace(read.terms, notes=(*read.terms.notes, *_notes_on_rows(blocks, servers, read.rows)))
-    return tuple(_build_quote(block, terms) for block in blocks)
+    places = {row: place for place, row in enumerate(read.rows)}
+    return tuple(_build_quote(block, replace(terms, row=places[block.head])) for block in blocks)
 
 
 def is_quote(table: PriceTable) -> bool:
@@ -281,7 +281,7 @@ def with_contents(quote: ServerQuote, contents: Sequence[ServerContent]) -> Serv
     """Return a block as a server with these contents, and with the warranty that they or its name state."""
     texts = [content.text for content in contents]
     warranties = filter(None, map(_WARRANTY.search, (quote.name, *texts)))
-    services = (text for text in texts if describe_part(text).accessory == "warranty")
+    services = filter(is_warranty, texts)
     return replace(
         quote,
         name=" ".join(_WARRANTY.sub("", quote.name).rpartition(" : ")[2].split()).strip(" -–,") or quote.number,

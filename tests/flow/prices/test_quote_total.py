@@ -129,3 +129,15 @@ def test_a_count_before_a_bare_speed_counts_ports(tmp_path, line, cards, ports):
     (block,) = blocks_of(tmp_path, (f"{TEXT}\n{line}", *SERVER[1:]))
     content = block.server.quote.contents[-1]
     assert (content.count, block.server.parts[content.text].values["ports"]["count"]) == (cards, ports)
+
+
+@pytest.mark.parametrize(
+    ("rows", "roles"),
+    [
+        ([("Servicepaket 36 Monate Vor-Ort-Service NBD", 2, 500)], ["node_service"]),
+        ([("Premier support", 1, 500), ("Training day", 2, 900), ("Proxmox support, 1 year", 2, 500)], ["item"] * 3),
+        ([("Switch, 24x 25G SFP28", 2, 4000), ("3 years warranty", 2, 500)], ["switches", "item"]),
+    ],
+)
+def test_only_a_service_for_each_server_goes_with_it(tmp_path, rows, roles):
+    assert [block.role for block in blocks_of(tmp_path, SERVER, *rows)] == ["nodes", *roles]

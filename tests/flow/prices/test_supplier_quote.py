@@ -10,7 +10,7 @@ from tests.support.deals import SIZER, Deal
 from tests.support.prices.partner_files import WHOLE_QUOTE, partner_project, write_whole_quote
 from wizard.flow.offer.grid import grid_rows
 from wizard.flow.prices.quote_comparison import compare_block
-from wizard.flow.prices.supplier_quote import propose_roles, stored_blocks, with_quote
+from wizard.flow.prices.supplier_quote import propose_roles, stored_blocks, with_offer_margin, with_quote
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.importers.server_quote import read_quote
 from wizard.model.inputs.answers import with_answers
@@ -91,3 +91,20 @@ def test_no_extra_undercuts_the_quoted_switches_with_example_ones(tmp_path, deal
     use(deal, blocks_of(tmp_path, deal))
     trials = find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY)
     assert min(trial.after.total_net for trial in trials) >= deal.total
+
+
+def test_services_and_freight_follow_their_servers_and_the_margin(tmp_path, deal):
+    service = "Warranty extension, 60 months on site"
+    blocks = []
+    for block in blocks_of(tmp_path, deal, [*WHOLE_QUOTE[:2], (service, 4, 400, ()), ("Freight", 1, 80, ())]):
+        quote = replace(block.server.quote, markup_percent=Decimal(15))
+        blocks.append(replace(block, server=replace(block.server, quote=quote)))
+    deal.apply(with_offer_margin(with_quote(deal.project, blocks, SIZER, DAY), Decimal(20)))
+    nodes, backup = stored_blocks(deal.project)
+    assert nodes.server.quote.warranty == service
+    use(deal, [replace(nodes, server=replace(nodes.server, quote=replace(nodes.server.quote, count=4))), backup])
+    assert quoted_amounts(deal) == {38_000: 4, 13_000: 1}
+    assert [line.net for line in deal.offer.lines if line.own] == [100]
+    use(deal, blocks_of(tmp_path, deal, WHOLE_QUOTE[:2]))
+    assert quoted_amounts(deal) == {37_500: 3, 12_500: 1}
+    assert not deal.project.offer.positions

@@ -19,9 +19,11 @@ from wizard.flow.prices.products import part_id_from
 from wizard.importers.part_attributes import read_accessory
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.part_vocabulary import normalise_description
+from wizard.importers.quotes.contents import is_warranty
 from wizard.importers.server_quote import listed_accessories
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import (
+    MAX_CONTENT_COUNT,
     Adapter,
     BootDevice,
     Catalogue,
@@ -37,8 +39,10 @@ from wizard.model.parts.catalogue import (
 from wizard.model.parts.configuration import MAX_NODES
 from wizard.model.parts.node_group import MAX_POOL_DRIVES, STORAGE_MEDIA, Drives, NodeGroup, PoolLayout
 from wizard.model.parts.server_quote import ServerQuote
+from wizard.model.parts.warranty import parse_warranty
 from wizard.model.sales.selling_price import NO_EDIT
 from wizard.model.values.faults import InputFault
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.model.values.units import ceil_div
 
@@ -72,6 +76,31 @@ class ConfiguredServer:
         """Return the listed content that has the first word of a missing kind of part, such as “boot”."""
         word = group.partition("_")[0].removesuffix("s")
         return next((text for text, part in self.parts.items() if part is None and word in text.casefold()), None)
+
+
+def with_service(server: ConfiguredServer, service: ServerQuote) -> ConfiguredServer:
+    """Return a server with a service among its contents and in its price. The longer warranty becomes its own.
+
+    Raises
+    ------
+    InputFault
+        If the service does not divide among the servers.
+    """
+    quote = server.quote
+    if not 0 < quote.count <= service.count <= MAX_CONTENT_COUNT or service.count % quote.count:
+        text = Text("“{name}” does not divide among {n:server|servers}. Change its quantity or its role.")
+        raise InputFault(text.filled(name=service.name, n=quote.count))
+    content = ServerContent(count=service.count // quote.count, text=service.name or "-", number=service.number)
+    price = (quote.unit_net or ZERO) + content.count * (service.unit_net or ZERO)
+    quote = replace(quote, contents=(*quote.contents, content), unit_net=price)
+    if is_warranty(service.name) and _warranty_months(service.name) >= _warranty_months(quote.warranty):
+        quote = replace(quote, warranty=service.name)
+    return replace(server, quote=quote)
+
+
+def _warranty_months(text: str) -> int:
+    warranty = parse_warranty(text)
+    return 0 if warranty is None else warranty.months
 
 
 def draft_content(text: str, server_name: str, catalogue: Catalogue) -> PartDraft | None:

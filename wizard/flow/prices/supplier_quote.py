@@ -18,6 +18,7 @@ from wizard.flow.prices.configured_server import (
     draft_content,
     node_group,
     stored_server,
+    with_service,
 )
 from wizard.flow.prices.described_parts import draft_part
 from wizard.flow.prices.part_drafts import PartDraft
@@ -25,9 +26,10 @@ from wizard.flow.prices.products import part_id_from
 from wizard.flow.project.quoted_nodes import offer_quoted_nodes
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
 from wizard.flow.sizing import Sizer
+from wizard.importers.quotes.contents import is_server_service
 from wizard.importers.server_quote import listed_accessories, with_contents
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
-from wizard.model.inputs.offer_terms import OfferTerms, SizedEdit
+from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition, SizedEdit
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, Cable, Catalogue, ServerContent, Switch
 from wizard.model.parts.configuration import NO_HARDWARE, Configuration
@@ -40,17 +42,21 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
-BlockRole = Literal["nodes", "backup", "switches", "cables", "item", "unused"]
+BlockRole = Literal["nodes", "backup", "switches", "cables", "node_service", "backup_service", "item", "unused"]
 ROLE_LABELS: Final[Mapping[BlockRole, Text]] = {
     "nodes": Text("Nodes"),
     "backup": Text("Backup server"),
     "switches": Text("Switches"),
     "cables": Text("Cables"),
+    "node_service": Text("With each node"),
+    "backup_service": Text("With the backup server"),
     "item": Text("Additional item"),
     "unused": Text("Not offered"),
 }
 _SERVER_ROLES: Final[tuple[BlockRole, ...]] = ("nodes", "backup")
 _NETWORK_ROLES: Final[tuple[BlockRole, ...]] = ("switches", "cables")
+_SERVICE_ROLES: Final[Mapping[BlockRole, BlockRole]] = {"nodes": "node_service", "backup": "backup_service"}
+"""The role of a service, by that of its server."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +65,8 @@ class QuoteBlock:
 
     role: BlockRole
     server: ConfiguredServer
+    is_stored: bool = False
+    """Whether the project offers the block already, so that using it replaces no quote."""
 
     @property
     def roles(self) -> tuple[BlockRole, ...]:
@@ -67,7 +75,7 @@ class QuoteBlock:
         if group == "platforms":
             return (*_SERVER_ROLES, "item", "unused")
         network = (role for role in _NETWORK_ROLES if role == group)
-        return (*network, "item", "unused", *_SERVER_ROLES)
+        return (*network, "item", *_SERVICE_ROLES.values(), "unused", *_SERVER_ROLES)
 
     @property
     def needs_contents(self) -> bool:
@@ -78,7 +86,8 @@ class QuoteBlock:
     def lacks_data(self) -> bool:
         """Whether the block's role needs technical data that is still missing."""
         drafts = (self.server.chassis, *self.server.parts.values())
-        return self.role not in ("item", "unused") and any(draft.errors() for draft in drafts if draft is not None)
+        is_evaluated = self.role in (*_SERVER_ROLES, *_NETWORK_ROLES)
+        return is_evaluated and any(draft.errors() for draft in drafts if draft is not None)
 
 
 def recognise_block(quote: ServerQuote, catalogue: Catalogue) -> ConfiguredServer:
@@ -111,7 +120,46 @@ def propose_roles(quotes: Sequence[ServerQuote], design: Design | None, catalogu
         network = next((role for role in _NETWORK_ROLES if role == server.chassis.group), None)
         return by_machine.get(id(server)) or network or "item"
 
-    return [QuoteBlock(role_of(server), server) for server in servers]
+    blocks = [QuoteBlock(role_of(server), server) for server in servers]
+    return [share for block in blocks for share in _as_services(block, blocks) or [block]]
+
+
+def _as_services(item: QuoteBlock, blocks: Sequence[QuoteBlock]) -> list[QuoteBlock]:
+    """Return a service as one block for each kind of server that it is quoted for; none for any other item."""
+    quote = item.server.quote
+    if item.role != "item" or quote.contents or not is_server_service(quote.name):
+        return []
+    shares = []
+    for device in _serviced_devices(quote, blocks):
+        if device.role in _SERVICE_ROLES:
+            share = replace(quote, count=device.server.quote.count)
+            shares.append(QuoteBlock(_SERVICE_ROLES[device.role], replace(item.server, quote=share)))
+    return shares
+
+
+def _serviced_devices(service: ServerQuote, blocks: Sequence[QuoteBlock]) -> list[QuoteBlock]:
+    """Return the nearest device above a service that has its quantity, or else all servers if they have it together."""
+    devices = [block for block in blocks if block.server.quote.contents or block.role == "switches"]
+    for device in sorted(devices, key=lambda block: -block.server.quote.row):
+        quote = device.server.quote
+        if quote.row < service.row and quote.count == service.count and not quote.is_optional:
+            return [device]
+    servers = [block for block in blocks if block.role in _SERVER_ROLES]
+    return servers if sum(block.server.quote.count for block in servers) == service.count else []
+
+
+def _with_services_in_servers(blocks: Sequence[QuoteBlock]) -> list[QuoteBlock]:
+    """Move each service into its server, so that it follows their number and leaves the offer with them."""
+    merged = [block for block in blocks if block.role not in _SERVICE_ROLES.values()]
+    roles = [block.role for block in merged]
+    for role, service_role in _SERVICE_ROLES.items():
+        for service in (block.server.quote for block in blocks if block.role == service_role):
+            if role not in roles:
+                text = Text("No block has the role “{role}”. Give “{name}” another role.")
+                raise InputFault(text.filled(role=ROLE_LABELS[role], name=service.name))
+            index = roles.index(role)
+            merged[index] = replace(merged[index], server=with_service(merged[index].server, service))
+    return merged
 
 
 def with_row_as_server(blocks: Sequence[QuoteBlock], index: int, catalogue: Catalogue) -> list[QuoteBlock]:
@@ -146,9 +194,9 @@ def stored_blocks(project: Project) -> list[QuoteBlock]:
     blocks = []
     if nodes:
         quote = replace(nodes[0].quote, count=sum(server.quote.count for server in nodes))
-        blocks.append(QuoteBlock("nodes", replace(nodes[0], quote=quote)))
+        blocks.append(QuoteBlock("nodes", replace(nodes[0], quote=quote), is_stored=True))
     if hardware.backup is not None and (backup := stored_server(hardware.backup.servers, "backup", project)):
-        blocks.append(QuoteBlock("backup", backup))
+        blocks.append(QuoteBlock("backup", backup, is_stored=True))
     return blocks
 
 
@@ -164,12 +212,10 @@ def with_quote(
     InputFault
         If something is missing, or a block cannot take its role.
     """
-    for role in _SERVER_ROLES:
-        if sum(block.role == role for block in blocks) > 1:
-            raise InputFault(Text("Only one block can have the role “{role}”.", role=ROLE_LABELS[role]))
+    _check_blocks(blocks, project)
+    blocks = _with_services_in_servers(blocks)
     groups = {block.role: node_group(block.server) for block in blocks if block.role in _SERVER_ROLES}
-    for block in (block for block in blocks if block.role != "unused"):
-        _price_terms(block.server.quote, project)
+    project = _without_replaced_quote(project, blocks)
     context = sizer.change_context(project, on)
     if "nodes" in groups:
         project, design = offer_quoted_nodes(project, groups["nodes"], topology, sizer.size, context)
@@ -189,6 +235,18 @@ def with_quote(
     project = with_kept_hardware(project, hardware, relaxed_rules(design), _fixed_parts(blocks, design))
     project = _with_prices(_without_old_prices(project, hardware), evaluate(hardware, context), quotes)
     return _with_items(project, [block.server.quote for block in blocks if block.role == "item"])
+
+
+def _check_blocks(blocks: Sequence[QuoteBlock], project: Project) -> None:
+    """Raise an ``InputFault`` for the first thing that a block lacks, before a service's price can hide it."""
+    for role in _SERVER_ROLES:
+        if sum(block.role == role for block in blocks) > 1:
+            raise InputFault(Text("Only one block can have the role “{role}”.", role=ROLE_LABELS[role]))
+    for block in blocks:
+        if block.role in _SERVER_ROLES:
+            node_group(block.server)
+        if block.role != "unused":
+            _price_terms(block.server.quote, project)
 
 
 def _block(blocks: Sequence[QuoteBlock], role: BlockRole) -> QuoteBlock:
@@ -238,10 +296,38 @@ def with_offer_margin(project: Project, percent: Decimal | None) -> Project:
     if percent is None:
         return change_terms(project, margin_percent=None)
     project = change_terms(project, margin_percent=percent, markup_percent=None)
+    quoted = [edit for edit in project.offer.edits if edit.key.partition("/")[2].startswith(ID_PREFIX)]
+    for edit in quoted:
+        project = change_edit(project, edit.key, markup_percent=None)
+    sources = {edit.price_source for edit in quoted if edit.price_source}
+    positions = []
+    for position in project.offer.positions:
+        if position.price_source in sources:
+            position = position.model_copy(update={"markup_percent": None})
+        positions.append(position)
+    return replace_offer_lists(project, positions=tuple(positions))
+
+
+def _without_replaced_quote(project: Project, blocks: Sequence[QuoteBlock]) -> Project:
+    """Drop the items and confirmations that came with replaced servers. Freight stays with its quote's last server."""
+    new_roles = {block.role for block in blocks if not block.is_stored}
+    stored = stored_blocks(project)
+    replaced = [block.server.quote for block in stored if block.role in new_roles]
+    kept_sources = {block.server.quote.source for block in stored if block.role not in new_roles}
+
+    def came_with(item: OwnPosition, server: ServerQuote) -> bool:
+        if not server.source or item.price_source != server.source:
+            return False
+        is_its_service = item.quantity == server.count and is_server_service(item.text)
+        return is_its_service or server.source not in kept_sources
+
+    # Another quote for the same model has the same key.
+    prefixes = tuple(f"{role}/{ID_PREFIX}" for role in _SERVER_ROLES if role in new_roles)
     for edit in project.offer.edits:
-        if edit.markup_percent is not None and edit.key.partition("/")[2].startswith(ID_PREFIX):
-            project = change_edit(project, edit.key, markup_percent=None)
-    return project
+        if edit.key.startswith(prefixes):
+            project = change_edit(project, edit.key, includes=None, includes_warranty=None)
+    items = (item for item in project.offer.positions if not any(came_with(item, server) for server in replaced))
+    return replace_offer_lists(project, positions=tuple(items))
 
 
 def _without_old_prices(project: Project, hardware: Configuration) -> Project:

@@ -9,6 +9,7 @@ from itertools import pairwise
 from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
 from wizard.importers.part_descriptions import describe_part
 from wizard.model.parts.catalogue import ServerContent
+from wizard.model.parts.warranty import parse_warranty
 
 ESSENTIAL_KINDS = frozenset({"cpu", "memory"})
 """The parts that tell a configured server from other items."""
@@ -104,6 +105,20 @@ def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:
         if text and not text.endswith(":") and not QUOTE_PATTERNS["optional"].search(line):
             contents.append(ServerContent(count=int(counted[1]) if counted else 1, text=text[:300]))
     return name.rstrip(":,"), contents
+
+
+def is_server_service(text: str) -> bool:
+    """Return whether a text names a service that is sold for each server, such as its warranty or assembly."""
+    part = describe_part(text)
+    is_component = bool(part.gigabytes or part.gbps)
+    if is_component or QUOTE_PATTERNS["not_for_server"].search(text):
+        return False
+    return bool(QUOTE_PATTERNS["server_service"].search(text))
+
+
+def is_warranty(text: str) -> bool:
+    """Return whether a text names a server's warranty, or a service for it with a period."""
+    return describe_part(text).accessory == "warranty" or (is_server_service(text) and parse_warranty(text) is not None)
 
 
 def with_counted_ports(content: ServerContent) -> ServerContent:

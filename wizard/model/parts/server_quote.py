@@ -35,6 +35,8 @@ class ServerQuote:
     """The net total that the whole quote states."""
     further_terms: tuple[str, ...] = ()
     """Sentences outside the items that name a discount or a charge. The total may not include it."""
+    row: int = 0
+    """The place of the block's first row among the items of its file."""
 
 
 def adds_up(amount: Decimal, total: Decimal | None, pieces: int) -> bool:
