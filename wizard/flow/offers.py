@@ -21,6 +21,7 @@ from wizard.flow.offer.totals import (
     sums_by_rate,
 )
 from wizard.flow.offer.vat_rates import country_and_vat
+from wizard.flow.offer.warranty_confirmation import with_warranties_to_confirm
 from wizard.flow.offer_steps import OfferRequest, checked_offer, made_by, offer_skeleton, summed_offer
 from wizard.flow.project.stored_hardware import offered_hardware
 from wizard.flow.sent_offers import next_revision_assessment, offer_as_sent
@@ -114,6 +115,7 @@ def _new_offer(project: Project, assessment: Assessment, request: OfferRequest) 
     country, vat = country_and_vat(project)
     pricing = PricingContext(project.offer, vat, request.on)
     lines = price_lines(project, offer.sized.bill, pricing)
+    lines = with_warranties_to_confirm(lines, project, project.offer.over(request.usual).warranty)
     offer = summed_offer(replace(offer, project=project), lines, country, pricing)
     return checked_offer(made_by(offer, request.usual), lines, request, note=conversion)
 

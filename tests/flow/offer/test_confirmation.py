@@ -12,6 +12,8 @@ from wizard.flow.offer.order_checks import UNCONFIRMED_SCOPE, is_at_list_price, 
 from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.flow.offer.send_checks import describe_binding_examples, group_remarks_by_reason
 from wizard.flow.offer.server_prices import has_example_prices
+from wizard.flow.offers import make_offer
+from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.sales.offer import Remark
 from wizard.model.values.text import Text
 
@@ -67,3 +69,28 @@ def test_only_the_seller_learns_that_binding_cable_prices_are_examples(priced):
     blocker = Remark("blocker", Text("not answered"))
     for change in ({"view": "internal"}, {"mode": "indication"}, {"sendable": False}, {"remarks": (blocker,)}):
         assert replace(offer, **change).example_price_note is not None
+
+
+def test_a_longer_warranty_needs_a_new_confirmation(priced):
+    unstated = change_terms(priced, warranty="")
+    assessment = offer_of(unstated).assessment
+
+    def branded(project, warranty):
+        return make_offer(project, assessment, on=DAY, view="internal", usual=Particulars(warranty=warranty))
+
+    project = confirm_prices(unstated, branded(unstated, "3 years"), DAY)
+    assert branded(project, "36 Monate").sendable
+    assert not branded(change_terms(project, warranty="5 years"), "3 years").sendable
+    longer = branded(project, "5 years")
+    assert not longer.sendable
+    assert branded(confirm_prices(project, longer, DAY), "5 years").sendable
+    unrecorded = tuple(edit.model_copy(update={"confirmed_warranty": None}) for edit in project.offer.edits)
+    assert branded(change_terms(project, edits=unrecorded), "5 years").sendable
+
+
+@pytest.mark.slow
+def test_promising_more_than_the_quoted_warranty_needs_a_confirmation():
+    project = configured(warranty="36 months on site")
+    for promised, is_asked in (("3 years", False), ("5 years", True)):
+        offer = offer_of(change_terms(project, warranty=promised))
+        assert any(line.needs_warranty for line in offer.lines) == is_asked

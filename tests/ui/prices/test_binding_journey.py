@@ -97,13 +97,13 @@ def review_and_send(user):
     user.click("review")
     user.choose("offer.mode", "Binding offer")
     assert not person.found(QPushButton, "send").isEnabled()
-    for name in ("confirm-prices", "decline-cheaper-parts"):
-        if any(button.isVisible() for button in person.window.findChildren(QPushButton, name)):
-            user.click(name)
     if "the warranty and its response time are missing" in person.words():
         user.inputs += 2
         person.fill("offer.warranty", "3 years, next business day")
         user.wait()
+    for name in ("confirm-prices", "decline-cheaper-parts"):
+        if any(button.isVisible() for button in person.window.findChildren(QPushButton, name)):
+            user.click(name)
     assert "✕" not in person.words(), person.words()
     user.click("send", dialog_inputs=1)
     (revision,) = person.session.project.revisions

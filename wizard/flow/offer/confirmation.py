@@ -14,6 +14,7 @@ from wizard.model.sales.offer import Offer
 def confirm_prices(project: Project, offer: Offer, on: date) -> Project:
     """State that each device's price includes what no item covers, and make the list prices the vendor's own."""
     estimated = {(line.group, line.location, line.server) for line in offer.lines if line.is_estimate and line.priced}
+    warranty = project.offer.over(offer.particulars).warranty
     for line in offer.lines:
         if line.own or not line.priced:
             continue
@@ -22,7 +23,7 @@ def confirm_prices(project: Project, offer: Offer, on: date) -> Project:
             project = change_position(project, line, includes=tuple(dict.fromkeys((*stated, *line.article.lacks))))
         has_estimate = line.article.machine and (line.group, line.location, line.server) in estimated
         if line.needs_warranty or has_estimate:
-            project = change_position(project, line, includes_warranty=True)
+            project = change_position(project, line, includes_warranty=True, confirmed_warranty=warranty)
     for row in all_rows(grid_rows(offer)):
         if row.price and is_at_list_price(row.line, offer):
             project = enter_value(project, row.line, "unit_net", row.price, on)

@@ -325,7 +325,7 @@ def _without_replaced_quote(project: Project, blocks: Sequence[QuoteBlock]) -> P
     prefixes = tuple(f"{role}/{ID_PREFIX}" for role in _SERVER_ROLES if role in new_roles)
     for edit in project.offer.edits:
         if edit.key.startswith(prefixes):
-            project = change_edit(project, edit.key, includes=None, includes_warranty=None)
+            project = change_edit(project, edit.key, includes=None, includes_warranty=None, confirmed_warranty=None)
     items = (item for item in project.offer.positions if not any(came_with(item, server) for server in replaced))
     return replace_offer_lists(project, positions=tuple(items))
 

@@ -46,8 +46,9 @@ def _stated_fields(row: GridRow, terms: SizedEdit, part: Part, offer: Offer) -> 
         yield "number", terms.number.strip()
         if terms.text and terms.text.strip():
             yield "sold_as", terms.text.strip()
-    if terms.includes_warranty and (warranty := offer.particulars.warranty.strip()):
-        yield "warranty", warranty
+    warranty = offer.particulars.warranty if terms.confirmed_warranty is None else terms.confirmed_warranty
+    if terms.includes_warranty and warranty.strip():
+        yield "warranty", warranty.strip()
     if terms.includes:
         yield "includes", tuple(dict.fromkeys((*part.includes, *terms.includes)))
 

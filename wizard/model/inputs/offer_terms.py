@@ -167,6 +167,8 @@ class SizedEdit(PositionTerms):
     """Written by release 0.4.0: the amounts that are this part's share of one entered for its whole server."""
     includes_warranty: bool = Field(default=False, exclude_if=not_)
     """Whether the price of a server includes the warranty that the offer promises."""
+    confirmed_warranty: FreeText | None = Field(default=None, exclude_if=lambda text: text is None)
+    """The warranty for which ``includes_warranty`` was set; a better one has to be confirmed again. Default: any."""
 
     @property
     def is_counted(self) -> bool:

@@ -73,6 +73,15 @@ def parse_warranty(text: str) -> Warranty | None:
     return Warranty(max(periods), services, bool(rest.strip()), is_carry_in)
 
 
+def promises_more(promised: str, confirmed: str) -> bool:
+    """Return whether a warranty states a longer period than the confirmed one, or a further service."""
+    promised_terms = parse_warranty(promised)
+    if promised_terms is None:
+        return False
+    confirmed_terms = parse_warranty(confirmed)
+    return confirmed_terms is None or not confirmed_terms.covers(promised_terms)
+
+
 def _months(period: re.Match[str]) -> int:
     count = _NUMBER_WORDS.get(period["count"]) or int(period["count"])
     return count * MONTHS_PER_YEAR if period["years"] else count
