@@ -48,6 +48,15 @@ def test_the_total_covers_a_second_table_that_is_not_read(tmp_path):
     assert read_quote(write_pdf(tmp_path / "quote.pdf", [page]))[0].quote_net == 60_900
 
 
+@pytest.mark.parametrize(
+    ("page", "count"), [((HEADINGS, SERVER[:3], *PART_ROWS), 3), ((("", IN_ONE_CELL[1]),), 0)], ids=["table", "text"]
+)
+def test_a_server_without_a_price_keeps_its_contents(tmp_path, page, count):
+    (quote,) = read_quote(write_pdf(tmp_path / "quote.pdf", [page]))
+    assert (quote.name, quote.count, quote.unit_net) == ("Rack server 1U", count, None)
+    assert [(row.count, row.text) for row in quote.contents[-2:]] == list(PARTS[1:])
+
+
 def test_a_dropped_pdf_of_a_supplier_is_no_project(tmp_path):
     assert preview_drop([write_pdf(tmp_path / "quote.pdf", [PAGE])], at_start=False).action == "prices"
 

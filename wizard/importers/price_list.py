@@ -68,7 +68,7 @@ def open_price_list(
     sheets = _read_sheets(path)
     chosen = overrides.sheet or _remembered_sheet(sheets, saved)
     table = _join_sheets([sheet for sheet in sheets if sheet.name == chosen] or sheets, saved)
-    if not table.header:
+    if not table.header and not table.surroundings:
         raise FileFault(path.name, [Text("contains no rows")])
     saved_mapping = _saved_mapping(table, saved)
     mapping = _propose_mapping(table, saved_mapping, overrides).model_copy(update={"sheet": chosen})

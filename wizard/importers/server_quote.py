@@ -10,9 +10,19 @@ from itertools import takewhile
 from pathlib import Path
 from typing import NamedTuple
 
+from wizard.importers.columns.amounts import is_money
 from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
 from wizard.importers.price_list import open_price_list
-from wizard.importers.quotes.contents import ESSENTIAL_KINDS, MIN_UNKNOWN_CONTENTS, is_warranty, with_counted_ports
+from wizard.importers.quotes.contents import (
+    ESSENTIAL_KINDS,
+    MIN_UNKNOWN_CONTENTS,
+    counted_contents,
+    has_cpu_and_memory,
+    is_about_price,
+    is_warranty,
+    may_be_content,
+    with_counted_ports,
+)
 from wizard.importers.quotes.layout import with_quote_layout
 from wizard.importers.quotes.rows import QuoteRow, QuoteRows, read_rows
 from wizard.model.imported.price_list import PriceTable
@@ -24,6 +34,7 @@ from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Text
 
+_NO_TABLE = Text("has no table with headings such as description, quantity and price: type the server in")
 _MAX_ROWS = 3_000
 _MAX_ROWS_WITHOUT_TOTAL = 2 * MAX_CONTENTS
 """A longer table without a total is a price list, even if some of its rows look like a server."""
@@ -83,19 +94,19 @@ def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
     Raises
     ------
     FileFault
-        If the file is too long, or no row has a price.
+        If the file is too long, or has neither a price nor a server.
     """
     too_long = Text("a quote can have at most {n:row|rows} and {blocks:block|blocks}", n=_MAX_ROWS, blocks=_MAX_BLOCKS)
     if len(table.cells) > _MAX_ROWS:
         raise FileFault(table.file, [too_long])
     read = read_rows(table)
-    servers = _find_servers(read) or list(_with_unknown_contents(read.rows))
+    servers = _find_servers(read) or _listed_servers(read.rows) or list(_with_unknown_contents(read.rows))
     blocks = list(servers)
     for row in _rows_outside(servers, read.rows):
         if row.price or row.has_unreadable_price or row.part.kind == "switch":
             blocks.append(_Block(row, row.price))
     if not blocks:
-        raise FileFault(table.file, [Text("no row has a description and a price: check the sheet and the columns")])
+        return (_server_in_text(table, read.terms),)
     if len(blocks) > _MAX_BLOCKS:
         raise FileFault(table.file, [too_long])
     terms = replace(read.terms, notes=(*read.terms.notes, *_notes_on_rows(blocks, servers, read.rows)))
@@ -103,8 +114,24 @@ def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
     return tuple(_build_quote(block, replace(terms, row=places[block.head])) for block in blocks)
 
 
+def _server_in_text(table: PriceTable, terms: ServerQuote) -> ServerQuote:
+    """Return the parts that the text outside any table names, as a server whose quantity and price are unknown."""
+    lines = []
+    for phrases in table.surroundings[:_MAX_ROWS]:
+        lines.append(" ".join(phrase for phrase in phrases if not is_money(phrase) and not is_about_price(phrase)))
+    name = next((line for line in lines if _names_a_server(QuoteRow([line]))), "")
+    parts = [line for line in lines if line != name and may_be_content(line)][:MAX_CONTENTS]
+    if not has_cpu_and_memory(parts):
+        no_price = Text("no row has a description and a price: check the sheet and the columns")
+        raise FileFault(table.file, [no_price if table.headings else _NO_TABLE])
+    note = Text("The parts were read from the text. Check that they are those of one server.")
+    return with_contents(replace(terms, name=name[:300], count=0, notes=(note,)), counted_contents(parts))
+
+
 def is_quote(table: PriceTable) -> bool:
     """Return whether a table has quantities and a total or amounts, or else a server at one price."""
+    if not table.headings:  # mere text may describe a server, but is no price list
+        return True
     if "quantity" not in table.proposed.columns or len(table.cells) > _MAX_ROWS:
         return False
     rows, terms = read_rows(table)
@@ -120,8 +147,10 @@ def with_note_on_quote(table: PriceTable) -> PriceTable:
     Raises
     ------
     FileFault
-        If the server has only one price, which would go to an empty chassis.
+        If there is no table, or the server has only one price, which would go to an empty chassis.
     """
+    if not table.headings:
+        raise FileFault(table.file, [_NO_TABLE])
     quote = _with_layout(table)
     if not is_quote(quote):
         return table
@@ -162,6 +191,12 @@ def _unpriced_below(rows: Sequence[QuoteRow], index: int) -> list[QuoteRow]:
 
 def _at_one_price(rows: Sequence[QuoteRow]) -> list[_Block]:
     """Return each server whose processor and memory have no prices, if any of these servers has a price."""
+    servers = _listed_servers(rows)
+    return servers if any(server.price for server in servers) else []
+
+
+def _listed_servers(rows: Sequence[QuoteRow]) -> list[_Block]:
+    """Return each server whose processor and memory have no prices."""
     servers = list[_Block]()
     taken = set[QuoteRow]()
     for index, server in enumerate(rows):
@@ -176,7 +211,7 @@ def _at_one_price(rows: Sequence[QuoteRow]) -> list[_Block]:
                 contents = listed
             taken.update(contents)
             servers.append(_Block(server, server.price, contents))
-    return servers if any(server.price for server in servers) else []
+    return servers
 
 
 def _with_unknown_contents(rows: Sequence[QuoteRow]) -> Iterator[_Block]:

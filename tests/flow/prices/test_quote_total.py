@@ -47,6 +47,7 @@ def test_discounts_freight_and_options(tmp_path, rows, prices):
     blocks = blocks_of(tmp_path, *rows)
     assert [block.server.quote.unit_net for block in blocks if block.role != "unused"] == prices
     assert check_total(blocks).is_met
+    assert not blocks[0].server.quote.may_include_tax
 
 
 def test_the_net_total_is_the_gross_total_less_the_tax_at_every_rate(tmp_path):
@@ -141,3 +142,15 @@ def test_a_count_before_a_bare_speed_counts_ports(tmp_path, line, cards, ports):
 )
 def test_only_a_service_for_each_server_goes_with_it(tmp_path, rows, roles):
     assert [block.role for block in blocks_of(tmp_path, SERVER, *rows)] == ["nodes", *roles]
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [("Total incl. VAT", 10_000)],
+        [("Total", 10_000), ("All prices include 25 % VAT.",)],
+        [("Summe", 10_000), ("darin enthalten 25 % MwSt.", 2000)],
+    ],
+)
+def test_prices_that_may_include_tax_are_marked(tmp_path, rows):
+    assert blocks_of(tmp_path, SERVER, *rows)[0].server.quote.may_include_tax

@@ -95,14 +95,12 @@ def test_no_extra_undercuts_the_quoted_switches_with_example_ones(tmp_path, deal
 
 def test_services_and_freight_follow_their_servers_and_the_margin(tmp_path, deal):
     service = "Warranty extension, 60 months on site"
-    blocks = []
-    for block in blocks_of(tmp_path, deal, [*WHOLE_QUOTE[:2], (service, 4, 400, ()), ("Freight", 1, 80, ())]):
-        quote = replace(block.server.quote, markup_percent=Decimal(15))
-        blocks.append(replace(block, server=replace(block.server, quote=quote)))
+    rows = [*WHOLE_QUOTE[:2], (service, 4, 400, ()), ("Freight", 1, 80, ())]
+    blocks = [block.changed(markup_percent=Decimal(15)) for block in blocks_of(tmp_path, deal, rows)]
     deal.apply(with_offer_margin(with_quote(deal.project, blocks, SIZER, DAY), Decimal(20)))
     nodes, backup = stored_blocks(deal.project)
     assert nodes.server.quote.warranty == service
-    use(deal, [replace(nodes, server=replace(nodes.server, quote=replace(nodes.server.quote, count=4))), backup])
+    use(deal, [nodes.changed(count=4), backup])
     assert quoted_amounts(deal) == {38_000: 4, 13_000: 1}
     assert [line.net for line in deal.offer.lines if line.own] == [100]
     use(deal, blocks_of(tmp_path, deal, WHOLE_QUOTE[:2]))

@@ -73,6 +73,8 @@ def test_from_a_quote_to_an_evaluated_offer(person, tmp_path):
 def test_a_typed_server_needs_no_slots(person):
     person.session.open(new_project("en"), None)
     tool = person.open_tool(QuoteTool, "Ctrl+Shift+Q")
+    assert not tool.use_button.isVisible()
+    person.click(tool.type_button)
     for name, text in {"name": "Example X1 2U 1x SP5 8x 2.5in NVMe", "unit_net": "9000"}.items():
         tool.editor.edits[name].insert(text)
     tool.price_kind.setCurrentIndex(1)
@@ -167,3 +169,19 @@ def test_a_row_that_gets_the_role_of_the_nodes_takes_the_rows_below(person, tmp_
     use_server(person, tool)
     assert person.answers.confirmed[-1][1] == (tool.total.text(),)
     assert person.session.project == project
+
+
+def test_a_quote_in_dollars_with_a_tax_column_asks_for_rate_and_tax(person, tmp_path):
+    rows = [["Description", "Qty", "Tax", "Amount USD"], ["Setup", 2, "20 %", 2400], ["Total", "", "", 2400]]
+    tool = person.open_tool(QuoteTool, "Ctrl+Shift+Q")
+    tool.handle_files([write_csv(tmp_path / "quote.csv", rows)])
+    person.settle(tool)
+    tool.markup.insert("10")
+    for key, request, answer in (("USD", "1 USD", "90"), ("USD", "implausible", "0.9"), ("tax", "tax", "20")):
+        person.click(tool.use_button)
+        assert request in tool.message.text()
+        tool.questions.edits[key].selectAll()
+        tool.questions.edits[key].insert(answer)
+    assert tool.total.text().startswith("✓")
+    use_server(person, tool)
+    assert person.session.project.offer.positions[-1].purchase_net == 900

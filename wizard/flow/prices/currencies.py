@@ -78,6 +78,18 @@ def with_rate(catalogue: Catalogue, source: str, rate: Decimal | None, day: date
         return catalogue.replaced({}, rates=catalogue.rates.without(source, target))
     if source not in MAGNITUDES and source not in other_currencies(catalogue):
         raise InputFault(Text("“{code}” is not a known currency", code=source[:20]))
+    dated = checked_rate(source, target, rate, day)
+    return catalogue.replaced({}, rates=catalogue.rates.with_rate(dated))
+
+
+def checked_rate(source: str, target: str, rate: Decimal, day: date) -> ExchangeRate:
+    """Return a typed exchange rate.
+
+    Raises
+    ------
+    InputFault
+        If it cannot be right.
+    """
     try:
         dated = ExchangeRate(source=source, target=target, rate=rate, date=day)
     except ValidationError as error:
@@ -86,7 +98,7 @@ def with_rate(catalogue: Catalogue, source: str, rate: Decimal | None, day: date
     if dated.currencies <= MAGNITUDES.keys() and max(deviation, 1 / deviation) > _IMPLAUSIBLE_FACTOR:
         text = Text("1 {source} = {rate:exact} {target} is implausible: check the direction and the decimal separator")
         raise InputFault(text.filled(source=source, rate=rate, target=target))
-    return catalogue.replaced({}, rates=catalogue.rates.with_rate(dated))
+    return dated
 
 
 def describe_rate(catalogue: Catalogue, source: str) -> Text:

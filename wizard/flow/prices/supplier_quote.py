@@ -68,6 +68,10 @@ class QuoteBlock:
     is_stored: bool = False
     """Whether the project offers the block already, so that using it replaces no quote."""
 
+    def changed(self, **fields: Any) -> QuoteBlock:
+        """Return the block with other fields of its quote."""
+        return replace(self, server=replace(self.server, quote=replace(self.server.quote, **fields)))
+
     @property
     def roles(self) -> tuple[BlockRole, ...]:
         """The roles that the block can have."""

@@ -47,10 +47,12 @@ class _Section(NamedTuple):
 def read_pdf_table(path: Path) -> RawTable:
     """Return the table with the most figures, over all its pages. All other text becomes its surroundings.
 
+    A file without such a table has surroundings only.
+
     Raises
     ------
     FileFault
-        If the file cannot be read, is a scan or has no table of items.
+        If the file cannot be read, or is a scan.
     """
     pages = [_group_lines(phrases) for phrases in read_pdf_pages(path)]
     if not any(pages):
@@ -61,8 +63,7 @@ def read_pdf_table(path: Path) -> RawTable:
         if any(parse_amount(phrase.text) for line in section.lines for phrase in line):
             figures[section.header] += sum(map(_is_item, section.lines))
     if not figures.total():
-        text = Text("has no table with headings such as description, quantity and price: type the server in")
-        raise FileFault(path.name, [text])
+        return RawTable(path.stem, (), (), surroundings=tuple(map(_texts, _body_lines(pages))))
     header = max(figures, key=figures.__getitem__)
     lines: list[TableLine] = []
     outside: list[_Line] = []

@@ -97,14 +97,19 @@ def split_contents(lines: Sequence[str]) -> tuple[str, list[ServerContent]]:
     is_unknown_server = _has_counted_parts(listed) and describe_part(name).kind != "switch"
     if not (has_cpu_and_memory(listed) or is_unknown_server):
         return name, []
+    return name.rstrip(":,"), counted_contents(listed)
+
+
+def counted_contents(lines: Iterable[str]) -> list[ServerContent]:
+    """Return the part that each line lists, without captions and options."""
     contents = []
-    for line in listed:
+    for line in lines:
         line = _SUM_OF_MODULES.sub(r"\2 \3\1", _BULLET.sub("", line))
         counted = _COUNTED.match(line)
         text = line[counted.end() :] if counted else line
         if text and not text.endswith(":") and not QUOTE_PATTERNS["optional"].search(line):
             contents.append(ServerContent(count=int(counted[1]) if counted else 1, text=text[:300]))
-    return name.rstrip(":,"), contents
+    return contents
 
 
 def is_server_service(text: str) -> bool:

@@ -98,7 +98,8 @@ def read_rows(table: PriceTable) -> QuoteRows:
         reader.read(cells)
     text = "\n".join(reader.other_text)
     # A summary outside the table may cover more than the table's own sum does.
-    total = net_total(filter(None, map(labelled_amount, table.surroundings))) or net_total(reader.sums)
+    summary = list(filter(None, map(labelled_amount, table.surroundings)))
+    total = net_total(summary) or net_total(reader.sums)
     states_net = any(stated.kind in ("net", "tax", "included tax") for stated in reader.sums)
     if not states_net and QUOTE_PATTERNS["gross_prices"].search(text):
         total = None
@@ -114,9 +115,31 @@ def read_rows(table: PriceTable) -> QuoteRows:
         source=table.file,
         notes=notes,
         quote_net=total,
+        may_include_tax=_may_include_tax(rows, total, [*summary, *reader.sums], table, text),
         further_terms=tuple(islice(find_further_terms(reader.outside_items), _MAX_FURTHER_TERMS)),
     )
     return QuoteRows(rows, terms)
+
+
+def _may_include_tax(
+    rows: Sequence[QuoteRow], total: Decimal | None, sums: Sequence[LabelledAmount], table: PriceTable, text: str
+) -> bool:
+    """Return whether something suggests gross prices, and no net sum shows that they are not."""
+    amount = sum((row.net for row in rows), ZERO)
+    pieces = sum(row.count for row in rows)
+    matched = {stated.kind for stated in sums if amount and adds_up(amount, stated.amount, pieces)}
+    if "net" in matched:
+        return False
+    taxes = [stated.amount for stated in sums if stated.kind in ("tax", "included tax")]
+    if taxes and total is not None:
+        return any(tax and adds_up(amount - tax, total, pieces) for tax in taxes)
+    if "gross" in matched or QUOTE_PATTERNS["gross_prices"].search(text):
+        return True
+    columns = table.proposed.columns
+    price_heading = columns.get("extended") or columns.get("purchase", "")
+    if QUOTE_PATTERNS["before_tax"].search(text) or QUOTE_PATTERNS["net"].search(price_heading):
+        return False
+    return any(map(QUOTE_PATTERNS["tax"].search, table.headings))
 
 
 class _RowReader:
@@ -350,8 +373,9 @@ def _discounted_rows(discount: QuoteRow, above: Sequence[QuoteRow]) -> list[Quot
 
 
 def _find_contents(rows: list[QuoteRow]) -> None:
+    has_prices = any(row.price for row in rows)
     for index, row in enumerate(rows):
-        if not (row.price or row.has_unreadable_price):
+        if has_prices and not (row.price or row.has_unreadable_price):
             continue
         name, contents = split_contents([*row.lines, *row.notes])
         below = takewhile(lambda other: not other.price, rows[index + 1 : index + 1 + MAX_CONTENTS])

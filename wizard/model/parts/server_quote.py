@@ -35,6 +35,8 @@ class ServerQuote:
     """The net total that the whole quote states."""
     further_terms: tuple[str, ...] = ()
     """Sentences outside the items that name a discount or a charge. The total may not include it."""
+    may_include_tax: bool = False
+    """Whether the user has to say how much tax the prices include."""
     row: int = 0
     """The place of the block's first row among the items of its file."""
 

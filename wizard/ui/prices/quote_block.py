@@ -44,7 +44,7 @@ _QUOTE_FIELDS: Final[dict[str, tuple[Text, FieldCodec, int]]] = {
     "number": (Text("Manufacturer’s number"), TextCodec(), 2),
     "warranty": (Text("Warranty, response time"), TextCodec(), 3),
     "count": (Text("Quantity"), NumberCodec(whole=True), 1),
-    "unit_net": (Text("Net unit price"), MoneyCodec(), 2),
+    "unit_net": (Text("Unit price as quoted"), MoneyCodec(), 2),
 }
 """The label, codec and share of the width of each typed field of a block."""
 
@@ -299,6 +299,14 @@ class QuoteBlockEditor(QWidget):
         if self._timer.isActive() and not self._recognise():
             return False
         return self._read_fields() and not self.message.text()
+
+    def ask_for_missing_figure(self) -> None:
+        """Go to the quantity or the price, if the block lacks one."""
+        for name in ("count", "unit_net"):
+            if not getattr(self._quote, name):
+                self.edits[name].setFocus()
+                self.edits[name].selectAll()
+                return
 
     def ask_for_missing_data(self) -> None:
         """Go to the first field that lacks a value."""

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 from wizard.flow.prices.configured_server import ConfiguredServer
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.quote_comparison import TotalCheck, check_total, compare_block
+from wizard.flow.prices.quote_conversion import converted, without_tax
 from wizard.flow.prices.supplier_quote import (
     ROLE_LABELS,
     QuoteBlock,
@@ -32,9 +33,12 @@ from wizard.model.parts.server_quote import ServerQuote
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.values.faults import FileFault, InputFault
+from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.ui.files.dialogs import Dialogs
+from wizard.ui.inventory.drop_hint import DropHint
 from wizard.ui.prices.quote_block import QuoteBlockEditor
+from wizard.ui.prices.quote_questions import QuoteQuestions
 from wizard.ui.prices.supplier_columns import SupplierColumns
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
@@ -102,16 +106,26 @@ class _BlockRow:
         lines = [localise(quoted)]
         if block.lacks_data and quote.name:
             lines.append(tr("Enter the missing technical data."))
+        if quote.source and not quote.unit_net and block.role != "unused":
+            lines.append(tr("No price was read. Enter it under Details."))
         if missing := block.server.missing_groups:
             kinds = join_texts(PART_GROUP_LABELS[group] for group in missing)
             lines.append(tr("No row was recognised for: {kinds}. Under Details, say which row it is.", kinds=kinds))
         if less:
             lines.append(tr("Less than asked: {figures}", figures=join_texts(less)))
-        self.name.setText(f"{quote.count} × {quote.name[:200]}" if quote.name else "–")
+        self.name.setText(f"{quote.count or '?'} × {quote.name[:200]}" if quote.name else "–")
         self.asked.setText(localise(asked) or "–")
         self.quoted.setText("\n".join(filter(None, lines)) or "–")
         set_style_property(self.quoted, "level", "warning" if len(lines) > 1 else "")
-        self.price.setText("–" if quote.unit_net is None else i18n.current_language().money(quote.unit_net))
+
+    def show_price(self, quote: ServerQuote, currency: str) -> None:
+        """Show the net price, with its currency as long as that is not the offer's."""
+        text = "–"
+        if quote.unit_net is not None:
+            text = i18n.current_language().money(quote.unit_net)
+            if quote.currency not in (None, currency):
+                text = f"{text} {quote.currency}"
+        self.price.setText(text)
 
 
 class QuoteTool(ToolDialog):
@@ -136,6 +150,8 @@ class QuoteTool(ToolDialog):
     def build(self) -> WorkSteps:
         """Build the tool, with the project's configured servers if it has any."""
         self._catalogue = self.session.services.sizer().catalogue
+        offer = self.session.project.offer
+        self._currency = offer.currency.code if offer.currency else self._catalogue.currency
         self.add_section(self._build_header())
         self.columns = SupplierColumns(tr("Read as a price list"))
         self.columns.hide()
@@ -144,7 +160,13 @@ class QuoteTool(ToolDialog):
         self.columns.other_kind_requested.connect(self._leave_for_price_list)
         self.columns.section.toggled.connect(self._on_chooser_toggled)
         self.add_section(self.columns)
-        self.add_section(self._build_overview(), 2)
+        self.questions = QuoteQuestions(self._currency, self._catalogue.rates, self.session.services.today())
+        self.questions.changed.connect(self._show_prices)
+        self.add_section(self.questions)
+        self.invitation = self._build_invitation()
+        self.add_section(self.invitation, 1)
+        self._overview = self._build_overview()
+        self.add_section(self._overview, 2)
         yield
         self.editor = QuoteBlockEditor(self._catalogue)
         self.editor.hide()
@@ -155,7 +177,12 @@ class QuoteTool(ToolDialog):
         self.add_section(self.total)
         self.add_section(self._build_footer())
         yield
-        self._show_blocks(stored_blocks(self.session.project) or [_EMPTY_BLOCK])
+        if stored := stored_blocks(self.session.project):
+            self._show_blocks(stored)
+        else:
+            self._show_invitation(is_shown=True)
+            for widget in (self.questions, self.editor, self.total):
+                widget.hide()
         self.mark_ready()
 
     @property
@@ -166,12 +193,26 @@ class QuoteTool(ToolDialog):
     def _build_header(self) -> QHBoxLayout:
         self.open_button = create_button(tr("Open quote …"), name="open-quote")
         self.open_button.clicked.connect(self._on_open)
-        text = tr("Open the supplier’s quote (PDF, xlsx or CSV), or type the server in.")
-        self.notes = create_label(text, wrap=True)
+        self.notes = create_label("", wrap=True)
         row = QHBoxLayout()
         row.addWidget(self.notes, 1)
         row.addWidget(self.open_button)
         return row
+
+    def _build_invitation(self) -> DropHint:
+        invitation = DropHint(
+            tr("Drop the supplier’s quote here (PDF, xlsx or CSV)."),
+            tr("You can review the result for every row. Nothing is saved until you confirm."),
+        )
+        self.type_button = create_button(tr("Type the server in"), "link", name="type-server")
+        self.type_button.clicked.connect(self._on_type)
+        invitation.add(self.type_button)
+        return invitation
+
+    def _show_invitation(self, *, is_shown: bool) -> None:
+        self.invitation.setVisible(is_shown)
+        for widget in (self._overview, self.use_button, *self._terms):
+            widget.setVisible(not is_shown)
 
     def _build_overview(self) -> QWidget:
         self._grid = QGridLayout()
@@ -207,15 +248,23 @@ class QuoteTool(ToolDialog):
         cancel.clicked.connect(self.reject)
         row = QHBoxLayout()
         row.setSpacing(12)
-        row.addWidget(LabelledControl(tr("Each price is"), self.price_kind), 2)
-        row.addWidget(LabelledControl(tr("Markup %"), self.markup), 2)
-        row.addWidget(LabelledControl(tr("Topology"), self.topology), 3)
+        self._terms = (
+            LabelledControl(tr("Each price is"), self.price_kind),
+            LabelledControl(tr("Markup %"), self.markup),
+            LabelledControl(tr("Topology"), self.topology),
+        )
+        for control, stretch in zip(self._terms, (2, 2, 3), strict=True):
+            row.addWidget(control, stretch)
         row.addWidget(self.message, 3)
         for button in (self.use_button, cancel):
             row.addWidget(button, 0, Qt.AlignmentFlag.AlignBottom)
         return row
 
     # --- the blocks --------------------------------------------------------------------------------------------------
+
+    def _on_type(self) -> None:
+        self._show_blocks([_EMPTY_BLOCK])
+        self.editor.edits["name"].setFocus()
 
     def _on_open(self) -> None:
         if (path := self.dialogs.ask_price_list(self)) is not None:
@@ -236,9 +285,12 @@ class QuoteTool(ToolDialog):
     def _on_opened(self, path: Path, table: PriceTable) -> None:
         self._path = path
         self.columns.show_table(table)
-        self.columns.show()
+        self.columns.setVisible(bool(table.headings))
         if self._read(table):
             self.markup.setFocus()
+            if self._edited is not None:
+                self.editor.ask_for_missing_figure()
+            self.questions.focus_open_question()
 
     def _on_columns_changed(self, columns: dict[PriceField, str]) -> None:
         table = not_none(self._table)
@@ -261,17 +313,16 @@ class QuoteTool(ToolDialog):
         try:
             quotes = read_quote_table(table)
         except FileFault as fault:
-            self.notes.setText(describe_input_error(InputFault(*fault.faults)))
+            self.notes.setText(f"{table.file[:80]}: {describe_input_error(InputFault(*fault.faults))}")
             self._show_blocks([_EMPTY_BLOCK])
-            self._open_details(None)
-            self.columns.open_chooser()
+            if table.headings:
+                self._open_details(None)
+                self.columns.open_chooser()
             return False
         self._show_quotes([replace(quote, markup_percent=table.proposed.markup_percent) for quote in quotes])
         return True
 
     def _show_quotes(self, quotes: Sequence[ServerQuote]) -> None:
-        offer = self.session.project.offer
-        currency = offer.currency.code if offer.currency else self._catalogue.currency
         notes = [
             Text(
                 "{name}: check each role. Rackwright adds what these servers need and the quote lacks, such as cards "
@@ -282,16 +333,12 @@ class QuoteTool(ToolDialog):
         notes += quotes[0].notes
         if quotes[0].valid_until is not None:
             notes.append(Text("Valid until {day}.", day=quotes[0].valid_until))
-        foreign = {quote.currency for quote in quotes if quote.currency not in (None, currency)}
-        for code in sorted(map(str, foreign)):
-            notes.append(Text("The quote is in {theirs}: enter the price in {ours}.", theirs=code, ours=currency))
         self.notes.setText(" ".join(map(localise, notes)))
-        priced = [
-            replace(quote, unit_net=None, quote_net=None) if quote.currency in foreign else quote for quote in quotes
-        ]
-        self._show_blocks(propose_roles(priced, self._design, self._catalogue))
+        self._show_blocks(propose_roles(quotes, self._design, self._catalogue))
 
     def _show_blocks(self, blocks: list[QuoteBlock]) -> None:
+        self._show_invitation(is_shown=False)
+        self.questions.ask_about([block.server.quote for block in blocks])
         first = blocks[0].server.quote
         self.price_kind.setCurrentIndex(int(first.is_selling_price))
         self.markup.setText(MoneyCodec().to_text(first.markup_percent, i18n.current_language()))
@@ -308,8 +355,7 @@ class QuoteTool(ToolDialog):
             row.role.currentIndexChanged.connect(lambda _, row=row: self._on_role_changed(row))
             row.details.toggled.connect(partial(self._on_details_toggled, row))
             row.refresh(self._design)
-        self._show_total()
-        self.message.clear()
+        self._show_prices()
         doubtful = next((row for row in self.rows if row.block.server.missing_groups), None)
         self._open_details(None if self.columns.section.is_open else self._incomplete_row() or doubtful)
         set_visual_tab_order(self)
@@ -320,19 +366,34 @@ class QuoteTool(ToolDialog):
             index = self.rows.index(row)
             self._show_rows(with_row_as_server([other.block for other in self.rows], index, self._catalogue))
             self.rows[index].role.setFocus()
-        self._show_total()
+        self._show_prices()
 
     def _check_total(self) -> TotalCheck | None:
         """Check the blocks of a file; typed and stored ones have no total."""
         if self._table is None or not self.rows[0].block.server.quote.source:
             return None
-        return check_total([row.block for row in self.rows])
+        if self.questions.tax_percent is None:
+            return None
+        return check_total(self._net_blocks())
 
-    def _show_total(self) -> None:
+    def _net_blocks(self) -> list[QuoteBlock]:
+        return without_tax([row.block for row in self.rows], self.questions.tax_percent or ZERO)
+
+    def _converted_blocks(self) -> list[QuoteBlock]:
+        rates = self.questions.rates
+        return [converted(block, rates) for block in self._net_blocks()]
+
+    def _show_prices(self) -> None:
+        self.message.clear()
+        for row, block in zip(self.rows, self._converted_blocks(), strict=True):
+            row.show_price(block.server.quote, self._currency)
         check = self._check_total()
         self.total.setVisible(check is not None)
         if check is not None:
-            self.total.setText(localise(check.text))
+            text = localise(check.text)
+            if (code := self.rows[0].block.server.quote.currency) not in (None, self._currency):
+                text = f"{text} ({code})"
+            self.total.setText(text)
             set_style_property(self.total, "level", "good" if check.is_met else "warning")
 
     def _incomplete_row(self) -> _BlockRow | None:
@@ -359,7 +420,7 @@ class QuoteTool(ToolDialog):
         if (row := self._edited) is not None:
             row.block = replace(row.block, server=self.editor.server)
             row.refresh(self._design)
-            self._show_total()
+            self._show_prices()
 
     # --- confirming --------------------------------------------------------------------------------------------------
 
@@ -367,12 +428,17 @@ class QuoteTool(ToolDialog):
         if self._edited is not None and not self.editor.is_readable():
             return
         self._on_block_edited()
+        if problem := self.questions.focus_open_question():
+            self.message.setText(problem)
+            return
         if (row := self._incomplete_row()) is not None and row is not self._edited:
             self._open_details(row)
         if row is not None and row.block.lacks_data and row.block.server.quote.name:
             self.message.setText(tr("Enter the missing technical data."))
             self.editor.ask_for_missing_data()
             return
+        if row is not None:
+            self.editor.ask_for_missing_figure()
         try:
             self._apply(self._priced_blocks())
         except InputFault as error:
@@ -386,9 +452,7 @@ class QuoteTool(ToolDialog):
         }
         first = self.rows[0].block.server.quote
         changes = {name: value for name, value in entered.items() if value != getattr(first, name)}
-        servers = (row.block.server for row in self.rows)
-        priced = (replace(server, quote=replace(server.quote, **changes)) for server in servers)
-        return [replace(row.block, server=server) for row, server in zip(self.rows, priced, strict=True)]
+        return [block.changed(**changes) for block in self._converted_blocks()]
 
     def _apply(self, blocks: list[QuoteBlock]) -> None:
         project = self.session.project
@@ -402,7 +466,7 @@ class QuoteTool(ToolDialog):
                 quoted = with_quote(project, blocks, services.sizer(), services.today(), topology)
             except InputFault as error:
                 return error
-            if table is not None:
+            if table is not None and table.headings:
                 markup = blocks[0].server.quote.markup_percent
                 services.prices.save_mapping(table.proposed.model_copy(update={"markup_percent": markup}))
             return quoted
