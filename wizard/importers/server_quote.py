@@ -120,12 +120,14 @@ def _server_in_text(table: PriceTable, terms: ServerQuote) -> ServerQuote:
     for phrases in table.surroundings[:_MAX_ROWS]:
         lines.append(" ".join(phrase for phrase in phrases if not is_money(phrase) and not is_about_price(phrase)))
     name = next((line for line in lines if _names_a_server(QuoteRow([line]))), "")
-    parts = [line for line in lines if line != name and may_be_content(line)][:MAX_CONTENTS]
+    parts = [line for line in lines if line != name and (may_be_content(line) or is_warranty(line))]
     if not has_cpu_and_memory(parts):
         no_price = Text("no row has a description and a price: check the sheet and the columns")
         raise FileFault(table.file, [no_price if table.headings else _NO_TABLE])
-    note = Text("The parts were read from the text. Check that they are those of one server.")
-    return with_contents(replace(terms, name=name[:300], count=0, notes=(note,)), counted_contents(parts))
+    note = Text("Only parts were read, and no other items. Check that they are those of one server.")
+    return with_contents(
+        replace(terms, name=name[:300], count=0, notes=(note,)), counted_contents(parts[:MAX_CONTENTS])
+    )
 
 
 def is_quote(table: PriceTable) -> bool:

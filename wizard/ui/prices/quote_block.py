@@ -92,7 +92,6 @@ class QuoteBlockEditor(QWidget):
         column.setContentsMargins(0, 0, 0, 0)
         column.addLayout(self._build_quote_fields())
         column.addLayout(self._build_contents(), 1)
-        column.addWidget(self.message)
 
     def _build_quote_fields(self) -> QHBoxLayout:
         row = QHBoxLayout()
@@ -117,7 +116,8 @@ class QuoteBlockEditor(QWidget):
         left.setContentsMargins(0, 0, 0, 0)
         left.addWidget(create_label(tr("Contents of one server"), "label"))
         left.addWidget(self.contents, 1)
-        self.table = RecordsTable[_Row](tr("Evaluated as"), _COLUMNS, max_rows=8)
+        left.addWidget(self.message)
+        self.table = RecordsTable[_Row](tr("Evaluated as"), _COLUMNS, max_rows=5)
         self.table.verticalHeader().setDefaultSectionSize(_ROW_HEIGHT)
         self.table.selectionModel().currentRowChanged.connect(self._on_row_changed)
         self.kind = ComboBox()
@@ -164,6 +164,7 @@ class QuoteBlockEditor(QWidget):
         for name, (_, codec, _) in _QUOTE_FIELDS.items():
             value = getattr(quote, name)
             self.edits[name].setText("" if value is None else codec.to_text(value, i18n.current_language()))
+            self.edits[name].setCursorPosition(0)
         self.contents.set_text_silently(format_contents(quote.contents))
         self._contents_box.setVisible(self._device is None)
         self._recognise()

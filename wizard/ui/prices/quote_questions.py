@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QGridLayout, QWidget
+from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from wizard.flow.prices.currencies import checked_rate
 from wizard.model.parts.server_quote import ServerQuote
@@ -28,7 +28,7 @@ _RATE_DECIMALS = 8
 
 
 class QuoteQuestions(QWidget):
-    """One line for each question; hidden if there is none."""
+    """The questions in one line; hidden if there is none."""
 
     changed = Signal()
 
@@ -39,21 +39,26 @@ class QuoteQuestions(QWidget):
         self._today = today
         self.edits: dict[str, LineEdit] = {}
         """The field for the tax, and one for each foreign currency by its code."""
-        self._grid = QGridLayout(self)
-        self._grid.setContentsMargins(0, 0, 0, 0)
-        self._grid.setColumnStretch(2, 1)
+        self._source = ""
+        self._row = QHBoxLayout(self)
+        self._row.setContentsMargins(0, 0, 0, 0)
 
     def ask_about(self, quotes: Sequence[ServerQuote]) -> None:
-        """Show the questions for the blocks of a quote."""
-        clear_layout(self._grid)
+        """Show the questions for the blocks of a quote. The answers stay if only its columns have changed."""
+        typed = {key: edit.text() for key, edit in self.edits.items() if quotes[0].source == self._source}
+        self._source = quotes[0].source
+        clear_layout(self._row)
         self.edits = {}
         for code in sorted({quote.currency for quote in quotes if quote.currency} - {self._currency}):
-            self._add(code, tr("The quote is in {code}. What is 1 {code} worth?", code=code), self._currency)
+            self._add(code, tr("Exchange rate: 1 {code} =", code=code), self._currency)
             if (factor := self._known_rates.factor(code, self._currency)) is not None:
                 rate = round(Decimal(factor.numerator) / factor.denominator, _RATE_DECIMALS)
                 self.edits[code].setText(_CODEC.to_text(rate.normalize(), i18n.current_language()))
         if quotes[0].may_include_tax:
-            self._add(_TAX, tr("How much tax do the prices include? Enter 0 if they are net."), "%")
+            self._add(_TAX, tr("Tax included in the prices (0 if they are net):"), "%")
+        for key in typed.keys() & self.edits.keys():
+            self.edits[key].setText(typed[key])
+        self._row.addStretch(1)
         self.setVisible(bool(self.edits))
 
     def _add(self, key: str, question: str, unit: str) -> None:
@@ -62,8 +67,9 @@ class QuoteQuestions(QWidget):
         edit.setAccessibleName(question)
         edit.setFixedWidth(120)
         edit.textEdited.connect(self.changed)
-        for column, widget in enumerate((create_label(question, "label"), edit, create_label(unit))):
-            self._grid.addWidget(widget, len(self.edits), column)
+        for widget in (create_label(question, "label"), edit, create_label(unit)):
+            self._row.addWidget(widget)
+        self._row.addSpacing(24)
         self.edits[key] = edit
 
     def _read(self, key: str) -> Decimal:

@@ -140,7 +140,6 @@ class QuoteTool(ToolDialog):
         """``opened`` is the table of the first file, with the sheet and columns that the user has already chosen."""
         super().__init__(session, dialogs, parent, tr("Supplier’s quote"))
         self._job = self.create_job()
-        self._design = offered_solution(session.assessment)
         self._opened = opened
         self._path: Path | None = None
         self._table: PriceTable | None = None
@@ -189,6 +188,11 @@ class QuoteTool(ToolDialog):
     def initial_focus(self) -> QWidget:
         """The button that opens a quote."""
         return self.open_button
+
+    @property
+    def _design(self) -> Design | None:
+        """The tool may have been opened before the first sizing ended."""
+        return offered_solution(self.session.assessment)
 
     def _build_header(self) -> QHBoxLayout:
         self.open_button = create_button(tr("Open quote …"), name="open-quote")
@@ -392,7 +396,7 @@ class QuoteTool(ToolDialog):
         if check is not None:
             text = localise(check.text)
             if (code := self.rows[0].block.server.quote.currency) not in (None, self._currency):
-                text = f"{text} ({code})"
+                text = tr("{check} That is in {code}, as quoted.", check=check.text, code=code)
             self.total.setText(text)
             set_style_property(self.total, "level", "good" if check.is_met else "warning")
 
