@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from enum import Enum, auto
 from pathlib import Path
@@ -12,6 +13,7 @@ from PySide6.QtGui import QColor, QDesktopServices
 from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit, QMessageBox, QWidget
 
 from wizard.model.values.text import Text
+from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
 from wizard.ui.help.bug_report import BugReportDialog, format_bug_report
@@ -23,8 +25,12 @@ if TYPE_CHECKING:
     from wizard.flow.export.copies import CopyChoice
     from wizard.flow.export_options import Order
     from wizard.model.inputs.offer_terms import OfferMode
+    from wizard.ui.state.services import UserPreferences
 
 PDF_SUFFIX = ".pdf"
+_SAVE_FOLDER: Final = "save_folder"
+_PRICE_FOLDER: Final = "price_folder"
+_LAST_FOLDER: Final = "last_folder"
 _ORDER_FILES: Final[dict[str, tuple[Text, str]]] = {
     "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
     "template": (Text("Your Excel template"), "*.xlsx"),
@@ -52,24 +58,53 @@ class ConflictChoice(Enum):
 class Dialogs:
     """The application's modal dialogs. Tests override those that need a native dialog."""
 
+    _preferences: UserPreferences | None = None
+
+    def __init__(self, preferences: UserPreferences | None = None) -> None:
+        """With ``preferences``, each kind of file dialog starts in the folder in which it was last used."""
+        self._preferences = preferences
+
+    def _start_folder(self, setting: str = _LAST_FOLDER, initial: str = "") -> str:
+        folders = [initial]
+        if self._preferences is not None:
+            folders += (self._preferences.get(name) or "" for name in (setting, _LAST_FOLDER, PROJECT_FOLDER_SETTING))
+        return next(filter(os.path.isdir, folders), "")
+
+    def _remember_folder(self, folder: Path, setting: str = _LAST_FOLDER) -> None:
+        if self._preferences is None:
+            return
+        for name in (setting, _LAST_FOLDER):
+            if self._preferences.get(name) != str(folder):
+                self._preferences.set(name, str(folder))
+
+    def _accept_file(self, name: str, setting: str) -> Path | None:
+        """Return the file that a dialog has named, and remember its folder; None if it was cancelled."""
+        if not name:
+            return None
+        self._remember_folder(Path(name).parent, setting)
+        return Path(name)
+
+    def _ask_file_to_open(self, parent: QWidget, title: str, filters: str, setting: str) -> Path | None:
+        name, _ = QFileDialog.getOpenFileName(parent, title, self._start_folder(setting), filters)
+        return self._accept_file(name, setting)
+
     def ask_project_to_open(self, parent: QWidget) -> Path | None:
         """Ask for a project file."""
         filters = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json *.pdf);;{tr('All files')} (*)"
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Open project"), "", filters)
-        return Path(name) if name else None
+        return self._ask_file_to_open(parent, tr("Open project"), filters, _SAVE_FOLDER)
 
     def ask_project_save_path(self, parent: QWidget, default_name: str) -> Path | None:
-        """Ask where to save a project."""
+        """Ask where to save a project. ``default_name`` may include the folder to start in."""
         filters = f"{tr('Projects')} (*{PROJECT_SUFFIX} *.json)"
         # No overwrite prompt: an existing file is compared before it is replaced, which asks its own question.
         name, _ = QFileDialog.getSaveFileName(
             parent,
             tr("Save project"),
-            default_name + PROJECT_SUFFIX,
+            str(Path(self._start_folder(_SAVE_FOLDER), default_name + PROJECT_SUFFIX)),
             filters,
             options=QFileDialog.Option.DontConfirmOverwrite,
         )
-        return Path(name) if name else None
+        return self._accept_file(name, _SAVE_FOLDER)
 
     def ask_inventory_files(self, parent: QWidget, initial: str = "") -> list[Path]:
         """Ask for the files of an inventory, starting in ``initial``."""
@@ -77,24 +112,28 @@ class Dialogs:
 
         patterns = " ".join(f"*.{extension}" for extension in inventory_file_extensions())
         filters = f"{tr('VM lists')} ({patterns});;{tr('All files')} (*)"
-        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import a VM list"), initial, filters)
+        folder = self._start_folder(initial=initial)
+        names, _ = QFileDialog.getOpenFileNames(parent, tr("Import a VM list"), folder, filters)
+        if names:
+            self._remember_folder(Path(names[0]).parent)
         return [Path(name) for name in names]
 
     def ask_folder(self, parent: QWidget, title: str, initial: str = "") -> Path | None:
         """Ask for a folder, starting in ``initial``."""
-        name = QFileDialog.getExistingDirectory(parent, title, initial)
-        return Path(name) if name else None
+        name = QFileDialog.getExistingDirectory(parent, title, self._start_folder(initial=initial))
+        if not name:
+            return None
+        self._remember_folder(Path(name))
+        return Path(name)
 
     def ask_price_list(self, parent: QWidget) -> Path | None:
         """Ask for a supplier's price list."""
         filters = f"{tr('Price lists')} (*.xlsx *.csv *.txt *.pdf);;{tr('All files')} (*)"
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Choose a price list"), "", filters)
-        return Path(name) if name else None
+        return self._ask_file_to_open(parent, tr("Choose a price list"), filters, _PRICE_FOLDER)
 
     def ask_catalogue_to_open(self, parent: QWidget) -> Path | None:
         """Ask for a catalogue."""
-        name, _ = QFileDialog.getOpenFileName(parent, tr("Open catalogue"), "", f"{tr('Catalogues')} (*.json)")
-        return Path(name) if name else None
+        return self._ask_file_to_open(parent, tr("Open catalogue"), f"{tr('Catalogues')} (*.json)", _PRICE_FOLDER)
 
     def ask_catalogue_save_path(self, parent: QWidget, default_path: str) -> Path | None:
         """Ask where to save a catalogue."""
@@ -104,8 +143,7 @@ class Dialogs:
 
     def ask_file(self, parent: QWidget, title: str, patterns: str) -> Path | None:
         """Ask for a file matching ``patterns``, such as ``*.p12``."""
-        name, _ = QFileDialog.getOpenFileName(parent, title, "", f"{patterns} ({patterns});;{tr('All files')} (*)")
-        return Path(name) if name else None
+        return self._ask_file_to_open(parent, title, f"{patterns} ({patterns});;{tr('All files')} (*)", _LAST_FOLDER)
 
     def ask_passphrase(self, parent: QWidget, name: str) -> str | None:
         """Ask for a certificate's passphrase, which is never stored."""

@@ -63,6 +63,8 @@ class ProjectSaver(QObject):
         self.version_to_open = None
         name = " ".join(part for part in (session.project.customer.name, session.project.title) if part)
         default_name = "".join(letter if letter.isalnum() else "-" for letter in name or tr("project"))[:60].strip("-")
+        if session.path is not None and session.path.parent.is_dir():
+            default_name = str(session.path.absolute().parent / (default_name or tr("project")))
         path = self._dialogs.ask_project_save_path(self._window, default_name)
         if path is None:
             return False

@@ -68,7 +68,7 @@ class Workbench(QObject):
         self._window = window
         self._navigation = navigation
         self._actions = actions
-        self.dialogs = dialogs or Dialogs()
+        self.dialogs = dialogs or Dialogs(services.preferences)
         self.session = Session(services, window)
         self.files = FileCommands(self.session, self.dialogs, window)
         self.exports = ExportController(self.session, self.dialogs, self.files, window)
