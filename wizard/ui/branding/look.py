@@ -159,15 +159,23 @@ class AppearanceCard(Card):
 
     def build(self) -> WorkSteps:
         """Build the fields, a few per step."""
+        self._build_logo_field()
         self._build_company_fields()
         yield
         self.colours = [ColourField(self._editor, role) for role in BRAND_COLOURS]
         for field in self.colours:
             self.add(field)
         yield
-        self.add(self._build_file_fields())
+        self.add(self._build_font_fields())
         self.show_problems({})
         yield
+
+    def _build_logo_field(self) -> None:
+        set_field = partial(self._editor.set_field, merge_undo=False)
+        self.logo = FileField(tr("Logo"), "logo", lambda: set_field("logo", None, Text("Logo")))
+        self.logo_error = create_label("", "error", wrap=True)
+        self.add(self.logo)
+        self.add(self.logo_error)
 
     def _build_company_fields(self) -> None:
         self.company = LineEdit()
@@ -194,19 +202,17 @@ class AppearanceCard(Card):
         ):
             self.add(field)
 
-    def _build_file_fields(self) -> QWidget:
+    def _build_font_fields(self) -> QWidget:
         set_field = partial(self._editor.set_field, merge_undo=False)
-        self.logo = FileField(tr("Logo"), "logo", lambda: set_field("logo", None, Text("Logo")))
         self.regular = FileField(tr("Font"), "regular", lambda: set_field("regular", None, Text("Font")))
         self.semibold = FileField(
             tr("Semibold font"), "semibold", lambda: set_field("semibold", None, Text("Semibold font"))
         )
-        self.logo_error = create_label("", "error", wrap=True)
         self.fonts_error = create_label("", "error", wrap=True)
         box = QWidget()
         column = QVBoxLayout(box)
         column.setContentsMargins(0, 4, 0, 0)
-        for widget in (self.logo, self.logo_error, self.regular, self.semibold, self.fonts_error):
+        for widget in (self.regular, self.semibold, self.fonts_error):
             column.addWidget(widget)
         return box
 
