@@ -1,4 +1,4 @@
-"""A copy for another customer has nothing of the previous one."""
+"""A copy for another customer has nothing of the previous one; one for the same customer has all but the revisions."""
 
 from itertools import product
 
@@ -7,7 +7,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.features import FEATURES, SIZER, project_with
 from tests.support.flow.sending import TRAINING, offer_of, send
-from wizard.flow.export.copies import CopyChoice, copy_for_new_customer
+from wizard.flow.export.copies import CopyChoice, copy_for_new_customer, copy_offer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Existing
 from wizard.model.values.text import ENGLISH
@@ -40,11 +40,26 @@ def test_only_the_chosen_parts_are_copied(design, prices):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("feature", FEATURES)
-def test_fixed_hardware_is_copied_unless_it_is_the_customers(feature):
-    project = project_with(feature)
-    design = SIZER.size(project, DAY, offered_only=True).chosen
-    copy = copy_for_new_customer(send(with_answers(project, {"configuration": design.configuration})), ENGLISH)
+def test_sent_hardware_is_copied_unless_it_is_another_customers(feature):
+    sent = send(project_with(feature))
+    original = offer_of(sent)
+    variant = copy_offer(sent, ENGLISH, CopyChoice(same_customer=True), SIZER.size, DAY)
+    assert (variant.customer, variant.existing, variant.offer.number) == (sent.customer, sent.existing, None)
+    offer = offer_of(variant)
+    assert (offer.revision, offer.total_net) == ("A", original.total_net)
+
+    copy = copy_offer(sent, ENGLISH, CopyChoice(), SIZER.size, DAY)
     assert [trace for trace in TRACES if trace in project_text(copy)] == []
     offer = offer_of(copy)
-    assert (offer.revision, offer.design.retained_nodes) == ("A", 0)
-    assert design.retained_nodes or offer.total_net == design.price.total_net
+    assert (offer.revision, offer.design.retained_nodes, offer.design.blockers) == ("A", 0, ())
+    assert original.design.retained_nodes or offer.total_net == original.total_net
+
+
+@pytest.mark.slow
+def test_fixed_hardware_follows_the_answers_of_another_customer():
+    project = project_with()
+    original = offer_of(project)
+    fixed = with_answers(project, {"configuration": original.design.configuration})
+    copy = copy_offer(fixed, ENGLISH, CopyChoice(), SIZER.size, DAY)
+    assert offer_of(copy).total_net == original.total_net
+    assert offer_of(with_answers(copy, {"workload.groups.0.count": 5})).total_net < original.total_net

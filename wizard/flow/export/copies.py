@@ -7,18 +7,26 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
+from datetime import date
 from typing import Any, Final, TypeVar
 
 from pydantic import BaseModel
 
+from wizard.flow.configurator.keeping import keeping_design
+from wizard.flow.offer.currency import entered_currency
 from wizard.flow.project.house_standard import house_standard_of, with_house_standard
 from wizard.flow.project.pseudonyms import rename_all
+from wizard.flow.project.stored_hardware import with_kept_hardware, without_stored_hardware
 from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.offer_terms import ROUNDING_ID, OfferTerms, OwnPosition, Particulars, Pricing, SizedEdit
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.standard import LoweredRules
 from wizard.model.parts.configuration import Configuration, components_of, storage_family
+from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.results.line_keys import base_key
+from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 
 _Model = TypeVar("_Model", bound=BaseModel)
@@ -87,12 +95,33 @@ class CopyChoice:
     """What a new offer takes over, besides the vendor's details and design standard."""
 
     design: bool = True
-    """VM sizes, sites, requirements and chosen hardware."""
+    """VM sizes, sites, requirements and the hardware if it is all new."""
     prices: bool = True
     """Entered prices, margins, custom items and terms."""
+    same_customer: bool = False
+    """Everything but the number and the revisions, whatever the other two say."""
 
 
 _EVERYTHING: Final = CopyChoice()
+
+
+def copy_offer(project: Project, language: Language, choice: CopyChoice, size: SizeFunction, on: date) -> Project:
+    """Return a draft without number and revisions, which starts from the hardware that the project offers."""
+    # Without its revisions or its budget, a project would be sized anew.
+    needs_hardware = bool(project.revisions) if choice.same_customer else choice.design
+    if needs_hardware:
+        with suppress(InputFault):  # a project that cannot be sized has no hardware to keep
+            project = keeping_design(project, size(project, on, offered_only=True))
+    project = project.model_copy(update={"catalogue_currency": entered_currency(project)})
+    if choice.same_customer:
+        return _copy_for_same_customer(project)
+    return copy_for_new_customer(project, language, choice)
+
+
+def _copy_for_same_customer(project: Project) -> Project:
+    dated = project.with_workload_date(project.workload_date)
+    terms = project.offer.model_copy(update={"number": None})
+    return dated.model_copy(update={"offer": terms, "revisions": (), "next_revision": None})
 
 
 def copy_for_new_customer(project: Project, language: Language, choice: CopyChoice = _EVERYTHING) -> Project:
@@ -106,7 +135,16 @@ def copy_for_new_customer(project: Project, language: Language, choice: CopyChoi
     )
     if not choice.design:
         return with_house_standard(draft, house_standard_of(project))
-    return _with_neutral_names(_with_design_of(draft, project), language)
+    return _following_answers(_with_neutral_names(_with_design_of(draft, project), language))
+
+
+def _following_answers(draft: Project) -> Project:
+    """Return the draft in which no part is fixed: each keeps its hardware until its requirements change."""
+    hardware = draft.configuration
+    if hardware is None or not draft.workload.groups:
+        return draft
+    relaxed = LoweredRules() if draft.kept_for is None else draft.kept_for.relaxed
+    return with_kept_hardware(without_stored_hardware(draft), hardware, relaxed)
 
 
 def _stated_values(model: BaseModel, names: Iterable[str]) -> dict[str, Any]:

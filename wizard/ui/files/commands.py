@@ -126,32 +126,38 @@ class FileCommands(QObject):
         """Continue with an unsaved copy of the project as a new offer."""
         commit_cell_editor()
         if not self.busy and self.confirm_leave():
-            self._open_copy(self._session.project)
+            self._ask_and_copy(self._session.project)
 
     def copy_path(self, path: Path) -> None:
         """Start a new offer from a project file, which stays unchanged."""
         if self.confirm_leave():
             read = partial(self._session.services.read_project, path)
             error_title = tr("{name} cannot be opened.", name=path.name)
-            self.run_in_background(error_title, tr("Reading …"), read, self._open_copy)
+            self.run_in_background(error_title, tr("Reading …"), read, self._ask_and_copy)
 
-    def _open_copy(self, project: Project) -> None:
-        from wizard.flow.export.copies import copy_for_new_customer
-        from wizard.flow.offer.offer_number import random_offer_number, with_offer_number
+    def _ask_and_copy(self, project: Project) -> None:
+        from wizard.flow.export.copies import copy_offer
 
-        session = self._session
-        language = session.services.language(project.customer.language)
         choice = self._dialogs.ask_copy_choice(self._window)
         if choice is None:
             return
-        draft = copy_for_new_customer(project, language, choice)
+        services = self._session.services
+        language = services.language(project.customer.language)
+        copy = partial(copy_offer, project, language, choice, services.size, services.today())
+        open_copy = partial(self._open_copy, same_customer=choice.same_customer)
+        self.run_in_background(tr("An offer cannot be created yet."), tr("Reading …"), copy, open_copy)
+
+    def _open_copy(self, draft: Project, *, same_customer: bool) -> None:
+        from wizard.flow.offer.offer_number import random_offer_number, with_offer_number
+
+        session = self._session
         self.about_to_open.emit()
-        vendor = draft.offer.over(session.services.vendor_details(project.customer.language))
+        vendor = draft.offer.over(session.services.vendor_details(draft.customer.language))
         session.open(with_offer_number(draft, random_offer_number(vendor, session.services.today())), None, saved=False)
-        session.offer_tab = "terms"
+        session.offer_tab = "items" if same_customer else "terms"
         session.set_plain(plain=False)
         # Another customer has other VMs, so the copied ones are the first thing to check.
-        self.opened.emit(StepId.WORKLOAD)
+        self.opened.emit(StepId.DESIGN if same_customer else StepId.WORKLOAD)
 
     def handle_files(self, paths: list[Path], *, as_new_project: bool) -> None:
         """Open a project file or import an inventory, optionally into a new project."""

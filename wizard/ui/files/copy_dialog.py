@@ -2,51 +2,62 @@
 
 from __future__ import annotations
 
-from PySide6.QtWidgets import QCheckBox, QDialog, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QAbstractButton, QCheckBox, QDialog, QHBoxLayout, QRadioButton, QVBoxLayout, QWidget
 
 from wizard.flow.export.copies import CopyChoice
 from wizard.ui.text.i18n import tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_button, create_label
 
+_INDENT = 26
+"""Lines up a hint with the text of its button [px]."""
+
 
 class CopyDialog(QDialog):
-    """Asks whether to copy the design and the prices."""
+    """Asks who the copy is for, and for another customer whether to copy the design and the prices."""
 
     def __init__(self, parent: QWidget | None) -> None:
         super().__init__(parent)
         apply_style_sheet(self)
         self.setWindowTitle(tr("Copy as new offer"))
         self.setMinimumWidth(520)
-        self._column = column = QVBoxLayout(self)
+        column = QVBoxLayout(self)
         column.setContentsMargins(24, 20, 24, 20)
-        column.addWidget(create_label(tr("What should the new offer keep?"), "heading", wrap=True))
-        self.design = self._add_checkbox(
-            tr("Requirements and design"),
-            tr("VM sizes and sites without their names, availability, backup, and new hardware that you chose."),
-        )
-        self.prices = self._add_checkbox(
-            tr("Prices and terms"), tr("Your prices, margins, custom items and terms. Check their wording.")
-        )
+        column.addWidget(create_label(tr("Who is it for?"), "heading", wrap=True))
+        self.same_customer = QRadioButton(tr("The same customer"))
+        hint = tr("A variant with its own number. Everything but the revisions stays, including the hardware.")
+        _add_choice(column, self.same_customer, hint)
+        other_customer = QRadioButton(tr("Another customer"))
+        other_customer.setChecked(True)
+        hint = tr("Customer, title, goal, existing hardware, measured load, budget and discounts are never copied.")
+        _add_choice(column, other_customer, hint)
+        parts = self._build_parts()
+        other_customer.toggled.connect(parts.setEnabled)
+        column.addWidget(parts)
         column.addSpacing(12)
-        never = tr("Customer, title, goal, existing hardware, measured load, budget and discounts are never copied.")
-        column.addWidget(create_label(never, "small", wrap=True))
         column.addLayout(self._build_buttons())
         self.resize(self.minimumWidth(), column.totalHeightForWidth(self.minimumWidth()))
 
     @property
     def choice(self) -> CopyChoice:
-        """The ticked parts."""
-        return CopyChoice(design=self.design.isChecked(), prices=self.prices.isChecked())
+        """The customer and the ticked parts."""
+        return CopyChoice(self.design.isChecked(), self.prices.isChecked(), self.same_customer.isChecked())
 
-    def _add_checkbox(self, label: str, hint: str) -> QCheckBox:
-        checkbox = QCheckBox(label)
-        checkbox.setChecked(True)
-        checkbox.setAccessibleDescription(hint)
-        self._column.addSpacing(8)
-        self._column.addWidget(checkbox)
-        self._column.addWidget(create_label(hint, "caption", wrap=True))
-        return checkbox
+    def _build_parts(self) -> QWidget:
+        box = QWidget()
+        column = QVBoxLayout(box)
+        column.setContentsMargins(_INDENT, 0, 0, 0)
+        self.design = QCheckBox(tr("Requirements and design"))
+        self.design.setChecked(True)
+        hint = tr(
+            "VMs and sites without their names, availability and backup. The hardware stays if it is all new, until "
+            "the answers change."
+        )
+        _add_choice(column, self.design, hint)
+        self.prices = QCheckBox(tr("Prices and terms"))
+        self.prices.setChecked(True)
+        _add_choice(column, self.prices, tr("Your prices, margins, custom items and terms. Check their wording."))
+        return box
 
     def _build_buttons(self) -> QHBoxLayout:
         cancel = create_button(tr("Cancel"), name="copy-cancel")
@@ -59,3 +70,12 @@ class CopyDialog(QDialog):
         row.addWidget(cancel)
         row.addWidget(create)
         return row
+
+
+def _add_choice(column: QVBoxLayout, button: QAbstractButton, hint: str) -> None:
+    button.setAccessibleDescription(hint)
+    caption = create_label(hint, "caption", wrap=True)
+    caption.setIndent(_INDENT)
+    column.addSpacing(8)
+    column.addWidget(button)
+    column.addWidget(caption)
