@@ -76,7 +76,8 @@ def _terms_of_search(terms: OfferTerms) -> object:
     """Return the terms that set the prices at which parts are compared, or which parts count as the vendor's."""
     markups = {group.group: ratio for group in terms.groups if (ratio := markup_ratio(group)) is not None}
     priced = {edit.key for edit in terms.edits if edit.has_price}
-    return markup_ratio(terms), markups, priced, terms.server_prices, terms.currency, terms.warranty
+    margins = (markup_ratio(terms), terms.usual_margin_percent)
+    return margins, markups, priced, terms.server_prices, terms.currency, terms.warranty
 
 
 def fit_to_budget(project: Project, sizer: Sizer, on: date) -> Project:

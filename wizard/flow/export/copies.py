@@ -68,6 +68,7 @@ _VM_FIELDS: Final = (
 _TERMS_FIELDS: Final = (
     *Particulars.model_fields,
     *Pricing.model_fields,
+    "usual_margin_percent",
     "margin_floor_percent",
     "valid_days",
     "show_discounts",

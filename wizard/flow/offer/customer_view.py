@@ -45,6 +45,7 @@ _VENDOR_PRICE_FIELDS = {
     "divided": (),
 }
 _VENDOR_POLICY_FIELDS: dict[str, object] = {
+    "usual_margin_percent": None,
     "margin_floor_percent": None,
     "margin_reason": "",
     "validity_reason": "",
@@ -133,7 +134,7 @@ def without_seller_waivers(project: Project, findings: Iterable[Finding]) -> Pro
 def _customer_revision(revision: Revision) -> Revision:
     """Return a sent revision without vendor-only figures; prices derived from them are fixed as sent."""
     terms = revision.asked.offer
-    has_derived_prices = any(
+    has_derived_prices = terms.usual_margin_percent is not None or any(
         pricing.markup_percent is not None or pricing.margin_percent is not None
         for pricing in (terms, *terms.groups, *terms.edits, *terms.positions, *terms.server_prices)
     )

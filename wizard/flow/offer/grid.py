@@ -21,6 +21,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.sales.bill_sections import BillBlock, bill_sections
 from wizard.model.sales.offer import LineCost, Offer, OfferLine
 from wizard.model.sales.priced_servers import ServerBuild, find_builds
+from wizard.model.sales.selling_price import markup_ratio
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
@@ -189,9 +190,21 @@ def enter_in_row(project: Project, row: GridRow, rows: Sequence[GridRow], field:
         value = to_cents(100 - (100 - value) * (100 - row.discount_percent) / 100)
     if row.block is None and field == "margin_percent":
         return _enter_margin(project, [row], value)
+    if row.block is None and field == "purchase_net" and value is not None and _would_lose_own_price(project, row):
+        project = enter_value(project, row.line, "unit_net", row.price, on)
     if row.block is None or field == "number":
         return enter_value(project, row.line, field, value, on)
     return _enter_in_server_row(project, row, rows, field, value, on)
+
+
+def _would_lose_own_price(project: Project, row: GridRow) -> bool:
+    """Return whether a first cost would put the usual margin in place of a selling price from the vendor's list."""
+    terms = project.offer
+    if terms.usual_margin_percent is None or row.cost is not None or row.is_example or not row.price:
+        return False
+    position = position_terms(project, row.line)
+    headings = (heading for heading in terms.groups if heading.group == row.line.group)
+    return position.unit_net is None and not any(map(markup_ratio, (position, *headings, terms)))
 
 
 def _enter_in_server_row(

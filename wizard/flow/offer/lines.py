@@ -449,7 +449,7 @@ def _price_sized_line(key: str, line: BillLine, edit: SizedEdit, pricing: Pricin
         quantity = Decimal(line.quantity)
     else:
         quantity = Decimal(line.quantity or sized)
-    price = selling_price(edit, pricing.terms, line.group, list_net, purchase, line.usual_net)
+    price = selling_price(edit, pricing.terms, line.group, line.list_net, line.purchase_net, line.usual_net)
     support, years = _support_terms(edit, pricing, line.group)
     unit_net = to_cents(price.unit_net or ZERO)
     offer_line = OfferLine(

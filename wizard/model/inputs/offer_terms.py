@@ -494,6 +494,8 @@ class OfferTerms(Particulars, Pricing):
     """Discount on the whole offer in percent, shown as a separate line."""
     discount_rest_net: BoundedMoney | None = None
     """Amount added to the one-off part of that discount, so that the total is a target price to the cent."""
+    usual_margin_percent: Margin | None = Field(default=None, exclude_if=lambda percent: percent is None)
+    """Margin in percent for costs that have no markup, margin or selling price. The window sets it in new projects."""
     margin_floor_percent: Margin | None = None
     """Minimum margin in percent; a lower margin needs a ``margin_reason``. Default: no minimum."""
     margin_reason: FreeText = ""

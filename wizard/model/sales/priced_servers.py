@@ -255,11 +255,21 @@ def _completed(server: PricedServer, terms: OfferTerms) -> PricedServer:
         costs = [None if part.purchase_net is None else part.count * part.purchase_net for part in contents]
         price = price.model_copy(update={"purchase_net": _sum_if_known(costs)})
     if server_selling_price(price, terms).unit_net is not None:
-        return replace(server, price=price)
+        return replace(server, price=_with_usual_margin(price, terms))
     net = sum((part.count * (part.unit_net or ZERO) for part in contents), ZERO)
     # Nobody has set a price that includes the accessories, so their estimate stays an item.
     build = replace(server.build, lines={key: line for key, line in server.build.lines.items() if not line.is_estimate})
     return replace(server, build=build, price=price.model_copy(update={"unit_net": net}), needs_confirmation=True)
+
+
+def _with_usual_margin(price: ServerPrice, terms: OfferTerms) -> ServerPrice:
+    """State the usual margin where it applies: on the bill, it would yield to the selling price of the chassis."""
+    if terms.usual_margin_percent is None:
+        return price
+    other_terms = terms.model_copy(update={"usual_margin_percent": None})
+    if server_selling_price(price, other_terms).unit_net is not None:
+        return price
+    return price.model_copy(update={"margin_percent": terms.usual_margin_percent})
 
 
 def _sum_if_known(amounts: Sequence[Decimal | None]) -> Decimal | None:

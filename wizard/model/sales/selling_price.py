@@ -242,9 +242,12 @@ def selling_price(
     list_net, purchase_net, net
         The catalogue prices in the offer's currency; ``net`` applies unless the terms override it.
     """
+    has_selling_price = _has_selling_price(group, list_net, purchase_net, net)
     list_net = list_net if position.list_net is None else position.list_net
     purchase_net = purchase_net if position.purchase_net is None else position.purchase_net
     price = _undiscounted_price(position, offer, group, purchase_net, net, has_list_price=list_net is not None)
+    if not (has_selling_price or price.is_entered or price.from_purchase) and position.list_net is None:
+        price = _at_usual_margin(position, offer, purchase_net) or price
     if position.selling_discount_percent is not None:
         return price.less(position.selling_discount_percent)
     if position.discount_percent is None:
@@ -252,6 +255,23 @@ def selling_price(
     if position.unit_net is None and list_net is not None:
         price = SellingPrice(list_net, is_entered=position.list_net is not None)
     return price.less(position.discount_percent)
+
+
+def _has_selling_price(group: str, list_net: Decimal | None, purchase_net: Decimal | None, net: Decimal | None) -> bool:
+    """Return whether a catalogue's prices say what a part sells for, whatever cost is typed."""
+    if list_net is not None:
+        return True
+    if purchase_net is not None:
+        return net != purchase_net
+    # Example prices have no cost, and yield to a typed one. Those of subscriptions are public.
+    return group == "subscriptions" and bool(net)
+
+
+def _at_usual_margin(position: PositionTerms, offer: OfferTerms, purchase: Decimal | None) -> SellingPrice | None:
+    if purchase is None or offer.usual_margin_percent is None:
+        return None
+    unit_net = to_cents(purchase * 100 / (100 - offer.usual_margin_percent))
+    return SellingPrice(unit_net, from_purchase=True, is_entered=position.purchase_net is not None)
 
 
 def _undiscounted_price(

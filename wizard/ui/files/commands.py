@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.flow.guided.steps import StepId, new_project
 from wizard.flow.inventory.file_drop import preview_drop
+from wizard.flow.offer.usual_terms import USUAL_MARGIN_SETTING, with_usual_margin
 from wizard.flow.project.examples import copy_example, sample_files
 from wizard.flow.project.house_standard import HOUSE_STANDARD_SETTING, read_house_standard, with_house_standard
 from wizard.model.inputs.answers import AnswerChanges, with_answers
@@ -106,7 +107,10 @@ class FileCommands(QObject):
 
     def _new_project(self) -> Project:
         house = read_house_standard(self._session.services.preferences.get(HOUSE_STANDARD_SETTING))
-        return with_house_standard(new_project(i18n.current_language().code), house)
+        return self._with_usual_margin(with_house_standard(new_project(i18n.current_language().code), house))
+
+    def _with_usual_margin(self, project: Project) -> Project:
+        return with_usual_margin(project, self._session.services.preferences.get(USUAL_MARGIN_SETTING))
 
     def save_sample_files(self) -> bool:
         """Ask for a folder, copy the sample files there, and return whether that worked."""
@@ -151,6 +155,8 @@ class FileCommands(QObject):
         from wizard.flow.offer.offer_number import random_offer_number, with_offer_number
 
         session = self._session
+        if not same_customer:
+            draft = self._with_usual_margin(draft)
         self.about_to_open.emit()
         vendor = draft.offer.over(session.services.vendor_details(draft.customer.language))
         session.open(with_offer_number(draft, random_offer_number(vendor, session.services.today())), None, saved=False)

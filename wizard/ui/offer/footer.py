@@ -137,6 +137,9 @@ class OfferFooter(QWidget):
         offer = None if displayed is None else displayed.offer
         self.discount.refresh()
         self.margin.refresh()
+        terms = self._session.project.offer
+        usual = terms.usual_margin_percent if terms.markup_percent is None else None
+        self.margin.set_placeholder(DecimalCodec().to_text(usual, i18n.current_language()))
         self.target.show_offer(offer)
         self._margin_box.setVisible(self._session.shows_costs)
         self._costing = costing = None if offer is None else offer.costing

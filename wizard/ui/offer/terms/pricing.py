@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from wizard.flow.project.answers import with_answer
 from wizard.model.inputs.project import Project
+from wizard.ui.offer.remember import RememberMargin
 from wizard.ui.offer.terms.section_terms import SectionTermsPanel
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
@@ -36,8 +37,11 @@ class PricingCard(Card):
         self._session = session
         accessor = exclusive_pricing_accessor("markup_percent", "margin_percent")
         markup = create_line_field(session, "offer.markup_percent", accessor)
-        self._fields = ProjectFields(session, markup, "offer.margin_floor_percent", "offer.margin_reason", columns=3)
+        paths = ("offer.usual_margin_percent", "offer.margin_floor_percent", "offer.margin_reason")
+        self._fields = ProjectFields(session, markup, *paths)
         self.add(self._fields)
+        self._remember = RememberMargin(session)
+        self.add(self._remember)
         title = tr("By section: markup or margin")
         self.section_terms = SectionTermsPanel(session, title, "internal")
         self.add(self.section_terms)
@@ -46,3 +50,4 @@ class PricingCard(Card):
         """Show the project's values."""
         self.setVisible(self._session.shows_costs)
         self._fields.refresh()
+        self._remember.refresh()

@@ -9,20 +9,19 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.flow.offer.defaults import offer_defaults
 from wizard.flow.offer.validity import describe_expired_prices
+from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.values.text import Text
+from wizard.ui.offer.remember import RememberDetails
 from wizard.ui.offer.tab import DisplayedOffer, OfferTab
 from wizard.ui.offer.terms.currency import CurrencyField
 from wizard.ui.offer.terms.pricing import PricingCard
 from wizard.ui.offer.terms.section_terms import SectionTermsPanel
 from wizard.ui.runtime.scheduler import WorkSteps
-from wizard.ui.runtime.worker import run_and_wait
-from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import TextCodec
-from wizard.ui.text.screen_reader import announce
 from wizard.ui.text.vendor_labels import CONDITION_LABELS, CONTACT_LABELS
-from wizard.ui.widgets.base import Card, create_button, create_label, set_style_property
+from wizard.ui.widgets.base import Card, create_label
 from wizard.ui.widgets.fields.address import AddressField
 from wizard.ui.widgets.fields.form import FieldGrid, LineField, create_language_field
 from wizard.ui.widgets.fields.project_fields import FoldedSection, ProjectFields, create_field, create_line_field
@@ -107,13 +106,6 @@ class TermsTab(OfferTab):
         card = Card(tr("Your company and terms"), hint)
         grid = FieldGrid()
         session = self.session
-        self._remember_button = create_button(tr("Remember for next projects"), name="remember-vendor")
-        self._remember_button.clicked.connect(self._on_remember)
-        card.header.addWidget(self._remember_button)
-        self._remember_status = create_label("", "caption", wrap=True)
-        self._remember_status.hide()
-        card.add(self._remember_status)
-        session.project_changed.connect(self._remember_status.hide)
         self._vendor_fields: list[LineField | AddressField] = [
             create_line_field(session, "offer.vendor"),
             *(LineField(session, f"offer.contact.{part}", name, TextCodec()) for part, name in CONTACT_LABELS.items()),
@@ -123,31 +115,9 @@ class TermsTab(OfferTab):
         for field in self._vendor_fields:
             self.add_field(grid, field)
         card.add(grid)
+        self._remember = RememberDetails(session)
+        card.add(self._remember)
         return card
-
-    def _on_remember(self) -> None:
-        services = self.session.services
-        project = self.session.project
-        result = run_and_wait(
-            lambda: services.load_branding().remember_particulars(project.offer, project.customer.language),
-            services.faults,
-        )
-        if result.bug_trace is not None:
-            self.session.bug_found.emit(result.bug_trace)
-            return
-        message = tr("Saved in your branding. New projects start with these details.")
-        if result.fault is not None:
-            message = "\n".join(error_lines(result.fault, i18n.current_language()))
-        self._remember_status.setText(message)
-        set_style_property(self._remember_status, "role", "caption" if result.fault is None else "error")
-        self._remember_status.show()
-        announce(message)
-        self._update_remember_button()
-
-    def _update_remember_button(self) -> None:
-        project = self.session.project
-        defaults = self.session.services.vendor_details(project.customer.language)
-        self._remember_button.setEnabled(project.offer.over(defaults).model_dump() != defaults.model_dump())
 
     def _build_validity_card(self) -> Card:
         card = Card(tr("Validity"))
@@ -198,7 +168,7 @@ class TermsTab(OfferTab):
         printed = terms.over(defaults) if displayed is None else displayed.offer.particulars
         for field in self._vendor_fields:
             field.edit.setPlaceholderText(attrgetter(field.path.removeprefix("offer."))(printed))
-        self._update_remember_button()
+        self._remember.offer_details(set(Particulars.model_fields))
         self.binding_field.setVisible(terms.mode == "tender" or terms.binding_until is not None)
         self.self_assessment.setVisible(terms.self_assessment)
         self.section_terms.setVisible(displayed is not None)
