@@ -243,7 +243,8 @@ def _keep_fitted_hardware(project: Project, options: argparse.Namespace, version
 
 
 def _open_questions(project: Project, offer: Offer, size: SizeFunction, options: argparse.Namespace) -> Iterator[Text]:
-    """Yield what the vendor should decide before sending: missing prices, and the tax for a customer abroad."""
+    """Yield what the vendor should decide before sending: missing prices and terms, and the tax abroad."""
+    from wizard.flow.offer.order_checks import check_seller_terms
     from wizard.flow.offer.tax_question import check_tax
     from wizard.flow.scenarios.price_gaps import find_price_gap
 
@@ -251,6 +252,8 @@ def _open_questions(project: Project, offer: Offer, size: SizeFunction, options:
         gap = find_price_gap(project, offer, size)
         yield from filter(None, (offer.assessment.missing_prices, gap and gap.text))
         yield from (remark.text for remark in check_tax(offer))
+    if not options.no_prices:
+        yield from (remark.text for remark in check_seller_terms(offer))
 
 
 def _misses(project: Project, assessment: Assessment, size: SizeFunction) -> Iterator[Text]:

@@ -25,6 +25,7 @@ from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
 from wizard.flow.offer.open_questions import check_open_questions
 from wizard.flow.offer.option_prices import OptionCalculator
+from wizard.flow.offer.order_checks import check_seller_terms
 from wizard.flow.offer.remedy_options import check_remedy_options
 from wizard.flow.offer.revision_labels import revision_letter
 from wizard.flow.offer.send_checks import (
@@ -191,6 +192,7 @@ def checked_offer(
     public_remarks = (
         *(Remark("blocker", finding.text) for finding in offer.sized.blockers),
         *check_vendor_and_terms(terms, lines, request.words),
+        *check_seller_terms(offer),
         *check_customer_prices(offer, lines, validity),
         *check_edits_against_sizing(terms, offer.sized.bill, lines),
         *check_tax(offer),

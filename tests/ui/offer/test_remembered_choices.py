@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.ui.at_offer import EXAMPLE, click_tab
+from tests.support.ui.at_offer import EXAMPLE, click_tab, open_review
 from tests.support.ui.person import Person
 from wizard.flow.export.branding import BrandingService
 from wizard.flow.guided.steps import StepId
@@ -44,6 +44,26 @@ def test_company_is_remembered_for_the_next_project(person: Person) -> None:
     person.session.open(read_project(EXAMPLE), None)
     person.wait()
     assert (person.session.project.offer.vendor, person.session.make_offer().vendor) == ("", "Systemhaus Beispiel GmbH")
+
+
+@pytest.mark.slow
+def test_the_review_asks_for_what_the_branding_lacks_and_remembers_only_that(person: Person) -> None:
+    person.session.services.load_branding().remember_particulars(Particulars(vendor="Example IT"), "en")
+    card = open_review(person).sending
+    person.choose("offer.mode", "Binding offer")
+    person.wait()
+    assert "branding: your address, payment terms, delivery time." in person.words(card)
+    assert person.words(card).count("Confirm that") == 1
+    person.fill("offer.payment", "14 days net")
+    person.fill("offer.margin_percent", "20")
+    person.wait()
+    assert "branding: your address, delivery time." in person.words(card)
+    for name in ("remember-vendor", "remember-margin"):
+        person.click(person.found(QPushButton, name))
+    assert configured_brand().particulars("en") == Particulars(vendor="Example IT", payment="14 days net")
+    person.window.files.save()
+    person.window.files.create_project()
+    assert person.session.project.offer.usual_margin_percent == 20
 
 
 def test_remembering_keeps_the_rest_of_the_branding() -> None:

@@ -16,6 +16,11 @@ from wizard.model.values.text import Text
 
 _PARTS_CACHE = EqualityCache[tuple[Configuration], dict[str, Part]](maxsize=1)
 """Each position of an offer asks for the same parts."""
+EXPECTED_TERMS = {"address": Text("your address"), "payment": Text("payment terms"), "delivery": Text("delivery time")}
+"""What a customer expects in a binding offer, by field."""
+_UNCONFIRMED_LIST_PRICES = Text(
+    "Confirm that you sell subscriptions and cables at list price, or type your own prices."
+)
 UNCONFIRMED_SCOPE = Text("Confirm that the price includes {things}, or add items for that: {item}.")
 
 
@@ -73,7 +78,7 @@ def check_orderability(offer: Offer) -> Iterator[Remark]:
             promises_warranty = line.needs_warranty and not has_no_warranty
             is_about_price = promises_warranty or line.is_estimate or is_at_list_price(line, offer)
             level: RemarkLevel = "note" if is_bid and not is_about_price else "blocker"
-            yield Remark(level, _confirmation_request(line), line.key)
+            yield Remark(level, _confirmation_request(line), line.key, asks_confirmation=True)
 
 
 def _confirmation_request(line: OfferLine) -> Text:
@@ -85,7 +90,32 @@ def _confirmation_request(line: OfferLine) -> Text:
         return UNCONFIRMED_SCOPE.filled(things=join_texts(things), item=line.text)
     if line.is_estimate:
         return Text("Confirm that the servers’ prices include accessories and warranty. That removes their estimate.")
-    return Text("Confirm that you sell subscriptions and cables at list price, or type your own prices.")
+    return _UNCONFIRMED_LIST_PRICES
+
+
+def describe_confirmation(offer: Offer) -> Text | None:
+    """Return in one sentence what the vendor has yet to confirm, or None."""
+    lines = [line for line in offer.lines if needs_confirmation(line, offer)]
+    if not lines or not offer.draft or offer.mode == "indication":
+        return None
+    at_list_price = [is_at_list_price(line, offer) for line in lines]
+    if all(at_list_price):
+        return _UNCONFIRMED_LIST_PRICES
+    if any(at_list_price):
+        return Text(
+            "Confirm that your prices include accessories and warranty, and that you sell subscriptions and cables "
+            "at list price."
+        )
+    return Text("Confirm that your prices include accessories and warranty.")
+
+
+def check_seller_terms(offer: Offer) -> Iterator[Remark]:
+    """Yield a note if a binding offer lacks the seller's address, payment terms or delivery time."""
+    if offer.mode != "binding" or not offer.draft:
+        return
+    missing = [label for name, label in EXPECTED_TERMS.items() if not getattr(offer.particulars, name).strip()]
+    if missing:
+        yield Remark("note", Text("Missing in the terms and in the branding: {things}.", things=join_texts(missing)))
 
 
 def check_warranties(offer: Offer) -> Iterator[Remark]:

@@ -342,6 +342,8 @@ class Remark:
     text: Text
     key: str | None = None
     """Key of the position concerned."""
+    asks_confirmation: bool = False
+    """Whether the confirmation of the prices settles it."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,10 +11,9 @@ from PySide6.QtGui import QHideEvent
 from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
 from wizard.flow.offer.bid_terms import BID_TERMS, asked_bid_terms
-from wizard.flow.offer.confirmation import confirm_prices
 from wizard.flow.offer.grid import all_rows, grid_rows, server_builds
 from wizard.flow.offer.open_questions import with_licence_answer
-from wizard.flow.offer.order_checks import is_at_list_price, lacks_warranty_terms, needs_confirmation
+from wizard.flow.offer.order_checks import is_at_list_price
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offer.tax_question import check_tax, tax_choices
@@ -34,7 +33,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import clear_layout, create_button, create_label
 from wizard.ui.widgets.fields.project_fields import create_field
 
-_ASKED_FIELDS: Final = ("customer.name", "offer.vendor", *BID_TERMS, "offer.validity_reason", "offer.margin_reason")
+_ASKED_FIELDS: Final = ("customer.name", *BID_TERMS, "offer.validity_reason", "offer.margin_reason")
 
 
 class _Answer(NamedTuple):
@@ -60,12 +59,14 @@ class MissingFields(QWidget):
     def show_offer(self, offer: Offer) -> None:
         """Ask for what the offer lacks."""
         self._asked.update(self._missing_paths(offer), asked_bid_terms(offer))
+        if offer.mode != "tender":
+            self._asked.discard("offer.warranty")  # It is then among the seller's details.
         for path, field in self._fields.items():
             is_secret = path == "offer.margin_reason" and offer.costing is None
             field.setVisible(path in self._asked and not is_secret)
             field.refresh()
         for path in self.missing_names(offer):
-            if path not in self._session.drafts:
+            if path in self._fields and path not in self._session.drafts:
                 self._fields[path].show_error(tr("Needed for the offer."))
 
     def missing_names(self, offer: Offer) -> Iterator[str]:
@@ -79,8 +80,6 @@ class MissingFields(QWidget):
         yield from self.missing_names(offer)
         if offer.mode == "indication":
             return
-        if any(lacks_warranty_terms(line, offer) for line in offer.lines):
-            yield "offer.warranty"
         if offer.costing is not None and any(line.below_floor and line.cost_net for line in offer.costing.lines):
             yield "offer.margin_reason"
 
@@ -134,9 +133,6 @@ class QuickAnswers(QWidget):
             lines = (row.line for row in examples if row.key not in servers)
             if not all(line.is_estimate or is_at_list_price(line, offer) for line in lines):
                 yield _Answer("enter-prices", Text("Enter the missing prices"), self.prices_requested.emit)
-            if any(needs_confirmation(line, offer) for line in offer.lines):
-                confirm = partial(confirm_prices, offer=offer, on=today)
-                yield self._edit("confirm-prices", Text("Confirm what the prices include"), confirm)
         if any(not (line.own or line.price_entered) for line in offer.expired_lines):
             text = Text("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
             yield _Answer("extend-prices", text, partial(self._extend_prices, text))

@@ -30,6 +30,8 @@ class RemarkList(QWidget):
         self._cache_key = cache_key
         clear_layout(self._rows)
         remarks = [remark for remark in offer.remarks if remark.text != VENDOR_MISSING]  # Its field is marked.
+        awaits_confirmation = any(remark.asks_confirmation and remark.level == "blocker" for remark in remarks)
+        remarks = [remark for remark in remarks if not remark.asks_confirmation]  # They are beside their button.
         blockers = (
             *blocking,
             *group_remarks_by_reason(remark for remark in remarks if remark.level == "blocker"),
@@ -43,7 +45,7 @@ class RemarkList(QWidget):
             self._add_line(tr("For information:"), "label")
         for text in notes:
             self._add_line(f"• {localise(text)}")
-        if not blockers and offer.draft:
+        if not blockers and not awaits_confirmation and offer.draft:
             self._add_line(tr("✓ Ready to send."), level="good")
 
     def _add_line(self, text: str, role: str = "", level: str = "") -> None:

@@ -19,8 +19,11 @@ from wizard.model.results.licence_notes import separate_licence_note
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.ui.offer.remember import RememberMargin
+from wizard.ui.offer.review.confirmation import PriceConfirmation
 from wizard.ui.offer.review.questions import MissingFields, QuickAnswers
 from wizard.ui.offer.review.remarks import RemarkList
+from wizard.ui.offer.review.seller import SellerDetails
 from wizard.ui.offer.tab import DisplayedOffer
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state import step_status
@@ -53,11 +56,15 @@ class SendCard(Card):
         self.body.addLayout(self.header)
         self.summary = create_label("", "caption", wrap=True)
         self.fields = MissingFields(session)
+        self.seller = SellerDetails(session)
+        self.usual_margin = RememberMargin(session, only_first=True)
+        self.confirmation = PriceConfirmation(session)
         self.answers = QuickAnswers(session)
         self.gap_notice = PriceGapNotice(session)
         self.remark_list = RemarkList()
         self.changes_heading = create_label("", "label", wrap=True)
-        for widget in (self.summary, self.fields, self.answers, self.gap_notice, self.remark_list):
+        questions = (self.fields, self.seller, self.usual_margin, self.answers, self.confirmation, self.gap_notice)
+        for widget in (self.summary, *questions, self.remark_list):
             self.add(widget)
         self.add(self.changes_heading)
         self._changes = QGridLayout()
@@ -125,7 +132,10 @@ class SendCard(Card):
         internal = (session.make_offer("internal", renew=True) if expired else None) or displayed.internal
         self._offer = renewal or offer
         self.fields.show_offer(self._offer)
+        self.seller.show_offer(self._offer)
+        self.usual_margin.refresh()
         self.answers.show_offer(internal)
+        self.confirmation.show_offer(internal)
         self.gap_notice.refresh()
         self._update_blockers()
         self._show_state(offer, renewal)
