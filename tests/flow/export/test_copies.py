@@ -51,8 +51,12 @@ def test_sent_hardware_is_copied_unless_it_is_another_customers(feature):
     copy = copy_offer(sent, ENGLISH, CopyChoice(), SIZER.size, DAY)
     assert [trace for trace in TRACES if trace in project_text(copy)] == []
     offer = offer_of(copy)
-    assert (offer.revision, offer.design.retained_nodes, offer.design.blockers) == ("A", 0, ())
-    assert original.design.retained_nodes or offer.total_net == original.total_net
+    assert (offer.revision, offer.design.retained_nodes) == ("A", 0)
+    assert bool(offer.design.blockers) == bool(original.design.blockers)
+    if feature == "as used":
+        assert offer.total_net > original.total_net, "the hardware was enough only for the measured load"
+    elif not original.design.retained_nodes:
+        assert offer.total_net == original.total_net
 
 
 @pytest.mark.slow

@@ -33,6 +33,7 @@ _Model = TypeVar("_Model", bound=BaseModel)
 _VENDOR_FIELDS: Final = ("vendor", "contact", "address", "tax_number", "tax_name", "paper_size", "vat_percent")
 _DESIGN_FIELDS: Final = (
     "sites",
+    "clusters",
     "site_links",
     "availability",
     "backup",
@@ -58,6 +59,7 @@ _VM_FIELDS: Final = (
     "kind",
     "ha",
     "site",
+    "cluster",
     "standby",
     "apart",
     "migratable",
@@ -88,7 +90,7 @@ _PRICE_FIELDS: Final = (
     "valid_until",
 )
 _CUSTOM_ITEM_FIELDS: Final = (*_PRICE_FIELDS, "id", "text", "group", "kind", "quantity", "per", "unit", "accessory")
-_NEUTRAL_NAMES: Final = {"site": Text("Site {n}"), "option": Text("Option {n}")}
+_NEUTRAL_NAMES: Final = {"site": Text("Site {n}"), "cluster": Text("Cluster {n}"), "option": Text("Option {n}")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,6 +190,7 @@ def _is_all_new(hardware: Configuration) -> bool:
 def _with_neutral_names(project: Project, language: Language) -> Project:
     numbers: defaultdict[str, dict[str, int]] = defaultdict(dict)
     numbers["site"] = {site.name: number for number, site in enumerate(project.sites, start=1)}
+    numbers["cluster"] = {"": 1}  # the main cluster has no name
 
     def rename(kind: str, name: str) -> str:
         if not name:

@@ -9,7 +9,7 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_button, create_label
 
-_INDENT = 26
+_INDENT = 31
 """Lines up a hint with the text of its button [px]."""
 
 
@@ -50,7 +50,7 @@ class CopyDialog(QDialog):
         self.design = QCheckBox(tr("Requirements and design"))
         self.design.setChecked(True)
         hint = tr(
-            "VMs and sites without their names, availability and backup. The hardware stays if it is all new, until "
+            "Availability, backup, and VMs and sites without their names. The hardware stays if it is all new, until "
             "the answers change."
         )
         _add_choice(column, self.design, hint)
