@@ -119,10 +119,16 @@ class OfferGrid(EditableRecordsView):
         self._model = model
         self._location_titles: dict[str, str] = {}
         self.shows_empty_columns = session.services.preferences.get(_COLUMNS_SETTING) == "all"
+        self._is_new_project = True
+        session.replaced.connect(self._on_replaced)
+
+    def _on_replaced(self) -> None:
+        self._is_new_project = True
 
     def show_offer(self, internal: Offer, formatter: Formatter) -> None:
         """Show an offer's rows, with or without its costs. The first time, start at the first example price."""
-        is_first = not self._model.rowCount()
+        is_first = self._is_new_project
+        self._is_new_project = False
         titles = BillTitles(internal, formatter)
         sections = bill_sections(internal)
         has_locations = any(section.heading is None for section in sections)
@@ -178,7 +184,9 @@ class OfferGrid(EditableRecordsView):
         """Make the first example price the current cell, if there is one."""
         self._open_partly_priced_servers()
         if (row := self._next_row(-1, self._needs_price)) is not None:
-            self._select(row, _PRICE)
+            # A seller with a usual margin types costs.
+            types_costs = self._session.shows_costs and self._session.project.offer.usual_margin_percent is not None
+            self._select(row, COLUMN_NUMBERS["purchase_net"] if types_costs else _PRICE)
 
     def go_to_example_price(self) -> None:
         """Focus the next example price, starting again at the top after the last."""
