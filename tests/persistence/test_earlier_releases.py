@@ -1,6 +1,7 @@
 """Files written by earlier releases open without loss."""
 
 import json
+import tomllib
 from datetime import date
 from pathlib import Path
 
@@ -9,7 +10,7 @@ import pytest
 from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
-from wizard.persistence.brands import read_brand
+from wizard.persistence.brands import read_brand, write_brand
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import plain_project, read_layout, read_project
 from wizard.persistence.recovery import read_recovery
@@ -50,6 +51,15 @@ def test_stored_files_open(release, monkeypatch):
     assert set(read_catalogue(folder / "catalogue.json").parts) == ids
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(folder))
     assert (read_settings().language, read_settings().theme) == ("de", "dark")
+    stored_settings = json.loads((folder / "settings.json").read_bytes())
+    stored_settings.pop("seen", None)  # only 0.1.0 has a use for it
+    assert contains_stored_values(read_settings().model_dump(mode="json"), stored_settings)
+
+
+@pytest.mark.parametrize("path", sorted(RELEASES.glob("*/*/brand.toml")), ids=lambda path: path.parts[-3])
+def test_brandings_lose_no_value(path, tmp_path):
+    written = write_brand(read_brand(path), tmp_path)
+    assert tomllib.loads(written.read_text(encoding="utf-8")) == tomllib.loads(path.read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("path", WITH_RESULTS, ids=lambda path: "/".join(path.parts[-2:]))
