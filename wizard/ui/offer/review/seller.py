@@ -19,7 +19,7 @@ from wizard.ui.widgets.fields.address import AddressField
 from wizard.ui.widgets.fields.form import FormField, LineField
 from wizard.ui.widgets.fields.project_fields import create_field
 
-_ROWS: Final = (("vendor", "tax_number"), ("address",), ("contact",), ("delivery", "payment"), ("warranty",))
+_ROWS: Final = (("vendor",), ("address",), ("tax_number",), ("contact",), ("delivery", "payment"), ("warranty",))
 
 
 class SellerDetails(QWidget):
