@@ -15,6 +15,22 @@ from wizard.model.parts.catalogue import Catalogue
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.rulebook import Rulebook
 
+UNCOVERED_FIELDS = (
+    "offer",
+    "revisions",
+    "tender",
+    "tender_sections",
+    "tender_marks",
+    "handover",
+    "inventory",
+    "options",
+    "unnamed_designs",
+    "comparison",
+    "next_revision",
+    "kept_for",
+    "catalogue_currency",
+)
+"""The fields of a project that the digest leaves out."""
 _GROUP_JSON_CACHE = EqualityCache[tuple[GuestGroup, ...], bytes](maxsize=64)
 """JSON of the guest groups, cached in chunks so that a keystroke re-serialises only one chunk."""
 _ALIAS_CACHE = EqualityCache[tuple[Workload, StoredInventory | None], dict[str, str]](maxsize=2)
@@ -41,22 +57,7 @@ def fingerprint(project: Project, catalogue: Catalogue, rules: Rulebook) -> str:
         without_groups = without_groups.model_copy(update={"backup": backup})
     # User text cannot match this marker, because JSON escapes its quotation marks.
     before, marker, after = without_groups.model_dump_json(
-        exclude={
-            "offer": True,
-            "revisions": True,
-            "tender": True,
-            "tender_sections": True,
-            "tender_marks": True,
-            "handover": True,
-            "inventory": True,
-            "options": True,
-            "unnamed_designs": True,
-            "comparison": True,
-            "next_revision": True,
-            "kept_for": True,
-            "catalogue_currency": True,
-            "workload": {"as_of"},
-        }
+        exclude={**dict.fromkeys(UNCOVERED_FIELDS, True), "workload": {"as_of"}}
     ).partition('"groups":[]')
     digest = cache.catalogue_digest.copy()
     digest.update(f'"project":{before}{marker[:-1]}'.encode())

@@ -16,8 +16,8 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel
 
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
-from wizard.model.inputs.pins import BACKUP_PINS, CLUSTER_PINS
-from wizard.model.inputs.project import Existing, Project, Site
+from wizard.model.inputs.pins import BACKUP_PINS
+from wizard.model.inputs.project import Existing, Preferences, Project, Site
 from wizard.model.inputs.site_settings import default_site_name, further_clusters, with_main_clusters
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.renaming import rename_configuration
@@ -28,8 +28,9 @@ _NOT_SIZED = ("name", "members", "site", "cluster", "count")
 _VM_FIELDS = tuple(name for name in GuestGroup.model_fields if name not in _NOT_SIZED)
 _BACKED_UP_FIELDS = ("disk", "disk_used", "storage", "standby", "disks_only")
 _SITE_TARGETS = {"site_rpo_minutes", "site_rto_minutes"}
-_SERVER_ANSWERS = {"standard", "waived", "reduced", "rebuild_hours", "management_network", "two_cards"}
-_SERVER_PREFERENCES = {*CLUSTER_PINS, *_SERVER_ANSWERS} - {"switch"}
+_BESIDE_SERVERS = {*BACKUP_PINS, "switch", "new_switches", "subscription", "ups"}
+"""The preferences that do not size the servers again. A new one does, unless it is listed here."""
+_SERVER_PREFERENCES = set(Preferences.model_fields) - _BESIDE_SERVERS
 _SWITCH_PREFERENCES = {"standard", "waived", "reduced", "switch", "new_switches"}
 _BACKUP_PREFERENCES = {*BACKUP_PINS, "standard", "waived", "reduced", "vendor"}
 _EXISTING_BESIDE_SERVERS = {"ups", "quorum_host", "qdevice_on_storage", "switch_gbps", "subscription"}
