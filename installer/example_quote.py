@@ -12,7 +12,9 @@ from wizard import cli
 from wizard.persistence.languages import LANGUAGES
 from wizard.persistence.settings import read_settings
 
-VM_LIST = "Name,Count,vCPU,RAM GB,Disk GB\nweb,10,2,8,80\ndb,2,8,64,500\n"
+VM_LIST = "Name,Count,vCPU,RAM GB,Disk GB\nWeb,75,2,4,60\nApplications,60,4,16,200\nDatabases,15,8,32,500\n"
+ANSWERS = "--sites 1 --availability lossless --budget 300000 --set backup.offsite=one-way"
+PARTIES = ("--set", "customer.name=Fantasia Metal Works Ltd", "--set", "offer.vendor=Example Systems Ltd")
 LOCALE_VARIABLES = ("LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")  # in the order in which gettext reads them
 
 
@@ -27,7 +29,7 @@ def main(folder: Path) -> int:
     """Write the list, and its bill as PDF and workbook, into a folder, and return the exit status."""
     path = folder / "vms.csv"
     path.write_text(VM_LIST, encoding="utf-8")
-    arguments = [str(path), "--language", user_language(), "--bundled-catalogue"]
+    arguments = [str(path), *ANSWERS.split(), *PARTIES, "--language", user_language(), "--bundled-catalogue"]
     if status := cli.main(["size", *arguments, "--brief"]):
         return status
     # The notes on the list are printed above, and bootstrap.py names the files.

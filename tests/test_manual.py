@@ -82,6 +82,7 @@ def test_commands_print_what_a_page_shows(page, tmp_path, monkeypatch):
 def test_the_tutorials_rows_give_five_nodes_with_ceph():
     design = Deal(tutorial.typed_deal(ENGLISH)).design
     assert (design.node_count, design.storage.is_ceph, bool(design.copy_rule.offsite)) == (5, True, True)
+    assert f"{design.price.total_net:,.0f} EUR" in read_page("README.md")
 
 
 @pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/architecture.md"])

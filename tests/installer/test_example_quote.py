@@ -25,4 +25,6 @@ def test_summary_and_bill_are_in_the_language_of_the_terminal(locale, code, tmp_
 
 
 def test_the_list_is_that_of_the_readme():
-    assert example_quote.VM_LIST in Path("README.md").read_text(encoding="utf-8")
+    readme = Path("README.md").read_text(encoding="utf-8")
+    assert example_quote.VM_LIST in readme
+    assert example_quote.ANSWERS in readme

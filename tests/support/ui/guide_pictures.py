@@ -167,8 +167,15 @@ def _tutorial_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path
     window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
     window.resize(*_LOW_WINDOW_SIZE)
     window.session.open(tutorial.typed_deal(language(code)), None)
+    _show_step(qapp, window, StepId.WORKLOAD)
+    yield GuidePicture("wizard", window, window.height(), window.width())
     yield GuidePicture("design", _show_step(qapp, window, StepId.DESIGN), 660, _WIDE_WINDOW_SIZE[0])
     window.resize(*_WIDE_WINDOW_SIZE)
+    page = window.view.stack.currentWidget()
+    for name in ("sizing", "alternatives"):
+        page.views.buttons[name].click()
+        wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
+        yield GuidePicture(name, page, 660, _WIDE_WINDOW_SIZE[0])
     project = tutorial.after_today(language(code))
     window.session.open(project, None)
     yield GuidePicture("today", _show_step(qapp, window, StepId.EXISTING), 640, _WIDE_WINDOW_SIZE[0])
@@ -225,7 +232,7 @@ def render_pictures(qapp: QApplication, theme: Theme) -> None:
     for code in ("en", "de"):
         for picture in guide_pictures(qapp, theme, code):
             path = GUIDE_PICTURES_FOLDER / f"{picture.name}-{code}.png"
-            colours = _README_COLOURS if picture.name == "design" else _COLOURS
+            colours = _README_COLOURS if picture.name in ("wizard", "design") else _COLOURS
             _save_png(picture.widget.grab(picture.area), path, picture.words, colours)
     for code in ("en", "de"):
         _save_documents(code)
@@ -248,9 +255,9 @@ def _save_documents(code: str) -> None:
     _save_first_page(content, f"page-1-{code}.png")
     _save_first_page(bill, f"bill-{code}.png")
     if code == "en":
-        (SAMPLES_FOLDER / "offer.pdf").write_bytes(content)
-        (SAMPLES_FOLDER / "bill.pdf").write_bytes(bill)
-        (SAMPLES_FOLDER / "annex.pdf").write_bytes(file_content(typed, "pdf", locale, paper=Paper(edition="annex")))
+        for edition, kind in (("bill", "pdf"), ("bill", "xlsx"), ("offer", "pdf"), ("annex", "pdf")):
+            sample_file = file_content(typed, kind, locale, paper=Paper(edition=edition))
+            (SAMPLES_FOLDER / f"{edition}.{kind}").write_bytes(sample_file)
 
 
 def _save_first_page(content: bytes, name: str) -> None:
