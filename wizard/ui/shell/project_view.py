@@ -225,7 +225,7 @@ class ProjectView(QWidget):
         self._files.busy_changed.connect(page.show_busy)
         page.review_built.connect(self._connect_review)
         page.tab_changed.connect(self._update_side_widgets)
-        self._status_lines.insertWidget(0, page.footer)
+        self._status_lines.addWidget(page.footer)  # below the status, so that a message does not move its fields
         apply_style_sheet(page.footer)
 
     def _go_to_review(self) -> None:
