@@ -155,6 +155,8 @@ def catalogue_at_selling_prices(stock: CatalogueCache, terms: OfferTerms, *, has
     markup therefore needs no new search. It is kept if hardware is weighed against licences, which have no markup.
     """
     has_markup = markup_ratio(terms) is not None or any(markup_ratio(group) is not None for group in terms.groups)
+    if terms.usual_margin_percent is not None:
+        has_markup |= any(part.price.at_cost for part in stock.catalogue.parts.values())
     if not (has_markup or stock.catalogue.foreign_currencies):
         return stock.catalogue
     surcharge = last_resort_surcharge(stock.catalogue)
