@@ -20,6 +20,10 @@ class MoreColumns(FoldedSection):
         self._table = table
         self._further = [column for column in table.model.columns if column.key not in MAIN_COLUMNS]
         self.column.setSpacing(0)
+        # The totals take the room beside the button.
+        self.summary.setWordWrap(True)
+        self.column.insertWidget(1, self.summary)
+        self.title_row.addStretch(1)
         self.toggled.connect(self._show_columns)
         table.controller.changed.connect(self.refresh)
         self._show_columns()
@@ -30,6 +34,10 @@ class MoreColumns(FoldedSection):
         if any(column.key in keys for column in self._further):
             self.button.setChecked(True)
         super().refresh()
+
+    def show_summary(self) -> None:
+        super().show_summary()
+        self.summary.setVisible(bool(self.summary.text()))
 
     def _show_columns(self) -> None:
         self._table.show_only_columns(None if self.is_open else MAIN_COLUMNS)
