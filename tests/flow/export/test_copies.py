@@ -9,7 +9,7 @@ from tests.support.features import FEATURES, SIZER, project_with
 from tests.support.flow.sending import TRAINING, offer_of, send
 from wizard.flow.export.copies import CopyChoice, copy_for_new_customer, copy_offer
 from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.project import Existing
+from wizard.model.inputs.project import Existing, Project
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import project_text
 
@@ -67,3 +67,11 @@ def test_fixed_hardware_follows_the_answers_of_another_customer():
     copy = copy_offer(fixed, ENGLISH, CopyChoice(), SIZER.size, DAY)
     assert offer_of(copy).total_net == original.total_net
     assert offer_of(with_answers(copy, {"workload.groups.0.count": 5})).total_net < original.total_net
+
+
+def test_an_item_loses_the_previous_customers_name():
+    texts = ("Freight to fantasia Metal Works", "Fantasia cable")
+    items = [{"id": f"i{number}", "text": text, "unit_net": 9} for number, text in enumerate(texts)]
+    answers = {"customer": {"name": "Fantasia Metal Works Ltd"}, "offer": {"positions": items}}
+    copy = copy_for_new_customer(Project.model_validate({"format": "rackwright-project/1", **answers}), ENGLISH)
+    assert [item.text for item in copy.offer.positions] == ["Freight to Customer", "Fantasia cable"]

@@ -5,6 +5,7 @@ A copy for another customer has only the fields that are named here, so that a n
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
@@ -136,9 +137,24 @@ def copy_for_new_customer(project: Project, language: Language, choice: CopyChoi
         budget=_copy_fields(project.budget, ("currency", "subscription_years")),
         offer=_prices_and_terms(project.offer) if choice.prices else _copy_fields(project.offer, _VENDOR_FIELDS),
     )
+    draft = _without_name_in_items(draft, project.customer.name, language)
     if not choice.design:
         return with_house_standard(draft, house_standard_of(project))
     return _following_answers(_with_neutral_names(_with_design_of(draft, project), language))
+
+
+def _without_name_in_items(draft: Project, name: str, language: Language) -> Project:
+    """Take the previous customer's name out of items such as “Freight to Example Works”."""
+    words = [re.escape(word) for word in name.split()]
+    if not words:
+        return draft
+    # The name may lack its last words, such as the legal form. One word of several would match too much.
+    fewest = min(2, len(words))
+    forms = "|".join(r"\s+".join(words[:length]) for length in range(len(words), fewest - 1, -1))
+    pattern = re.compile(rf"(?<!\w)(?:{forms})(?!\w)", re.IGNORECASE)
+    neutral = Text("Customer").render(language)
+    items = tuple(item.model_copy(update={"text": pattern.sub(neutral, item.text)}) for item in draft.offer.positions)
+    return draft.model_copy(update={"offer": draft.offer.model_copy(update={"positions": items})})
 
 
 def _following_answers(draft: Project) -> Project:
