@@ -94,3 +94,5 @@ def test_promising_more_than_the_quoted_warranty_needs_a_confirmation():
     for promised, is_asked in (("3 years", False), ("5 years", True)):
         offer = offer_of(change_terms(project, warranty=promised))
         assert any(line.needs_warranty for line in offer.lines) == is_asked
+    confirmed = offer_of(confirm_prices(change_terms(project, warranty="5 years"), offer, DAY))
+    assert [line.article.warranty for line in confirmed.lines if line.article.contents] == ["5 years"]

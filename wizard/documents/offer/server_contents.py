@@ -9,8 +9,8 @@ from wizard.model.sales.offer import Offer, OfferLine
 
 
 def printed_contents(line: OfferLine, offer: Offer) -> list[str]:
-    """Return the contents. A bid states only the bidder's warranty; its checklist has the supplier's shorter one."""
-    left_out = list(shorter_warranties(line, offer)) if offer.mode == "tender" else []
+    """Return the contents, without a supplier's warranty that is shorter than the bid's or the item's own."""
+    left_out = list(shorter_warranties(line, offer)) if offer.mode == "tender" or line.article.warranty else []
     return [row for row in line.article.contents if row not in left_out]
 
 

@@ -19,8 +19,19 @@ def with_warranties_to_confirm(lines: Sequence[PricedLine], project: Project, pr
     for priced in lines:
         if priced.line.article.machine and _has_less_warranty(priced.line, project, promised):
             priced = replace(priced, line=replace(priced.line, needs_warranty=True))
+        elif priced.line.article.contents:
+            priced = replace(priced, line=_with_confirmed_warranty(priced.line, project, promised))
         marked.append(priced)
     return tuple(marked)
+
+
+def _with_confirmed_warranty(server: OfferLine, project: Project, promised: str) -> OfferLine:
+    """Return a quoted server with the promised warranty, if the seller has confirmed more than the supplier gives."""
+    edit = position_terms(project, server)
+    is_confirmed = isinstance(edit, SizedEdit) and edit.includes_warranty and edit.confirmed_warranty
+    if not (is_confirmed and server.article.warranty and promises_more(promised, server.article.warranty)):
+        return server
+    return replace(server, article=replace(server.article, warranty=promised))
 
 
 def _has_less_warranty(server: OfferLine, project: Project, promised: str) -> bool:
