@@ -13,7 +13,6 @@ from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.card_selection import card_links
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.sites import takeover_sites
 from wizard.engine.storage.bays_and_boot_drives import with_controller
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.model.parts.catalogue import Cable, Part, Switch
@@ -39,9 +38,10 @@ def with_quoted_backup(hardware: Configuration, quoted: NodeGroup, context: Cont
     unconnected = quoted.changed(pools=(_datastore(quoted, context),), subscription=backup.servers.subscription)
     servers = with_controller(_connected_like(unconnected, backup.servers, context), StorageKind.ZFS, context.catalogue)
     changed = backup.changed(servers=servers, added_servers=0)
-    if backup.offsite is not None and quoted.count == backup.server_count and takeover_sites(context.answers):
-        # The servers of both sites were designed alike but for their ports, so the quote is for all of them.
+    if backup.offsite is not None and quoted.count == backup.server_count:
+        # The quote has as many servers as both sites together, so it is for all of them.
         copy = _connected_like(unconnected, backup.offsite.servers, context)
+        copy = copy.changed(subscription=backup.offsite.servers.subscription)
         copy = with_controller(copy, StorageKind.ZFS, context.catalogue)
         changed = backup.with_new_servers(
             [servers.changed(count=backup.count), copy.changed(count=backup.offsite.count)]
