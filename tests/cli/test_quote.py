@@ -28,7 +28,7 @@ def run_quote(out: Path, *options: str) -> int:
     ("document", "has", "has_not"),
     [
         ("offer", "Parts and services", "Every figure in this"),
-        ("annex", "Your requirements", "Parts and services"),
+        ("annex", "Parts and services", "Unit price"),
         ("self-assessment", "Self-assessment, non-binding", "Parts and services"),
     ],
 )

@@ -105,7 +105,7 @@ def _describe(title: Text, changes: Sequence[Text], stages: tuple[Configuration,
     if added := items_in(fixed.backup) - items_in(original.backup):
         steps.append(Text("Add: {items}", items=describe_items(added)))
     elif fixed.backup != original.backup:
-        steps.append(Text("Larger backup"))
+        steps.append(Text("Other backup hardware"))
     steps = steps or [title]
     return HardwareFix(steps[0] if len(changes) <= 1 else title, join_texts(steps, "; "), fixed)
 

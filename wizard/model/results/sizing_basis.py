@@ -179,5 +179,5 @@ def _describe_backup_size(design: Design, backup: BackupDesign) -> Iterator[Text
         yield text.filled(data=data, first=int(data / stored.inputs["compression"]), stored=stored.figure)
     usable = calculation_of(backup.usable_bytes, design.calculations)
     if usable is not None and "fill_limit" in usable.inputs:
-        text = Text("A backup server may fill {share:percent} of its {pool:size}.")
+        text = Text("Available is {share:percent} of a backup server’s {pool:size}.")
         yield text.filled(share=usable.inputs["fill_limit"], pool=usable.inputs["pool"])

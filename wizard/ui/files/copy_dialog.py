@@ -50,8 +50,8 @@ class CopyDialog(QDialog):
         self.design = QCheckBox(tr("Requirements and design"))
         self.design.setChecked(True)
         hint = tr(
-            "Availability, backup, and VMs and sites without their names. The hardware stays if it is all new, until "
-            "the answers change."
+            "Availability, backup, and VMs and sites without their names. Newly bought hardware is copied too, "
+            "but sized again when you change the VMs, even if a supplier quoted it."
         )
         _add_choice(column, self.design, hint)
         self.prices = QCheckBox(tr("Prices and terms"))
