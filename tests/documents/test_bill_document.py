@@ -97,7 +97,7 @@ def test_a_request_has_no_amount_no_customer_and_no_project(tmp_path):
         assert "EUR" not in re.findall(r"\w+", content), file.name
         assert not [one for amount in amounts if (one := ENGLISH.money(amount)) in content], file.name
         assert "AMD EPYC" in content
-        assert f"Please quote for a term of {offer.years} years" in content, file.name
+        assert f"for each year of a term of {offer.years} years" in content, file.name
     assert not pikepdf.open(next(folder.glob("*.pdf"))).attachments
     book = openpyxl.load_workbook(next(folder.glob("*.xlsx")), data_only=True)
     numbers = [
