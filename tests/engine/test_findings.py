@@ -100,6 +100,11 @@ def stretch_project(rtt=5, gbps=100, **witness_link):
     }
 
 
+def half_used_disks():
+    """Return VMs that store 500 GiB, and need 650 GiB with their reserve."""
+    return {"workload": {"groups": [group(count=10, disk="100 GiB", disk_used="50 GiB")], "size_by": "measured"}}
+
+
 def with_storage(kind="fc", **overrides):
     storage = {"kind": kind, "usable": "60 TiB", "redundant": True, **overrides}
     return {"existing": {"quorum_host": True, "storage": [storage]}}
@@ -496,6 +501,18 @@ FINDING_PAIRS = [
         "The VMs fill the existing storage to 83.3 %; plan its expansion from 80 %.",
         ("cluster-shared", with_storage(usable="1200 GiB")),
         ("cluster-shared", with_storage(usable="1250 GiB")),
+    ),
+    (
+        WARNING,
+        "With their reserve, the VMs fill the existing storage to 92.9 %; plan its expansion from 80 %.",
+        ("cluster-shared", half_used_disks() | with_storage(usable="700 GiB")),
+        ("cluster-shared", half_used_disks() | with_storage(usable="900 GiB")),
+    ),
+    (
+        WARNING,
+        "The existing storage needs 50 GiB more: *. Check whether it has unassigned space.",
+        ("cluster-shared", half_used_disks() | with_storage(usable="600 GiB", imported_size="600 GiB")),
+        ("cluster-shared", half_used_disks() | with_storage(usable="700 GiB", imported_size="700 GiB")),
     ),
     (
         ADVICE,

@@ -40,7 +40,7 @@ PINNED = [
         "A server has 0 free bays; we recommend 2.",
     ),
     (170, {"platform": "dl145-g11"}, "servers", "data centre servers that are usual above 3"),
-    (5, {"platform": "st650-v3"}, "servers", "we recommend it as a single server, not in a cluster."),
+    (5, {"platform": "st650-v3"}, "servers", "servers that are usual in a cluster."),
     (
         28,
         {"drive": "ssd-sata-ri-1.92tb", "drives_per_node": 4, "nodes_per_site": 3},

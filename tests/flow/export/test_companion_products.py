@@ -134,9 +134,8 @@ def manager_table(offer, edition):
     return blocks[start + 1]
 
 
-@pytest.mark.parametrize("edition", ["complete", "annex"])
-def test_fleet_offer_states_the_managers_network_requirements_once(edition):
-    rows = manager_table(cached_plan("sites").offer, edition).rows
+def test_fleet_offer_states_the_managers_network_requirements_once():
+    rows = manager_table(cached_plan("sites").offer, "complete").rows
     ports = ("8007", "no access to the Ceph network", "8006", "8443", "4789")
     assert all(port in row.cells[1] for port, row in zip(ports, rows, strict=True))
     assert all(row.links[0].startswith("https://") for row in rows)
@@ -144,7 +143,7 @@ def test_fleet_offer_states_the_managers_network_requirements_once(edition):
 
 
 def test_air_gap_limits_the_manager():
-    assert "cannot activate keys" in manager_table(offer_of(project_of("sites")), "annex").rows[0].cells[1]
+    assert "cannot activate keys" in manager_table(offer_of(project_of("sites")), "complete").rows[0].cells[1]
 
 
 def test_single_cluster_has_no_manager_section():

@@ -203,7 +203,7 @@ def test_the_documents_show_the_ups():
     offer = offer_of(project_with("UPS", "topology pin"))
     words = words_of(offer)
     runtime = f"estimated runtime: {offer.design.locations[0].ups.runtime_minutes}"
-    assert all(part in words for part in (runtime, "Connection of the UPS", "rating and runtime are estimates"))
+    assert all(part in words for part in (runtime, "Connection of the UPS", "Rating and runtime are estimates"))
     assert "power distribution, UPS" not in words
     assert build_rack_elevations(offer.design, Formatter(ENGLISH, "EUR"))[0].machines[0].name.startswith("UPS")
     assert any("before the UPS is empty" in notice.render() for notice in drill_notices(offer.design))
