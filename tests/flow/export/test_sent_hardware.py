@@ -92,7 +92,12 @@ def test_hardware_of_an_older_revision_is_rebuilt_from_its_positions(name):
         rebuilt = configuration_from_positions(revision, make_context(revision.asked))
         assert rebuilt.clusters[0].groups == revision.configuration.clusters[0].groups
         assert rebuilt.backup == revision.configuration.backup
-        assert (offer.design.blockers, offer.design.storage) == ((), offer_of(project).design.storage)
+        assert offer.design.blockers == ()
+        storage = offer_of(project).design.storage
+        if storage.existing:  # Those releases stated the customer's array at its fill limit.
+            assert offer.design.storage.usable_bytes == storage.usable_bytes * 4 // 5
+        else:
+            assert offer.design.storage == storage
 
 
 @pytest.mark.parametrize("release", ["0f5372f", "76cffc3"])

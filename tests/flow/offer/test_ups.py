@@ -202,7 +202,7 @@ def test_projects_without_a_ups_are_serialised_as_before():
 def test_the_documents_show_the_ups():
     offer = offer_of(project_with("UPS", "topology pin"))
     words = words_of(offer)
-    runtime = f"estimated runtime: {offer.design.locations[0].ups.runtime_minutes}"
+    runtime = f"empty after an estimated {offer.design.locations[0].ups.runtime_minutes}"
     assert all(part in words for part in (runtime, "Connection of the UPS", "Rating and runtime are estimates"))
     assert "power distribution, UPS" not in words
     assert build_rack_elevations(offer.design, Formatter(ENGLISH, "EUR"))[0].machines[0].name.startswith("UPS")
