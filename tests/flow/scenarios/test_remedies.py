@@ -129,7 +129,7 @@ def test_only_a_budgetary_quote_lists_remedies_that_were_not_taken() -> None:
 @pytest.mark.slow
 def test_one_copy_warning_has_both_remedies_and_stays_accepted_after_one() -> None:
     project = example_with_answers()
-    (warning,) = (finding for finding in size_and_build_offer(project).findings if "3-2-1" in str(finding.text))
+    (warning,) = (finding for finding in size_and_build_offer(project).findings if "backup lacks" in str(finding.text))
     assert {key for key, trial in remedies_by_key(project).items() if warning in trial.remedy.mends} == {
         "offsite",
         "offline",
