@@ -60,7 +60,9 @@ def test_services_resolve_the_conversion_warning_of_a_result_without_keys():
     assert not any(finding.key for finding in findings)
     assert sum(finding.is_resolved_by_services for finding in findings) == 1
     sent, reopened = stored_states(path)
-    assert (sent["exclusions"], sent["networks"][0]) == (reopened["exclusions"], reopened["networks"][0])
+    assert sent["exclusions"] == reopened["exclusions"]
+    # The revision keeps the bond that it was sent with. A draft does not presume MLAG of the customer's switches.
+    assert (sent["networks"][0], reopened["networks"][0]) == ("lacp", "lan-bond")
 
 
 def test_a_checksum_accepts_no_other_warning_of_its_rule():
