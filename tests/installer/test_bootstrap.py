@@ -434,7 +434,7 @@ def test_ci_runs_the_quick_and_the_slow_tests(tmp_path, failing, status, runs):
     python = tmp_path / "python3"
     python.write_text(f'#!/bin/sh\nshift\necho "$*" >>"{calls}"\n[ "$*" != "{failing}" ]\n')
     python.chmod(0o755)
-    environment = {**os.environ, "PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
+    environment = {**os.environ, "RACKWRIGHT_PYTHON": str(python)}
     assert subprocess.run([ROOT / ".ci" / "run"], env=environment, check=False).returncode == status
     assert calls.read_text().splitlines() == ["test", "test --slow"][:runs]
 
