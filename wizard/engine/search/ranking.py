@@ -120,7 +120,12 @@ def design_rank(design: Design) -> tuple[int, Decimal]:
 
     Each rule outweighs all less important ones, and a restart that fails outweighs all rules.
     """
-    weight = sum(1 << STANDARD_RULES.index(rule) for rule in unexplained_deviations(design))
+    missed = unexplained_deviations(design)
+    if design.retained_nodes:
+        # Kept servers are not extended or rebuilt for a rule, so only the new clusters count.
+        new_clusters = (cluster.design for cluster in design.clusters if not cluster.design.retained_nodes)
+        missed = {rule for cluster in new_clusters for rule in unexplained_deviations(cluster)}
+    weight = sum(1 << STANDARD_RULES.index(rule) for rule in missed)
     if design.recovery.shortfall is not None:
         weight += 1 << len(STANDARD_RULES)
     return weight, design.ranking_net
