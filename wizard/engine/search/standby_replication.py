@@ -37,6 +37,7 @@ from wizard.engine.requirements.sites import (
 from wizard.engine.search.cluster_hardware import propose_cluster
 from wizard.engine.search.layout import Layout, SizedLayout, prefix_reasons, size_clusters
 from wizard.engine.search.project_search import ProjectSearch
+from wizard.engine.search.ranking import design_rank
 from wizard.engine.search.topology_reasons import with_cluster_reasons
 from wizard.engine.topologies.restart_time import start_duration
 from wizard.model.labels.names import TOPOLOGY_LABELS
@@ -44,6 +45,7 @@ from wizard.model.parts.standby import REPLICATION_LABELS, ReplicationMethod
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Recovery
 from wizard.model.results.findings import Reason
+from wizard.model.values.money import integer_cents
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div, floor_exact
 
@@ -154,12 +156,7 @@ def _without_branches(layout: Layout, search: ProjectSearch) -> tuple[Layout, Pr
 
 
 def _best_method(layout: Layout, search: ProjectSearch, methods: Methods) -> SizedLayout:
-    sized: dict[ReplicationMethod, SizedLayout] = {}
-    for method in methods:
-        # A journal needs the same hardware as snapshots and slows down writes, so it is the last resort.
-        if method == "rbd-journal" and "rbd-snapshot" in sized and sized["rbd-snapshot"].fits:
-            continue
-        sized[method] = _size_method(method, layout, search)
+    sized = _size_methods(layout, search, methods)
     # Only a method that meets more of the requirements, or keeps more servers, may enlarge a branch.
     first = min(sized.values(), key=lambda fleet: fleet.rank)
     equal = (fleet for fleet in sized.values() if fleet.design and fleet.rank[:-1] == first.rank[:-1])
@@ -172,6 +169,36 @@ def _best_method(layout: Layout, search: ProjectSearch, methods: Methods) -> Siz
         first_reason = fleet.judged_as(Topology.FLEET).reasons[:1]
         reasons.extend(prefix_reasons(REPLICATION_LABELS[method], first_reason))
     return SizedLayout(None, tuple(reasons))
+
+
+def _size_methods(layout: Layout, search: ProjectSearch, methods: Methods) -> dict[ReplicationMethod, SizedLayout]:
+    synced = None
+    if "backup-sync" in methods:
+        # It works with any storage, so its price cuts short the long search for a conversion of kept servers.
+        synced = _size_method("backup-sync", layout, search)
+        if synced.design is not None and _keeps_servers_without_fault(synced):
+            search = replace(search, max_cents=integer_cents(synced.design.ranking_net), extension_searches={})
+    sized: dict[ReplicationMethod, SizedLayout] = {}
+    for method in methods:
+        # A journal needs the same hardware as snapshots and slows down writes, so it is the last resort.
+        if method == "rbd-journal" and "rbd-snapshot" in sized and sized["rbd-snapshot"].fits:
+            continue
+        if method == "backup-sync" and synced is not None:
+            sized[method] = synced
+        else:
+            sized[method] = _size_method(method, layout, search)
+    return sized
+
+
+def _keeps_servers_without_fault(fleet: SizedLayout) -> bool:
+    """Return whether a fleet keeps all owned servers, and only a cheaper one could rank before it."""
+    plans = [proposal.plan for request, proposal in fleet.clusters if request.owned]
+    if not plans or any(plan is None or plan.needs_rebuild for plan in plans):
+        return False
+    if fleet.design is None or not fleet.fits or fleet.design.missed_requirements:
+        return False
+    missed_rules, _ = design_rank(fleet.design)
+    return not missed_rules
 
 
 def _enlarges_branch(fleet: SizedLayout, search: ProjectSearch) -> bool:
