@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.omissions import block_omissions
@@ -17,7 +18,7 @@ from wizard.engine.existing_servers.findings import (
 from wizard.engine.existing_servers.owned import ExistingInputs
 from wizard.engine.existing_servers.reinstallation import check_reinstallation
 from wizard.engine.existing_servers.unfit import check_unfit
-from wizard.engine.requirements.cluster_requests import OwnedServers
+from wizard.engine.requirements.cluster_requests import ClusterRequest, OwnedServers
 from wizard.engine.requirements.context import Context
 from wizard.engine.search.first_limit import with_first_limit
 from wizard.engine.search.layout import SizedLayout
@@ -36,7 +37,13 @@ from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
-OwnedPlan = tuple[OwnedServers, ExtensionPlan]
+
+class OwnedPlan(NamedTuple):
+    """A cluster that keeps servers, with the plan for them."""
+
+    request: ClusterRequest
+    owned: OwnedServers
+    plan: ExtensionPlan
 
 
 def describe_extension(
@@ -47,8 +54,12 @@ def describe_extension(
     existing = inputs.existing
     design = sized.design
     assert design is not None
-    owned = [(request.owned, proposal.plan) for request, proposal in sized.clusters if request.owned and proposal.plan]
-    plans = [plan for _, plan in owned]
+    owned = [
+        OwnedPlan(request, request.owned, proposal.plan)
+        for request, proposal in sized.clusters
+        if request.owned and proposal.plan
+    ]
+    plans = [cluster.plan for cluster in owned]
     design = with_inventory_findings(design, owned, inputs, context, (*unused, *_replaced_servers(sized, context)))
     design = block_omissions(design, search.backup, search.cache)
     return Extension.of(
@@ -78,13 +89,17 @@ def with_inventory_findings(
 ) -> Design:
     """Return a design with the findings on what is assumed about its owned servers; the same object if it has them."""
     findings = [*further]
-    plans = [plan for _, plan in clusters]
-    for owned, plan in clusters:
+    plans = [cluster.plan for cluster in clusters]
+    for request, owned, plan in clusters:
         added = [server_of_group(group, None, context.on.year) for group in plan.new]
-        findings += (*check_upgrade_prerequisites(plan), *check_server_assumptions(plan), *check_reinstallation(plan))
+        findings += (
+            *check_upgrade_prerequisites(plan),
+            *check_server_assumptions(plan),
+            *check_reinstallation(plan, request),
+        )
         findings += check_unfit(owned, plan.kept, context)
         findings += check_compatibility(owned.as_stated, added, inputs.hardware, context) if plan.kept else ()
-    subscribes = any(owned.needs_subscriptions for owned, _ in clusters)
+    subscribes = any(cluster.owned.needs_subscriptions for cluster in clusters)
     findings += check_omitted_items(inputs.existing, plans, context, subscriptions=subscribes)
     if set(findings) <= set(design.findings):
         return design

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from fractions import Fraction
 
+from wizard.engine.requirements.cluster_requests import ClusterRequest
 from wizard.engine.requirements.design_standard import stored_bytes
 from wizard.engine.upgrade_search.plan import ExtensionPlan
 from wizard.engine.violations.capacity import describe_shortfall, required_capacity
@@ -19,12 +21,21 @@ _RULE = "existing.reinstallation"
 _FILE_STORAGE = ("nfs", "cifs")
 
 
-def check_reinstallation(plan: ExtensionPlan) -> Iterator[Finding]:
+def check_reinstallation(plan: ExtensionPlan, request: ClusterRequest) -> Iterator[Finding]:
     """Yield whether today's VMs keep running while the servers are reinstalled, and have storage to move to."""
-    if plan.servers and plan.existing.needs_reinstallation and plan.context.demand.memory_bytes:
-        today = plan.today()
-        yield _check_remaining_servers(today)
-        yield from _check_free_storage(today)
+    if not (plan.servers and plan.existing.needs_reinstallation and request.own_groups):
+        return
+    if request.takes_over:  # it is also sized for VMs that run elsewhere
+        answers = plan.context.answers.with_groups(request.own_groups, plan.context.rules)
+        plan = replace(plan, context=replace(plan.context, answers=answers))
+    today = plan.today()
+    if not today.context.demand.memory_bytes:
+        return
+    for finding in (_check_remaining_servers(today), *_check_free_storage(today)):
+        if request.key is None:
+            yield finding
+        else:
+            yield replace(finding, text=Text("{site}: {reason}", site=request.key, reason=finding.text))
 
 
 def _check_remaining_servers(plan: ExtensionPlan) -> Finding:

@@ -14,7 +14,7 @@ from wizard.engine.evaluation.checks import sort_by_severity
 from wizard.engine.evaluation.evaluate import evaluate
 from wizard.engine.evaluation.runway import last_fitting_month
 from wizard.engine.existing_servers.compatibility import check_compatibility
-from wizard.engine.existing_servers.extension import describe_extension, with_inventory_findings
+from wizard.engine.existing_servers.extension import OwnedPlan, describe_extension, with_inventory_findings
 from wizard.engine.existing_servers.findings import check_server_assumptions
 from wizard.engine.existing_servers.headline import explain_no_topology, verdict_texts
 from wizard.engine.existing_servers.owned import (
@@ -163,7 +163,8 @@ def check_retained_servers(design: Design, inputs: ExistingInputs, context: Cont
             needs_rebuild = is_rebuild(owned.existing, cluster.topology, adds_nodes=adds_nodes)
             has_quorum_host = configuration.quorum_host is not None
             plan = ExtensionPlan(cluster, request.context_in(context), owned.existing, needs_rebuild, has_quorum_host)
-            clusters.append((replace(owned, needs_subscriptions=any(group.subscription for group in plan.kept)), plan))
+            owned = replace(owned, needs_subscriptions=any(group.subscription for group in plan.kept))
+            clusters.append(OwnedPlan(request, owned, plan))
     return with_inventory_findings(design, clusters, inputs, context) if clusters else design
 
 
