@@ -21,7 +21,7 @@ from wizard.cli.field_values import set_flags
 from wizard.flow.inventory.places import MAIN_PLACE, Place
 from wizard.flow.inventory.regrouping import with_choices
 from wizard.flow.today.choices import with_basis
-from wizard.flow.today.hardware_ways import planned_clusters, with_way
+from wizard.flow.today.hardware_ways import planned_clusters, with_way, with_ways
 from wizard.flow.today.plan import (
     current_targets,
     with_first_plan,
@@ -318,3 +318,31 @@ def test_entered_drives_stay_with_their_cluster_when_a_year_is_chosen():
     assert [server.drives for server in dated.existing.servers] == [
         server.drives for server in project.existing.servers
     ]
+
+
+@pytest.mark.parametrize(("source", "place"), [(DMZ, Place("HQ", "DMZ")), (LINE, Place("Plant"))])
+def test_a_typed_row_moves_with_its_cluster_unless_that_is_left_out(source, place):
+    project = with_proposed_targets(draft_project(estate_of_clusters()), ENGLISH)
+    typed = {"name": "Typed", "count": 5, "vcpus": 2, "memory": "4 GiB", "disk": "50 GiB", **place._asdict()}
+    project = with_answers(project, {"workload.groups": [typed, *project.workload.groups]})
+    for target, expected in (("main", Place("HQ")), ("exclude", place)):
+        row = with_targets(project, {source: target}, ENGLISH).workload.groups[0]
+        assert (row.name, row.count, Place(row.site, row.cluster)) == ("Typed", 5, expected)
+
+
+@pytest.mark.slow
+def test_two_kept_standby_hosts_are_not_rebuilt_with_ceph_for_a_rule_of_the_standard():
+    project = draft_project(estate_of_clusters(2025))
+    project = with_targets(project, {RECOVERY: "standby", **dict.fromkeys((TEST, DMZ, LINE), "exclude")}, ENGLISH)
+    project = with_ways(project, {cluster.place: "keep" for cluster in planned_clusters(project)})
+    vms = {"name": "Linux", "count": 64, "vcpus": 2, "memory": "14 GiB", "disk": "100 GiB"}
+    project = with_answers(project, {"workload.groups": [vms]})
+    assert set(ways(project).values()) == {"keep"}
+    totals = []
+    for standard in ("economy", "standard", "performance"):
+        design = SIZER.size(with_answers(project, {"preferences.standard": standard}), DAY, design_only=True).chosen
+        assert all(cluster.design.storage.existing for cluster in design.clusters)
+        totals.append(design.price.total_net)
+    assert totals == sorted(totals)
+    reinstalled = [str(finding.text) for finding in design.findings if finding.rule == "existing.reinstallation"]
+    assert {text.partition(":")[0] for text in reinstalled} == {"HQ"}

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import chain
@@ -122,7 +122,12 @@ def with_inventory(
     }
     if not inventory.choices.targets:
         derived["clusters"] = _with_branches(inventory.clusters, sources)
-    rows = (*edits.own_groups, *_with_raised_counts(groups, edits.raised), *edits.groups_below)
+    moves = _moved_places(earlier, inventory, edits.places, places)
+    rows = (
+        *_following_moves(edits.own_groups, moves),
+        *_with_raised_counts(groups, edits.raised),
+        *_following_moves(edits.groups_below, moves),
+    )
     updated = validated_copy(
         project,
         inventory=inventory.model_copy(update=derived),
@@ -132,6 +137,31 @@ def with_inventory(
     )
     vacated = {place.site for place in edits.places.values()} - {place.site for place in places.values()}
     return _without_vacated_sites(updated, vacated, edits.places)
+
+
+def _moved_places(
+    earlier: StoredInventory,
+    inventory: StoredInventory,
+    old_places: Mapping[Location, Place],
+    new_places: Mapping[Location, Place],
+) -> dict[Place, Place]:
+    """Return the successor of each further cluster or site that another target dissolves."""
+    before = chosen_targets(earlier.choices)
+    after = chosen_targets(inventory.choices)
+    moves = {}
+    for location, place in old_places.items():
+        old_target = before.get(location, "main")
+        has_moved = after.get(location, old_target) not in (old_target, "exclude")
+        if has_moved and old_target != "main" and place not in new_places.values():
+            moves[place] = new_places.get(location, MAIN_PLACE)
+    return moves
+
+
+def _following_moves(groups: Iterable[GuestGroup], moves: Mapping[Place, Place]) -> Iterator[GuestGroup]:
+    """Yield typed rows in the new place of their cluster. Left behind, they would need servers of their own."""
+    for group in groups:
+        place = moves.get(Place(group.site, group.cluster))
+        yield group if place is None else group.model_copy(update=place._asdict())
 
 
 def _with_raised_counts(groups: Sequence[GuestGroup], raised: Sequence[GuestGroup]) -> list[GuestGroup]:
