@@ -12,8 +12,15 @@ from wizard.documents.drawings.cables import cable_scene
 from wizard.documents.drawings.capacity import capacity_scene, capacity_segments
 from wizard.documents.drawings.charts import PriceSwing, swing_scene
 from wizard.documents.drawings.lines import SMALL_FONT_SIZE
-from wizard.documents.drawings.rack import MAX_RACK_UNITS, build_rack_elevations, rack_scene
+from wizard.documents.drawings.rack import (
+    MAX_RACK_UNITS,
+    MountedDevice,
+    RackElevation,
+    build_rack_elevations,
+    rack_scene,
+)
 from wizard.documents.drawings.scene import Label, Line, Rect
+from wizard.documents.drawings.system.canvas import QUIET, Canvas
 from wizard.documents.formatting import Formatter
 from wizard.model.results.cabling import CableRun, PortEnd
 from wizard.model.values.text import ENGLISH, Text
@@ -115,3 +122,15 @@ def test_adjacent_names_wrap_instead_of_being_truncated() -> None:
     labels = [shape.text for shape in scene.shapes if isinstance(shape, Label)]
     assert {"Anderer", "Standort", "Vorhandenes", "Netz"} <= set(labels)
     assert not any("…" in text for text in labels)
+
+
+def test_a_long_place_name_breaks_at_its_hyphen() -> None:
+    canvas = Canvas(FORMATTER, lambda text, _size, _weight: len(text))
+    lines = canvas.wrap(Text("{name}", name="Branch Villingen-Schwenningen"), QUIET, 15)
+    assert list(map(str, lines)) == ["Branch", "Villingen-", "Schwenningen"]
+
+
+def test_a_narrow_rack_names_a_ups_by_its_rating() -> None:
+    rack = RackElevation("", (MountedDevice("UPS 1500 VA / 1000 W with network card", 2, "copies"),))
+    scene = rack_scene([rack] * 3, FORMATTER, lambda text, _size, _weight: 4 * len(text))
+    assert "UPS 1500 VA" in {shape.text for shape in scene.shapes if isinstance(shape, Label)}

@@ -146,8 +146,10 @@ def _draw_rack(
 
 
 def _name_abbreviations(name: str) -> tuple[str, ...]:
-    """Return the full name, the name without its parenthesis, and the part before its colon."""
-    return name, name.partition(" (")[0], name.partition(":")[0].partition(" (")[0]
+    """Return the full name, the name without its parenthesis, and the part before its colon or its slash."""
+    without_remark = name.partition(" (")[0]
+    kind = without_remark.partition(":")[0]
+    return name, without_remark, kind, kind.partition(" / ")[0]
 
 
 def rack_alt_text(racks: Sequence[RackElevation], formatter: Formatter) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Final, Literal, NamedTuple
@@ -161,7 +162,13 @@ class Canvas:
                     lines[-1] = longer
                 else:
                     lines.append(part)
-        return [Text("{text}", text=line) for line in lines]
+        return [Text("{text}", text=part) for line in lines for part in self._split_at_hyphens(line, style, width)]
+
+    def _split_at_hyphens(self, line: str, style: Style, width: float) -> list[str]:
+        """Break a name such as Villingen-Schwenningen if it is wider than a line."""
+        if self.measure(line, style.size, style.weight) <= width:
+            return [line]
+        return [part for part in re.split("(?<=-)", line) if part]
 
     def paragraph(self, at: Point, text: Text, style: Style, width: float, anchor: Anchor = "middle") -> float:
         """Draw a text in as many lines as it needs; return the baseline of the next line."""
