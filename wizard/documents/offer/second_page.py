@@ -31,4 +31,4 @@ def second_page_blocks(source: DocumentSource, crowding: Crowding, *, has_terms:
     yield from prerequisite_blocks(source)
     yield from choice_blocks(source, choices)
     yield from order_blocks(source, choices, has_terms=has_terms)
-    yield PageBreak(soft=not source.has_chapter("contents"))
+    yield PageBreak(soft=True)
