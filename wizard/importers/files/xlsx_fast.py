@@ -17,6 +17,7 @@ from typing import IO, Any, NamedTuple
 from unicodedata import normalize
 
 from wizard.importers.files import limits
+from wizard.importers.files.possessive import optional, repeated
 
 _CHUNK_BYTES = 1 << 19
 _MAX_COLUMNS = 300
@@ -30,11 +31,13 @@ _NUMBER_FORMAT_ID = re.compile(rb"<xf\s[^<>]*?numFmtId=\"(\d+)\"")
 """The number format in ``<xf numFmtId="14" fontId="0"/>``."""
 _NON_DATE_FORMATS = frozenset({0, 1, 2, 3, 4, 9, 10, 11, 37, 38, 39, 40, 48, 49})
 """Built-in number formats that show no date or time."""
-_FORMULA = r"(?:<f[ />][^<]*+(?:</f>)?+)?+"
+_FORMULA = optional("<f[ />][^<]*+" + optional("</f>"))
 """A cell's formula, if it has one, such as ``<f>A1*2</f>``."""
-_CAPTURED_VALUE = rf"(?:(?<=/)>|>{_FORMULA}(?:<(?:v|is><t[^<>]*+)>([^<]*+)</(?:v|t></is)>)?+</c>)"
+_VALUE = "<v>[^<]*+</v>"
+_VALUE_OR_TEXT = "<(?:v|is><t[^<>]*+)>([^<]*+)</(?:v|t></is)>"
+_CAPTURED_VALUE = f"(?:(?<=/)>|>{_FORMULA}{optional(_VALUE_OR_TEXT)}</c>)"
 """The rest of a cell after its attributes, such as ``><v>42</v></c>`` or ``><is><t>web01</t></is></c>``."""
-_SKIPPED_VALUE = f"(?:<v>[^<]*+</v></c>|(?<=/>)|<is><t[^<]*+</t></is></c>|{_FORMULA}(?:<v>[^<]*+</v>)?+</c>)"
+_SKIPPED_VALUE = f"(?:{_VALUE}</c>|(?<=/>)|<is><t[^<]*+</t></is></c>|{_FORMULA}{optional(_VALUE)}</c>)"
 """The content and end of a cell that is not read, such as ``<v>42</v></c>``."""
 
 
@@ -198,8 +201,8 @@ def _compile_row_pattern(text: bytes, skipped_columns: Collection[int]) -> re.Pa
                 f"{prefix}[{''.join(name[-1] for name in members)}]"
                 for prefix, members in groupby(columns, _column_prefix)
             )
-            cells.append(rf'(?:<c r="(?:{"|".join(letters)})\d[^<]*+{_SKIPPED_VALUE})*+')
+            cells.append(repeated(rf'<c r="(?:{"|".join(letters)})\d[^<]*+{_SKIPPED_VALUE}'))
         else:
-            cells += [rf'(?:<c r="{name}\1"([^<>]*+){_CAPTURED_VALUE})?+' for name in columns]
+            cells += [optional(rf'<c r="{name}\1"([^<>]*+){_CAPTURED_VALUE}') for name in columns]
     # For one column, this matches <row r="7"><c r="A7" t="s"><v>42</v></c></row>.
     return re.compile(rf'<row r="(\d++)"([^<>]*+)(?:(?<=/)>|>{"".join(cells)}</row>)'.encode())
