@@ -165,10 +165,7 @@ def draw_further_clusters(canvas: Canvas, clusters: Sequence[Cluster], top: floa
     width = (WIDTH - 4 - _GAP) / _COLUMNS
     height = _HEIGHT + 16
     bottom = top
-
-    def fits_in_two_lines(title: Text) -> bool:
-        return len(canvas.wrap(title, TITLE, width - _SMALL_WIDTH - 26)) <= 2
-
+    text_width = width - _SMALL_WIDTH - 26
     for index, cluster in enumerate(shown):
         row, column = divmod(index, _COLUMNS)
         left = (WIDTH - width) / 2 if len(shown) == 1 else 2 + column * (width + _GAP)
@@ -176,18 +173,29 @@ def draw_further_clusters(canvas: Canvas, clusters: Sequence[Cluster], top: floa
         canvas.box(frame, "surface", radius=12)
         draw_small_cluster(canvas, cluster, Box(frame.x + 8, frame.y + 8, _SMALL_WIDTH, 0))
         x = frame.x + _SMALL_WIDTH + 20
-        title = words.fitting_site_title(cluster.source.site, cluster, fits_in_two_lines)
+        title = _fitting_title(canvas, cluster, text_width)
         y = frame.y + 22
-        for line in canvas.wrap(title, TITLE, frame.right - x - 6):
-            canvas.text((x, y), [line], TITLE, frame.right - x - 6, "start")
+        for line in canvas.wrap(title, TITLE, text_width):
+            canvas.text((x, y), [line], TITLE, text_width, "start")
             y += 16
-        canvas.paragraph((x, y), words.summarise_nodes(cluster), QUIET, frame.right - x - 6, "start")
+        canvas.paragraph((x, y), words.summarise_nodes(cluster), QUIET, text_width, "start")
         bottom = frame.bottom
     hidden = sum(cluster.source.count for cluster in groups[_MOST_CLUSTERS:])
     if not hidden:
         return bottom
     canvas.text((WIDTH / 2, bottom + 18), [Text("and {n:more cluster|more clusters}", n=hidden)], QUIET, WIDTH)
     return bottom + 22
+
+
+def _fitting_title(canvas: Canvas, cluster: Cluster, width: float) -> Text:
+    """Return a cluster's title in two lines, or in three if the summary below it leaves room."""
+    summary_lines = len(canvas.wrap(words.summarise_nodes(cluster), QUIET, width))
+    most_lines = 3 if summary_lines <= 2 else 2
+
+    def fits(title: Text) -> bool:
+        return len(canvas.wrap(title, TITLE, width)) <= most_lines
+
+    return words.fitting_site_title(cluster.source.site, cluster, fits)
 
 
 def _with_equal_branches_merged(clusters: Sequence[Cluster]) -> list[Cluster]:
