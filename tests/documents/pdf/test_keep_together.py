@@ -95,3 +95,10 @@ def test_slightly_overlong_contents_are_fitted_on_one_page(headings: int, wanted
     heading_blocks = (Heading(2 if n % 3 else 1, f"Abschnitt {n}", f"a{n}") for n in range(headings))
     pages = render_page_texts((ContentsBlock("Inhalt"), PageBreak(), *heading_blocks), 0)
     assert page_index(f"Abschnitt {headings - 1}", pages) == wanted - 1
+
+
+def test_the_first_chapter_follows_the_last_lines_of_long_contents() -> None:
+    headings = [Heading(2 if n else 1, f"Abschnitt {n}.", f"a{n}") for n in range(75)]
+    pages = render_page_texts((ContentsBlock("Inhalt"), *headings), 0)
+    assert page_index("Abschnitt 74.", pages) == 1
+    assert "Abschnitt 0." in pages[1]

@@ -159,7 +159,7 @@ class StoryBuilder:
             case Derivation():
                 return [self._build_derivation(block)]
             case ContentsBlock():
-                return [*self._build_contents(block, headings), NewPage()]
+                return [*self._build_contents(block, headings), CondPageBreak(_SOFT_BREAK_HEIGHT)]
             case PageBreak(soft):
                 return [CondPageBreak(_SOFT_BREAK_HEIGHT) if soft else NewPage()]
             case CoverBlock():

@@ -106,7 +106,7 @@ class ContentsLine(Flowable):
             indent = _TITLE_INDENT
         else:
             title = number
-            indent = 0.0
+            indent = 0.0 if level == 1 else _TITLE_INDENT
         title_width = TEXT_WIDTH - indent - _PAGE_NUMBER_WIDTH
         title = elide_text(title, title_width, self.style.fontSize, weight, self.look.measure)
         draw_text(canvas, title, indent, self._baseline, self.style.fontName, self.style.fontSize, self.look, role)
