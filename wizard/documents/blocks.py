@@ -333,18 +333,21 @@ def format_cell(cell: Cell, kind: ColumnKind, language: Language) -> str:
     return language.number(cell)
 
 
-def plain_widths(table: Table, width: float, figure_width: Callable[[int], float]) -> list[float]:
-    """Divide a width by the columns' weights. The widest text column yields to figures that would wrap.
+def plain_widths(table: Table, width: float, word_width: Callable[[int], float]) -> list[float]:
+    """Divide a width by the columns' weights. The widest text column yields to figures and bold words that would break.
 
-    ``figure_width`` returns what the longest figure of a column needs.
+    ``word_width`` returns what the longest word or figure of a column needs.
     """
     total_weight = sum(column.weight for column in table.columns)
     widths = [width * column.weight / total_weight for column in table.columns]
     text_columns = [index for index, column in enumerate(table.columns) if column.kind == "text"]
     for index, column in enumerate(table.columns):
-        if text_columns and column.kind in ("money", "number"):
-            missing = max(figure_width(index) - widths[index], 0.0)
-            widths[max(text_columns, key=lambda other: widths[other])] -= missing
+        if text_columns and (column.strong or column.kind in ("money", "number")):
+            widest = max(text_columns, key=lambda other: widths[other])
+            missing = max(word_width(index) - widths[index], 0.0)
+            if column.kind == "text":  # a name can have any length
+                missing = min(missing, widths[widest] / 4)
+            widths[widest] -= missing
             widths[index] += missing
     return widths
 

@@ -91,3 +91,17 @@ def test_longest_rule_key_is_not_broken() -> None:
     longest = max(widths, key=widths.__getitem__)
     table = Table((Column("", weight=3), Column("")), (Row(("word " * 60, longest)),))
     assert column_widths(table, ENGLISH, TEXT_WIDTH, look)[1] - 2 * CELL_PADDING >= widths[longest]
+
+
+def test_a_column_of_names_widens_for_a_long_word_up_to_a_limit() -> None:
+    fonts.register_fonts()
+    look = BrandStyle().look
+    columns = (Column("", weight=1, strong=True), Column("", weight=4))
+
+    def widths(name):
+        return column_widths(Table(columns, (Row((name, "3 nodes")),), plain=True), ENGLISH, 400, look)
+
+    name = "Villingen-Schwenningen,"
+    assert widths("Graz") == [80, 320]
+    assert widths(name)[0] - 2 * CELL_PADDING >= look.measure(name, look.style("cell").fontSize, "semibold")
+    assert widths("W" * 120) == [160, 240]

@@ -249,7 +249,7 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
     A column of short texts gets no more than the width of its longest text.
     """
     if block.plain:
-        return plain_widths(block, width, partial(_figure_width, block, language, look))
+        return plain_widths(block, width, partial(_bold_word_width, block, language, look))
     natural = [_natural_width(block, index, column, language, look) for index, column in enumerate(block.columns)]
     widths = [need if column.kind != "text" else 0.0 for need, column in zip(natural, block.columns, strict=True)]
     open_columns = [index for index, column in enumerate(block.columns) if column.kind == "text"]
@@ -284,12 +284,13 @@ def column_widths(block: Table, language: Language, width: float, look: PageThem
     return [column_width * width / total for column_width in widths] if total else widths
 
 
-def _figure_width(block: Table, language: Language, look: PageTheme, index: int) -> float:
-    """Return the width of a column's longest figure. A line may break at a space between two figures."""
+def _bold_word_width(block: Table, language: Language, look: PageTheme, index: int) -> float:
+    """Return the width of a column's longest word or figure in bold type."""
     size = look.style("cell").fontSize
-    texts = _column_texts(block, index, block.columns[index].kind, language)
-    figures = {figure for text in texts for figure in text.split(" ")}
-    longest = max((fonts.text_width(figure, look.faces["tabular-semibold"], size) for figure in figures), default=0.0)
+    kind = block.columns[index].kind
+    font = look.faces["semibold" if kind == "text" else "tabular-semibold"]
+    words = {word for text in _column_texts(block, index, kind, language) for word in text.split(" ")}
+    longest = max((fonts.text_width(word, font, size) for word in words), default=0.0)
     return longest + 2 * CELL_PADDING + 1
 
 
