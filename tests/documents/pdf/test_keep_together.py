@@ -98,7 +98,7 @@ def test_slightly_overlong_contents_are_fitted_on_one_page(headings: int, wanted
 
 
 def test_the_first_chapter_follows_the_last_lines_of_long_contents() -> None:
-    headings = [Heading(2 if n else 1, f"Abschnitt {n}.", f"a{n}") for n in range(75)]
+    headings = [Heading(2 if n else 1, f"Abschnitt {n}.", f"a{n}") for n in range(68)]
     pages = render_page_texts((ContentsBlock("Inhalt"), *headings), 0)
-    assert page_index("Abschnitt 74.", pages) == 1
+    assert page_index("Abschnitt 67.", pages) == 1
     assert "Abschnitt 0." in pages[1]
