@@ -32,7 +32,10 @@ pytestmark = pytest.mark.slow
 
 
 def advise(project: Project, path: Path) -> DesignAdvice:
-    return DesignFitter(project, bundled_sizer(), DAY).advise(read_requirements(path))
+    advice = DesignFitter(project, bundled_sizer(), DAY).advise(read_requirements(path))
+    for fix in filter(None, (advice.proposal, *(missed.fix for missed in advice.missed.values()))):
+        assert " net." in str(describe_fix(fix, bundled_sizer().catalogue.parts))
+    return advice
 
 
 @pytest.mark.parametrize(
@@ -213,3 +216,15 @@ def test_fitting_never_turns_a_met_row_into_an_unmet_one(tmp_path: Path, seed: i
         assert met_rows(changed, path) >= met
         assert bool(fix.topology_changes) == (offer_of(changed).topology != topology)
         assert fix.total_net == offer_of(changed).total_net
+
+
+@pytest.mark.parametrize(
+    ("text", "described"),
+    [
+        ("Backups must be retained for at least 90 days", "90 daily backups, 4 weekly backups."),
+        ("Monthly backups are kept for 12 months", "7 daily backups, 4 weekly backups, 12 monthly backups."),
+    ],
+)
+def test_a_longer_retention_keeps_the_assumed_backups(tmp_path: Path, text: str, described: str) -> None:
+    proposal = advise(with_answer(UNPINNED, "backup", None), write_list(tmp_path, text)).proposal
+    assert str(describe_fix(proposal, {})).startswith(described)

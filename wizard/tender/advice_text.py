@@ -16,6 +16,7 @@ _PHRASES: Mapping[str, Text] = {
     "subscription_years": Text("subscription for {value:year|years}"),
     "node_failures": Text("{value:node failure|node failures} tolerated"),
     "daily": Text("{value:daily backup|daily backups}"),
+    "weekly": Text("{value:weekly backup|weekly backups}"),
     "monthly": Text("{value:monthly backup|monthly backups}"),
     "wanted": Text("backup server"),
     "encrypted": Text("encrypted backups"),

@@ -10,6 +10,7 @@ import pytest
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.answers import with_answer
+from wizard.model.inputs.project import Keep
 from wizard.ui.widgets.fields.form import LineField
 
 OpenWindow = Callable[..., Person]
@@ -20,8 +21,6 @@ DEFAULTS_BY_STEP = {
         "availability.node_failures": "1",
         "availability.disk_failures": "1",
         "availability.rpo_minutes": "0",
-    },
-    StepId.AVAILABILITY: {
         "backup.daily_change_percent": "3",
         "backup.keep.last": "0",
         "backup.keep.daily": "7",
@@ -73,3 +72,13 @@ def test_a_budget_is_reformatted_and_an_ambiguous_number_is_rejected(open_window
     person.fill("backup.offsite_mbps", "1.000")
     assert "“1.000” could mean 1000 or 1: enter one of them" in person.words()
     assert "backup.offsite_mbps" in person.session.drafts
+
+
+@pytest.mark.slow
+def test_monthly_backups_are_added_to_the_assumed_ones(open_window: OpenWindow) -> None:
+    person = open_window()
+    person.go(StepId.AVAILABILITY)
+    person.fill("backup.keep.monthly", "12")
+    assert person.session.project.backup.keep == Keep(daily=7, weekly=4, monthly=12)
+    person.fill("backup.keep.weekly", "0")
+    assert person.session.project.backup.keep == Keep(daily=7, monthly=12)

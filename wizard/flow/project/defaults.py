@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from wizard.engine.evaluation.deviations import subscription_level
 from wizard.engine.requirements.defaults import resolve_answers
+from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.project import Availability, Backup, Keep, Project
 from wizard.model.inputs.workload import GuestGroup, Measured, Workload
 from wizard.model.results.design import Design
@@ -16,7 +17,7 @@ from wizard.model.values.units import GIB
 _PLACEHOLDER_WORKLOAD = Workload(
     groups=(GuestGroup(vcpus=1, memory=GIB, disk=GIB, measured=Measured(memory=GIB)),), size_by="measured"
 )
-_RETENTION_PREFIX = "backup.keep."
+RETENTION_PREFIX = "backup.keep."
 _DEFAULTS_CACHE = EqualityCache[tuple[Project, Rulebook], Mapping[str, str]](maxsize=2)
 
 
@@ -46,6 +47,15 @@ def default_answers(project: Project, rules: Rulebook) -> Mapping[str, str]:
     )
 
 
+def retention_answers(project: Project, rules: Rulebook, changes: AnswerChanges) -> AnswerChanges:
+    """Return changes to the retention together with the assumed periods, which a first answer would drop."""
+    if project.backup is not None and project.backup.keep is not None:
+        return changes
+    defaults = default_answers(project, rules)
+    assumed = {path: int(count) for path, count in defaults.items() if path.startswith(RETENTION_PREFIX)}
+    return {path: count for path, count in assumed.items() if count} | dict(changes)
+
+
 def default_subscription(project: Project, design: Design | None) -> str | None:
     """Return the subscription level that a project's design got without an answer."""
     if design is None or project.preferences.subscription is not None:
@@ -55,5 +65,5 @@ def default_subscription(project: Project, design: Design | None) -> str | None:
 
 def _collect_assumptions(project: Project, rules: Rulebook) -> Mapping[str, str]:
     answers = resolve_answers(project, rules)
-    retention = {f"{_RETENTION_PREFIX}{period}": str(getattr(answers.keep, period)) for period in Keep.model_fields}
+    retention = {f"{RETENTION_PREFIX}{period}": str(getattr(answers.keep, period)) for period in Keep.model_fields}
     return {assumption.key: assumption.value for assumption in answers.assumptions} | retention

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 from fractions import Fraction
+from typing import Any
 
-from wizard.flow.project.defaults import default_answers
+from wizard.flow.project.defaults import RETENTION_PREFIX, default_answers, retention_answers
+from wizard.model.inputs.answers import with_answers
+from wizard.model.inputs.project import Project
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.fields.form import LineField
@@ -18,9 +21,16 @@ class DefaultValueField(LineField):
 
     def is_set(self) -> bool:
         """Return whether the value is other than the assumed one. One period of the retention replaces all defaults."""
-        if self.path in self.session.drafts or self.path.startswith("backup.keep."):
+        if self.path in self.session.drafts or self.path.startswith(RETENTION_PREFIX):
             return super().is_set()
         return super().is_set() and (self._default() == "restore" or Fraction(self._default()) != self.value())
+
+    def project_with_value(self, value: Any) -> Project:
+        """Return the project with a value. The other periods of a retention keep the figures that they show."""
+        if value is None or not self.path.startswith(RETENTION_PREFIX):
+            return super().project_with_value(value)
+        project = self.session.project
+        return with_answers(project, retention_answers(project, self.session.services.rulebook(), {self.path: value}))
 
     def refresh(self) -> None:
         """Show the project's value, with this project's default as the placeholder."""
