@@ -23,6 +23,7 @@ from tests.support.prices.makers import (
 from tests.support.property_runs import example_count
 from wizard.engine.hardware_changes.change import set_value
 from wizard.engine.pipeline.inputs import change_context
+from wizard.engine.search.missing_parts import describe_requirement
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.position_edits import add_accessory, change_position, change_terms
 from wizard.flow.offers import make_offer
@@ -243,3 +244,14 @@ def test_no_server_has_a_part_that_does_not_fit(seed):
     for design in designs:
         assert not list(misfits(design.configuration))
         assert not [one for one in design.blockers if one.rule == "choice.parts_fit"]
+
+
+def test_a_card_for_two_speeds_is_named_as_such():
+    def describe(vm_gbps):
+        pins = {"topology": "hci-ceph-mesh", "storage_gbps": 25, "vm_gbps": vm_gbps}
+        configuration = chosen(with_answers(QUOTE, {"preferences": pins}), bundled_sizer()).configuration
+        cards = configuration.clusters[0].groups[0].adapters
+        return " ".join(str(describe_requirement(card, configuration, names_server=False)) for card in cards)
+
+    assert "(each port at its own speed)" in describe(10)
+    assert "own speed" not in describe(25)

@@ -10,6 +10,7 @@ from wizard.model.labels.names import INTERFACE_NAMES, join_texts, short_part_na
 from wizard.model.parts.catalogue import OPTION_TYPES, Adapter, Cable, Drive, MemoryModule, Part, QuorumHost, Slot
 from wizard.model.parts.configuration import Configuration, components_of
 from wizard.model.parts.node_group import NodeGroup
+from wizard.model.parts.port_types import running_types
 from wizard.model.values.text import Text
 from wizard.model.values.units import GB, GIB, TB
 
@@ -25,6 +26,8 @@ def describe_requirement(part: Part, configuration: Configuration, *, names_serv
     if isinstance(installed, Adapter) and machines:
         installed = _for_free_slots(installed, machines[0])
     text = Text("{name:part}", name=part.full_name) if part.number else _specification(installed)
+    if isinstance(installed, Adapter) and any(_needs_two_speeds(machine, installed) for machine in machines):
+        text = Text("{card} (each port at its own speed)", card=text)
     if not (names_server and isinstance(part, OPTION_TYPES)):
         return text
     names = [name for name in dict.fromkeys(map(_model_name, machines)) if name]
@@ -36,6 +39,11 @@ def describe_requirement(part: Part, configuration: Configuration, *, names_serv
 
 def _has_part(machine: NodeGroup, part: Part) -> bool:
     return any(component.part == part for component in machine.components())
+
+
+def _needs_two_speeds(machine: NodeGroup, card: Adapter) -> bool:
+    running = zip(machine.adapters, running_types(machine.adapters, machine.links), strict=True)
+    return any(adapter.id == card.id and len(set(ports)) > 1 for adapter, ports in running)
 
 
 def _for_free_slots(card: Adapter, machine: NodeGroup) -> Adapter:
