@@ -60,6 +60,8 @@ from wizard.tender.marks import open_mark_questions
 from wizard.tender.sections import describe_section, find_sections
 from wizard.tender.unprinted import describe_unprinted
 
+_SMALLEST_SHOWN_BYTES = MB // 10
+"""A smaller file would be listed with 0 MB, as if it were empty."""
 NO_BINDING_DATE = Text("The bid validity date is missing, so the bid is binding as the tender documents require.")
 
 
@@ -441,7 +443,9 @@ def checklist_lines(bundle: BidBundle, language: Language) -> Iterator[str]:
     yield from (f"  [ ] {text.render(language)}" for text in bundle.missing)
     yield ""
     yield render(Text("Files (without your own terms):"))
-    yield from (f"  {file.name}  {language.sold_size(len(file.content))}" for file in bundle.files)
+    yield from (
+        f"  {file.name}  {language.sold_size(max(len(file.content), _SMALLEST_SHOWN_BYTES))}" for file in bundle.files
+    )
     yield ""
     yield render(Text("Answers:"))
     for answer in bundle.answers:

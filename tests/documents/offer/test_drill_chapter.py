@@ -82,5 +82,12 @@ def test_bid_cites_the_matrix_and_omits_alternatives_and_estimates(tmp_path: Pat
     )
     assert "Failures and maintenance" in bundle.answers[0].evidence
     text = pdf_text(bundle.files[0].content) + str(workbook_cells(bundle.files[1].content))
-    for phrase in ("Reasons for choosing", "ext expansion", "Hyper-converged", "minutes per year"):
+    for phrase in (
+        "Reasons for choosing",
+        "ext expansion",
+        "Hyper-converged",
+        "minutes per year",
+        "would destroy",
+        "blue figures",
+    ):
         assert phrase not in text, text[text.index(phrase) - 100 :][:200]

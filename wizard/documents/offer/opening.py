@@ -86,7 +86,7 @@ def _describe_design(source: DocumentSource) -> Iterator[Text]:
     yield from describe_storage(design)
     yield from _describe_lifetime(offer)
     yield from _describe_node_failure(offer)
-    yield from _describe_site_loss(design)
+    yield from _describe_site_loss(design, is_bid=source.is_bid)
     if design.uses_owned_storage and _needs_thin_provisioning(design):
         if design.array_expansion_bytes:
             yield Text("Even after its expansion, your storage system needs thin provisioning.")
@@ -186,7 +186,7 @@ def _describe_repair(event: Text, clusters: Sequence[Design]) -> Text:
     return Text("{event}, its VMs are down until it is repaired.", event=event)
 
 
-def _describe_site_loss(design: Design) -> Iterator[Text]:
+def _describe_site_loss(design: Design, *, is_bid: bool) -> Iterator[Text]:
     if survives_loss_of_any_site(design):
         return
     for failover in site_failovers(design):
@@ -206,7 +206,9 @@ def _describe_site_loss(design: Design) -> Iterator[Text]:
     elif not design.includes_backup:
         yield Text("There is no backup, so lost data cannot be restored.")
     elif copies is not None and not (copies.offsite or copies.has_portable_media):
-        if design.has_several_locations:
+        if is_bid:  # the buyer set the scope, so the limit is stated without the advice
+            yield Text("The backups have no off-site copy.")
+        elif design.has_several_locations:
             yield Text("If the backup server’s site is lost, its data and all backups are lost.")
         else:
             yield Text("A fire or theft would destroy your data and all backups.")

@@ -65,7 +65,10 @@ def check_orderability(offer: Offer) -> Iterator[Remark]:
         if not line.priced or not line.quantity or is_cable(line, offer):
             continue
         if line.article.of_class:
-            text = Text("{item}: this is a generic product class. Type the actual product and its part number.")
+            text = Text(
+                "{item}: this is a generic product class. Type the actual product and its part number in this part’s "
+                "own row."
+            )
             yield item_remark("blocker" if is_bid else "note", text, line)
         elif line.goods and not (line.article.number or line.article.ean):
             yield item_remark("note", Text("{item}: the manufacturer part number or EAN is missing."), line)

@@ -167,7 +167,11 @@ class SendCard(Card):
             tr("Valid until {day}.", day=offer.valid_until) if offer.stated_validity else "",
             localise(licences),
         ]
-        if offer.draft:
+        if offer.draft and offer.mode == "tender":
+            sentences.append(
+                tr("Finalising fixes content, number and date, and marks the bid as sent. You then submit its files.")
+            )
+        elif offer.draft:
             sentences.append(
                 tr("Finalising fixes content, number and date, and marks the offer as sent. You then email the PDF.")
             )
