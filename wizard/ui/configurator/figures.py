@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from datetime import date
 from fractions import Fraction
 from typing import Final
 
@@ -22,7 +23,7 @@ from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
 from wizard.ui.widgets.results.figure_button import FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar, format_load, load_unit
+from wizard.ui.widgets.results.load_bar import LoadBar, fill_limit, format_load, load_unit
 
 _VALUE_MARGIN: Final = 6
 
@@ -89,18 +90,14 @@ class LoadCard(Card):
         self.caption.setText(localise(caption))
         pools = {storage_figure_key(load.medium): load for load in pool_loads(design) if design.storage.specified}
         shown = {"cores": loads["cores"], "memory": loads["memory"], **pools}
-        limits = {"cores": assessment.max_core_fill, "memory": assessment.max_memory_fill}
         if design.gpu is not None and design.gpu.uses:
             shown["gpu"] = Load(design.gpu.needed_bytes, design.gpu.available_bytes)
-            limits["gpu"] = Fraction(1)
         for key, button in self.buttons.items():
             button.setVisible(key in shown)
             if key in shown:
                 format_value = load_unit(key, formatter.language)
                 rate, _ = growth_parameters(assessment, "storage" if key in pools else "memory")
-                button.show_load(
-                    shown[key], (1 + rate) ** years, limits.get(key, assessment.max_storage_fill), format_value
-                )
+                button.show_load(shown[key], (1 + rate) ** years, fill_limit(key, assessment), format_value)
         _align([self.buttons[key].name for key in shown])
         _align([self.buttons[key].value for key in shown])
         # The backup has no bar here, so its limit would not explain the date.
@@ -110,9 +107,17 @@ class LoadCard(Card):
         self.heading.setText(localise(caption))
         self.heading.setToolTip("")
         if first is not None and first.until is not None and design.storage.specified and not whole.blockers:
-            self.heading.setText(tr("Enough until {day:month}", day=first.until))
+            self.heading.setText(localise(_describe_runway(first.until, design)))
             self.heading.setToolTip(tr("First to run out: {what}.", what=runway_label(first)))
         self.caption.setVisible(self.caption.text() != self.heading.text())
+
+
+def _describe_runway(until: date, design: Design) -> Text:
+    """Say how long the cluster lasts, and the backup if it is full sooner."""
+    backup = first_limit(runway for runway in design.runway if runway.resource == "backup")
+    if backup is not None and backup.until is not None and backup.until < until:
+        return Text("Enough until {day:month}, the backup until {backup:month}", day=until, backup=backup.until)
+    return Text("Enough until {day:month}", day=until)
 
 
 def _align(labels: Sequence[QLabel]) -> None:

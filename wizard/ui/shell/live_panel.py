@@ -51,7 +51,7 @@ from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.results.dimmer import UPDATING, Dimmer
 from wizard.ui.widgets.results.explainer import FigureExplainer
 from wizard.ui.widgets.results.figure_button import FIGURE_PADDING, BudgetBar, FigureButton
-from wizard.ui.widgets.results.load_bar import LoadBar, format_load, load_unit
+from wizard.ui.widgets.results.load_bar import LoadBar, fill_limit, format_load, load_unit
 from wizard.ui.widgets.results.placeholder import explain_missing_result, is_first_result_pending
 from wizard.ui.widgets.results.price import describe_budget_gap, format_amount, price_caption
 from wizard.ui.widgets.scroll import ScrollArea
@@ -276,10 +276,10 @@ class SizingPanel(ScrollArea):
         formatter = Formatter(i18n.current_language(), assessment.currency)
         self._show_only_figures(_figure_keys(design))
         self._show_findings(design.findings)
-        self._show_loads(design, formatter)
+        self._show_loads(assessment, design, formatter)
         self.picture.show_design(design, assessment.demand.guests)
 
-    def _show_loads(self, design: Design, formatter: Formatter) -> None:
+    def _show_loads(self, assessment: Assessment, design: Design, formatter: Formatter) -> None:
         """Show the utilisation after the planned failure, or in normal operation if none is planned."""
         loads = figure_loads(design)
         self.load_caption.setText(tr("Load after a failure") if loads["cores"].after_failure else tr("Load"))
@@ -289,7 +289,7 @@ class SizingPanel(ScrollArea):
                 name = Text("{name} ({cluster})", name=name, cluster=load.cluster)
             self.figures[key].name.setText(localise(name))
             share = used_share(load.needed, load.there)
-            self._bars[key].shares = (share or Fraction(0), share or Fraction(0), Fraction(1))
+            self._bars[key].shares = (share or Fraction(0), share or Fraction(0), fill_limit(key, assessment))
             self._bars[key].update()
             if key not in ("cores", "memory") and not design.storage.specified:
                 self.figures[key].show_figure(tr("not specified"))

@@ -9,6 +9,7 @@ from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
+from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import Load
 from wizard.model.values.text import Language
 from wizard.model.values.units import GIB
@@ -71,3 +72,9 @@ def load_unit(key: str, language: Language) -> Callable[[int], str]:
     if key == "memory":
         return lambda size: f"{language.number(size // GIB)} GiB"
     return language.capacity
+
+
+def fill_limit(key: str, assessment: Assessment) -> Fraction:
+    """Return the share of a resource above which its bar is amber."""
+    limits = {"cores": assessment.max_core_fill, "memory": assessment.max_memory_fill, "gpu": Fraction(1)}
+    return limits.get(key, assessment.max_storage_fill)
