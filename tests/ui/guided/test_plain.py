@@ -321,3 +321,14 @@ def test_a_plain_answer_survives_saving_and_reopening(customer: Person, tmp_path
     assert "A different answer is set in expert mode" not in customer.words()
     card = customer.found(QuestionCard, "question-downtime")
     assert [button.text() for button in card.buttons if button.isChecked()] == ["a few minutes"]
+
+
+def test_the_files_of_an_unsaved_self_assessment_follow_the_language(customer: Person, tmp_path: Path) -> None:
+    session = customer.session
+    session.set_language("de")
+    customer.rest()
+    assert session.project.customer.language == "de"
+    session.open(session.project, tmp_path / "stored.rackwright")
+    session.set_language("en")
+    customer.rest()
+    assert session.project.customer.language == "de"

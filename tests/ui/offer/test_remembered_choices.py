@@ -83,3 +83,14 @@ def test_remembering_does_not_overwrite_a_branding_that_is_turned_off() -> None:
     folder = service.save_brand(Brand(name="Old", accent="#112233"), None, activate=False)
     service.remember_particulars(Particulars(vendor="Example IT"), "en")
     assert (read_brand(folder).name, configured_brand().name, configured_brand().accent) == ("Old", "Example IT", None)
+
+
+@pytest.mark.slow
+def test_the_review_names_the_folder_that_saving_gave_the_project(person: Person, tmp_path: Path) -> None:
+    person.session.open(read_project(EXAMPLE), None)
+    person.go(StepId.OFFER)
+    person.wait()
+    open_review(person)
+    assert "No folder chosen yet." in person.words()
+    person.session.mark_saved(tmp_path / "deal.rackwright", "")
+    assert f"Folder: {tmp_path}" in person.words()

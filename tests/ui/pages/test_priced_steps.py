@@ -12,6 +12,8 @@ from wizard.flow.guided.steps import StepId
 from wizard.flow.project.site_layout import with_site_ha
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
+from wizard.model.results.runway import first_limit
+from wizard.model.values.text import Text
 from wizard.ui.widgets.results.dimmer import Dimmer
 
 GROUP = {"name": "servers", "count": 5, "vcpus": 4, "memory": "12 GiB", "disk": "150 GiB"}
@@ -144,6 +146,8 @@ def test_quick_clicks_all_take_effect_in_their_order(open_window):
     page.failures.cards["takeover"].click()
     page.backups.rows["offsite"].box.click()
     page.backups.rows["offline"].box.click()
+    page.backups.show_prices({})  # as when a price arrives meanwhile
+    assert all(row.box.isChecked() for row in page.backups.rows.values())
     person.wait()
     session = person.session
     backup = session.project.backup
@@ -167,3 +171,21 @@ def test_the_price_of_an_earlier_project_is_never_applied(open_window):
         person.session.apply_priced(outdated)
         person.wait()
         assert person.session.project is edited
+
+
+@pytest.mark.slow
+def test_the_first_vms_end_the_message_that_there_are_none(open_window):
+    person, _ = open_project(open_window, StepId.WORKLOAD, workload={})
+    assert person.session.faults
+    person.session.apply_change(project(), Text("VMs"))
+    assert person.session.faults == ()
+
+
+@pytest.mark.slow
+def test_a_backup_that_is_full_sooner_has_its_own_date(open_window):
+    workload = {"groups": [{**GROUP, "vcpus": 1, "disk": "900 GiB"}], "growth_percent_per_year": 10}
+    spacious = {"drives_per_node": 8, "memory_per_node": "512 GiB"}
+    person, page = open_project(open_window, StepId.DESIGN, workload=workload, preferences=spacious)
+    first = first_limit(person.session.assessment.chosen.runway)
+    assert first.resource == "backup"
+    assert page.load.heading.text().endswith(f", the backup until {first.until:%B %Y}")

@@ -75,6 +75,7 @@ class ExportController(QObject):
         self._export_order = Order(edition=self._remembered_document(), columns="")
         files.about_to_open.connect(self._clear_written_files)
         session.project_changed.connect(self._on_changed)
+        session.state_changed.connect(self._announce_folder)  # saving the project gives it a folder
         session.replaced.connect(self._on_replaced)
 
     def export(self) -> None:
@@ -151,6 +152,9 @@ class ExportController(QObject):
     def choose_send_folder(self) -> None:
         """Ask for the folder for the files of a sent offer."""
         self._send_folder = self._ask_folder(tr("Output folder")) or self._send_folder
+        self._announce_folder()
+
+    def _announce_folder(self) -> None:
         self.folder_changed.emit(self.send_folder)
 
     def send(self) -> None:
@@ -405,13 +409,13 @@ class ExportController(QObject):
             next_revision = current.model_copy(update={"offer": numbered_offer, "revisions": frozen.revisions})
             session.apply_change(next_revision, Text("Changes made while the files were being written"))
         self._send_folder = paths[0].parent
-        self.folder_changed.emit(self.send_folder)
+        self._announce_folder()
         self._on_exported(paths)
 
     def _on_replaced(self) -> None:
         # Do not propose the previous customer's folder for the next offer.
         self._send_folder = None
-        self.folder_changed.emit(self.send_folder)
+        self._announce_folder()
         # The next annex has the saved chapters, or else those of a bid.
         self._export_order = replace(self._export_order, chapters=None)
 

@@ -129,6 +129,8 @@ class BackupRows(QWidget):
     def show_prices(self, prices: Mapping[str, PricedChange]) -> None:
         """Show the project's choices, and the prices that are known for it by the keys of their changes."""
         self._prices = prices
+        if self._session.has_pending_clicks:
+            return  # a box that was just ticked would be cleared again
         design = offered_solution(self._session.assessment)
         for controls in self.rows.values():
             controls.show_row(self._session.project, design, prices)

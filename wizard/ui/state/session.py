@@ -26,6 +26,7 @@ from wizard.flow.project.branch_standby import with_branch_defaults
 from wizard.flow.project.history import UndoHistory
 from wizard.flow.project.text_edits import is_text_edit
 from wizard.flow.results.outcome import offered_solution
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.sales.server_shares import has_shares
@@ -174,10 +175,17 @@ class Session(Undoable[Project, str], QObject):
         """Whether the assessment of the current project is still pending."""
         return self._timer.isActive() or self._worker.busy or self._change_worker.busy
 
+    @property
+    def has_pending_clicks(self) -> bool:
+        """Whether a choice was clicked that the project does not have yet."""
+        return bool(self._clicks)
+
     def apply_change(self, project: Project, name: Text, key: str | None = None) -> None:
         """Make ``project`` the current one; consecutive edits with the same ``key`` form one undo step."""
         before = self.project
         self.conversion_note = None
+        if project.can_be_sized and not before.can_be_sized:
+            self.faults = ()  # they say that there are no VMs
         if project.sites and not before.sites:
             project = with_hardware_at_named_site(project)
         project = with_branch_defaults(before, project)
@@ -420,9 +428,12 @@ class Session(Undoable[Project, str], QObject):
     # --- language and mode ------------------------------------------------------------------------------------------
 
     def set_language(self, code: str) -> None:
-        """Switch the interface language; the project is unchanged."""
+        """Switch the interface language. An unsaved self-assessment follows, since it has no field for its own."""
         if code == i18n.current_language().code:
             return
+        if self.plain and self.path is None:
+            self._history.rewrite(lambda project: with_answer(project, "customer.language", code))
+            self._after_change(affects_figures=False)
         i18n.set_language(self.services.language(code))
         self.services.preferences.set("language", code)
         self.language_changed.emit()
