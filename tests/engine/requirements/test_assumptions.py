@@ -281,7 +281,7 @@ CASES = [
     *(
         (
             "backup.offsite_window_hours",
-            "The off-site copy may take 8 hours a day.",
+            "Each off-site copy may take 8 hours.",
             with_backup(**copy),
             other,
         )

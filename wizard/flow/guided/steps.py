@@ -272,7 +272,7 @@ def _offer_problems(project: Project, assessment: Assessment | None) -> list[Ste
     if not project.customer.name.strip():
         problems.append(StepProblem("customer.name", Text("Customer name: missing")))
     if not project.offer.vendor.strip():
-        problems.append(StepProblem("offer.vendor", Text("Seller’s name: missing")))
+        problems.append(StepProblem("offer.vendor", Text("Your company: missing")))
     return problems
 
 

@@ -94,11 +94,11 @@ class GuideDialog(QDialog):
         self._shortcuts = shortcuts
         """Returns the label and the keys of each shortcut."""
         self._page = ""
-        self.setWindowTitle(tr("User guide"))
+        self.setWindowTitle(tr("Manual"))
         self.resize(1000, 760)
         self.browser = QTextBrowser()
         self.browser.setObjectName("guide")
-        self.browser.setAccessibleName(tr("User guide"))
+        self.browser.setAccessibleName(tr("Manual"))
         self.browser.setOpenLinks(False)
         self.browser.anchorClicked.connect(self._on_link)
         self.browser.document().setDocumentMargin(18)

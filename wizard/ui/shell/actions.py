@@ -102,7 +102,7 @@ class WindowActions(QObject):
         labels |= {"handover": tr("Handover …"), "capacity": tr("Capacity calculator …")}
         labels["server"] = tr("Supplier’s quote …")
         labels |= {"print": tr("Print …"), "fullscreen": tr("Full screen"), "menu": tr("Menu")}
-        labels |= {"help": tr("User guide"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
+        labels |= {"help": tr("Manual"), "keys": tr("Keyboard"), "about": tr("About Rackwright")}
         labels["plain"] = tr("Expert mode") if self.plain else tr("Self-assessment")
         for name, text in labels.items():
             self._by_name[name].setText(text)
