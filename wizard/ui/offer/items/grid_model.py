@@ -201,7 +201,7 @@ class OfferGridModel(EditableRecordsModel[GridRow]):
             return "amber"
         if column.key == "margin_percent" and record.is_below_floor:
             return "red"
-        is_estimated_server = record.block is not None and record.is_example
+        is_estimated_server = bool(record.line.article.contents) and record.is_example
         if column.key == "purchase_net" and is_estimated_server and self.display_text(record, column) != "–":
             return "amber"
         is_minor = column.key == "position" or (column.key == "total" and record.is_part)
