@@ -188,4 +188,4 @@ def test_a_backup_that_is_full_sooner_has_its_own_date(open_window):
     person, page = open_project(open_window, StepId.DESIGN, workload=workload, preferences=spacious)
     first = first_limit(person.session.assessment.chosen.runway)
     assert first.resource == "backup"
-    assert page.load.heading.text().endswith(f", the backup until {first.until:%B %Y}")
+    assert page.load.heading.text().endswith(f"\nBackup space until {first.until:%B %Y}")

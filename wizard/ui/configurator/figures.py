@@ -107,17 +107,18 @@ class LoadCard(Card):
         self.heading.setText(localise(caption))
         self.heading.setToolTip("")
         if first is not None and first.until is not None and design.storage.specified and not whole.blockers:
-            self.heading.setText(localise(_describe_runway(first.until, design)))
+            self.heading.setText(_describe_runway(first.until, design))
             self.heading.setToolTip(tr("First to run out: {what}.", what=runway_label(first)))
         self.caption.setVisible(self.caption.text() != self.heading.text())
 
 
-def _describe_runway(until: date, design: Design) -> Text:
+def _describe_runway(until: date, design: Design) -> str:
     """Say how long the cluster lasts, and the backup if it is full sooner."""
+    lines = [tr("Enough until {day:month}", day=until)]
     backup = first_limit(runway for runway in design.runway if runway.resource == "backup")
     if backup is not None and backup.until is not None and backup.until < until:
-        return Text("Enough until {day:month}, the backup until {backup:month}", day=until, backup=backup.until)
-    return Text("Enough until {day:month}", day=until)
+        lines.append(tr("Backup space until {day:month}", day=backup.until))
+    return "\n".join(lines)
 
 
 def _align(labels: Sequence[QLabel]) -> None:
