@@ -185,7 +185,7 @@ def _tutorial_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path
     window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
     project = tutorial.with_further_answers(project, sizer)
     window.session.open(project, None)
-    yield GuidePicture("recommendation", _show_step(qapp, window, StepId.DESIGN), 640, _WIDE_WINDOW_SIZE[0])
+    yield GuidePicture("recommendation", _show_step(qapp, window, StepId.DESIGN), 720, _WIDE_WINDOW_SIZE[0])
     window.session.open(tutorial.completed(project, sizer, language(code)), None)
     yield GuidePicture("offer", _show_step(qapp, window, StepId.OFFER), 640, _WIDE_WINDOW_SIZE[0])
     yield from _tender_pictures(window)
