@@ -14,6 +14,7 @@ from wizard.flow.configurator.rows import HARDWARE_ROWS
 from wizard.flow.guided.steps import StepId
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.text import Text
+from wizard.ui.configurator.notices import NoticeRow
 
 pytestmark = pytest.mark.slow
 
@@ -124,3 +125,9 @@ def test_the_price_opens_the_items(person):  # noqa: F811
     person.session.offer_tab = "review"
     person.click(page.price)
     assert (person.window.view.step, person.session.offer_tab) == (StepId.OFFER, "items")
+
+
+def test_a_notice_shows_no_empty_buttons_before_its_first_result(person):  # noqa: F811
+    row = NoticeRow(person.session)
+    person.qtbot.addWidget(row)
+    assert [button for button in row.findChildren(QPushButton) if button.isVisibleTo(row)] == []

@@ -48,6 +48,9 @@ class NoticeRow(QFrame):
             button.clicked.connect(self._on_fix)
             row.addWidget(button)
         row.addWidget(self.availability_button)
+        # A page can appear before its first result.
+        self.show_changes([])
+        self.hide()
 
     def show_text(self, level: Level, text: str, finding: Finding | None = None) -> None:
         """Show a text, with the source of its finding."""
