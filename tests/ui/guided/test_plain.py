@@ -21,11 +21,13 @@ from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.steps import StepId, workload_totals
+from wizard.flow.guided.steps import StepId, new_project, workload_totals
+from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.offer.position_edits import change_terms
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
 from wizard.ui.guided.choices import ChoiceCard
@@ -332,3 +334,13 @@ def test_the_files_of_an_unsaved_self_assessment_follow_the_language(customer: P
     session.set_language("en")
     customer.rest()
     assert session.project.customer.language == "de"
+
+
+def test_the_partner_sees_that_sizes_were_assumed(open_window) -> None:
+    person = open_window()
+    answered = with_answers(new_project(), {"availability.ha": True, "availability.rto_minutes": 60})
+    for memory in (None, 100 * GIB):
+        person.session.open(with_totals(answered, WorkloadTotals(9, 20, memory, 2000 * GIB), ENGLISH), None)
+        person.wait()
+        person.go(StepId.WORKLOAD)
+        assert ("typical sizes assumed for 9 VMs" in person.words()) == (memory is None)

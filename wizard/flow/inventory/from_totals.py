@@ -208,6 +208,14 @@ def infer_totals(project: Project) -> WorkloadTotals:
     return replace(sized_totals(project), **dict.fromkeys(assumed))
 
 
+def count_assumed_sizes(project: Project) -> int:
+    """Return how many VMs have a typical size, because one of the totals was left empty."""
+    entered = infer_totals(project)
+    if all(getattr(entered, field) is not None for field in _FIGURES):
+        return 0
+    return sum(group.count for group in find_average_groups(project))
+
+
 class DoubtfulTotal(NamedTuple):
     """A total that was probably meant in another unit."""
 
