@@ -415,7 +415,6 @@ class ExportController(QObject):
     def _on_replaced(self) -> None:
         # Do not propose the previous customer's folder for the next offer.
         self._send_folder = None
-        self._announce_folder()
         # The next annex has the saved chapters, or else those of a bid.
         self._export_order = replace(self._export_order, chapters=None)
 
