@@ -443,9 +443,9 @@ def checklist_lines(bundle: BidBundle, language: Language) -> Iterator[str]:
     yield from (f"  [ ] {text.render(language)}" for text in bundle.missing)
     yield ""
     yield render(Text("Files (without your own terms):"))
-    yield from (
-        f"  {file.name}  {language.sold_size(max(len(file.content), _SMALLEST_SHOWN_BYTES))}" for file in bundle.files
-    )
+    for file in bundle.files:
+        shown_bytes = max(len(file.content), _SMALLEST_SHOWN_BYTES)
+        yield f"  {file.name}  {language.sold_size(shown_bytes)}"
     yield ""
     yield render(Text("Answers:"))
     for answer in bundle.answers:

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple, TypeVar
 from wizard.documents.proofs.parts import cpu_kinds, drive_kinds
 from wizard.engine.compute.memory import platform_memory_sets
 from wizard.flow.configurator.rows import design_values, shown_cluster
-from wizard.flow.project.defaults import retention_answers
+from wizard.flow.project.defaults import add_assumed_retention
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.project import Project
@@ -297,7 +297,7 @@ def _requirements(condition: RequirementCondition, situation: Situation) -> Iter
             yield from ({"backup.offsite": mode} for mode in ("hosted", "one-way"))
         case "kept" if "monthly" in condition.kinds:
             monthly = {"backup.keep.monthly": _whole_amount(condition)}
-            yield retention_answers(situation.project, situation.sizer.rulebook, monthly)
+            yield add_assumed_retention(situation.project, situation.sizer.rulebook, monthly)
         case "kept" if condition.amount is not None and condition.amount.unit == "seconds":
             yield _retention_of(_whole_amount(condition, SECONDS_PER_DAY), situation)
 
@@ -306,7 +306,7 @@ def _retention_of(days: int, situation: Situation) -> AnswerChanges:
     """Return daily backups for some days, without dropping the weekly ones that were assumed."""
     backup = situation.project.backup
     if backup is None or backup.keep is None:
-        return retention_answers(situation.project, situation.sizer.rulebook, {"backup.keep.daily": days})
+        return add_assumed_retention(situation.project, situation.sizer.rulebook, {"backup.keep.daily": days})
     if backup.keep.weekly or backup.keep.monthly:
         return {"backup.keep.daily": days}
     return {"backup.keep.daily": days + 1}  # The newest is today's.

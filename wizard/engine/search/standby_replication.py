@@ -176,7 +176,7 @@ def _size_methods(layout: Layout, search: ProjectSearch, methods: Methods) -> di
     if "backup-sync" in methods:
         # It works with any storage, so its price cuts short the long search for a conversion of kept servers.
         synced = _size_method("backup-sync", layout, search)
-        if synced.design is not None and _keeps_servers_without_fault(synced):
+        if synced.design is not None and _only_price_can_beat(synced):
             search = replace(search, max_cents=integer_cents(synced.design.ranking_net), extension_searches={})
     sized: dict[ReplicationMethod, SizedLayout] = {}
     for method in methods:
@@ -190,7 +190,7 @@ def _size_methods(layout: Layout, search: ProjectSearch, methods: Methods) -> di
     return sized
 
 
-def _keeps_servers_without_fault(fleet: SizedLayout) -> bool:
+def _only_price_can_beat(fleet: SizedLayout) -> bool:
     """Return whether a fleet keeps all owned servers, and only a cheaper one could rank before it."""
     plans = [proposal.plan for request, proposal in fleet.clusters if request.owned]
     if not plans or any(plan is None or plan.needs_rebuild for plan in plans):

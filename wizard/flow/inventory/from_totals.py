@@ -208,7 +208,7 @@ def infer_totals(project: Project) -> WorkloadTotals:
     return replace(sized_totals(project), **dict.fromkeys(assumed))
 
 
-def count_assumed_sizes(project: Project) -> int:
+def count_vms_of_assumed_size(project: Project) -> int:
     """Return how many VMs have a typical size, because one of the totals was left empty."""
     entered = infer_totals(project)
     if all(getattr(entered, field) is not None for field in _FIGURES):

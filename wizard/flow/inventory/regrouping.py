@@ -124,9 +124,9 @@ def with_inventory(
         derived["clusters"] = _with_branches(inventory.clusters, sources)
     moves = _moved_places(earlier, inventory, edits.places, places)
     rows = (
-        *_following_moves(edits.own_groups, moves),
+        *_move_groups(edits.own_groups, moves),
         *_with_raised_counts(groups, edits.raised),
-        *_following_moves(edits.groups_below, moves),
+        *_move_groups(edits.groups_below, moves),
     )
     updated = validated_copy(
         project,
@@ -157,7 +157,7 @@ def _moved_places(
     return moves
 
 
-def _following_moves(groups: Iterable[GuestGroup], moves: Mapping[Place, Place]) -> Iterator[GuestGroup]:
+def _move_groups(groups: Iterable[GuestGroup], moves: Mapping[Place, Place]) -> Iterator[GuestGroup]:
     """Yield typed rows in the new place of their cluster. Left behind, they would need servers of their own."""
     for group in groups:
         place = moves.get(Place(group.site, group.cluster))

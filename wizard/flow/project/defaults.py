@@ -47,7 +47,7 @@ def default_answers(project: Project, rules: Rulebook) -> Mapping[str, str]:
     )
 
 
-def retention_answers(project: Project, rules: Rulebook, changes: AnswerChanges) -> AnswerChanges:
+def add_assumed_retention(project: Project, rules: Rulebook, changes: AnswerChanges) -> AnswerChanges:
     """Return changes to the retention together with the assumed periods, which a first answer would drop."""
     if project.backup is not None and project.backup.keep is not None:
         return changes

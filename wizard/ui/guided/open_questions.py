@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import Signal
 
 from wizard.flow.guided.questions import SurveyQuestion, main_answers, open_questions, survey_answers
-from wizard.flow.inventory.from_totals import count_assumed_sizes
+from wizard.flow.inventory.from_totals import count_vms_of_assumed_size
 from wizard.ui.guided.question_rows import QuestionRows
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -44,7 +44,7 @@ class OpenQuestionsCard(Card):
             self._rows.add_heading(tr("The customer’s answers"))
         for text, answer in answers:
             self._rows.add_row(localise(text), localise(answer))
-        assumed = count_assumed_sizes(project) if answers else 0
+        assumed = count_vms_of_assumed_size(project) if answers else 0
         if assumed:
             self._rows.add_row(tr("How large are the VMs?"), tr("typical sizes assumed for {n:VM|VMs}", n=assumed))
         if unknown:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import Any
 
-from wizard.flow.project.defaults import RETENTION_PREFIX, default_answers, retention_answers
+from wizard.flow.project.defaults import RETENTION_PREFIX, add_assumed_retention, default_answers
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.ui.text import i18n
@@ -20,7 +20,7 @@ class DefaultValueField(LineField):
         return default_answers(self.session.project, self.session.services.rulebook()).get(self.path, "0")
 
     def is_set(self) -> bool:
-        """Return whether the value is other than the assumed one. One period of the retention replaces all defaults."""
+        """Return whether the value is other than the assumed one. A stated retention has no assumed periods."""
         if self.path in self.session.drafts or self.path.startswith(RETENTION_PREFIX):
             return super().is_set()
         return super().is_set() and (self._default() == "restore" or Fraction(self._default()) != self.value())
@@ -30,7 +30,8 @@ class DefaultValueField(LineField):
         if value is None or not self.path.startswith(RETENTION_PREFIX):
             return super().project_with_value(value)
         project = self.session.project
-        return with_answers(project, retention_answers(project, self.session.services.rulebook(), {self.path: value}))
+        changes = add_assumed_retention(project, self.session.services.rulebook(), {self.path: value})
+        return with_answers(project, changes)
 
     def refresh(self) -> None:
         """Show the project's value, with this project's default as the placeholder."""
