@@ -3,10 +3,12 @@
 import json
 import tomllib
 from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
 
+from tests.support.deals import Deal
 from wizard.flow.offer.accepted_warnings import accepted_warnings
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
@@ -19,7 +21,7 @@ from wizard.persistence.settings import read_settings
 from wizard.persistence.tender_history import read_answer_history
 
 RELEASES = Path(__file__).parents[1] / "data" / "releases"
-VERSIONS = {"318c5045": "0.3.0", "96e591b6": "0.4.0", "a4f85c43": "0.5.0", "babf0f50": "0.6.0"}
+VERSIONS = {"318c5045": "0.3.0", "96e591b6": "0.4.0", "a4f85c43": "0.5.0", "babf0f50": "0.6.0", "baed8b10": "0.7.0"}
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
 
@@ -47,6 +49,7 @@ def test_stored_files_open(release, monkeypatch):
     catalogue = json.loads((folder / "catalogue.json").read_bytes())
     catalogue.pop("rates", None)
     catalogue.pop("price_lists", None)
+    catalogue.pop("server_prices", None)
     ids = {part["id"] for parts in catalogue.values() if isinstance(parts, list) for part in parts}
     assert set(read_catalogue(folder / "catalogue.json").parts) == ids
     monkeypatch.setenv("RACKWRIGHT_CONFIG", str(folder))
@@ -83,6 +86,29 @@ def test_row_names_options_and_a_quoted_server_open():
     assert (option.name, option.automatic) == ("More memory", ("backup",))
     (cluster,) = read_project(RELEASES / "babf0f50" / "pdf-quote.rackwright").configuration.clusters
     assert "AS-1115CS-TNR" in cluster.groups[0].chassis.part.name
+
+
+def test_traffic_list_marks_and_a_servers_services_open():
+    project = read_project(RELEASES / "baed8b10" / "sent.rackwright")
+    assert all(group.network_mbps for group in project.workload.groups)
+    assert [note.mark.cell for note in project.inventory.open_marks] == ["32 or 64", "?"]
+    (cluster,) = read_project(RELEASES / "baed8b10" / "quoted-services.rackwright").configuration.clusters
+    assert "ProSupport" in cluster.groups[0].chassis.part.warranty
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "total"),
+    [
+        ("quoted-services", "125399.00"),
+        ("changed-quote", "125399.00"),
+        ("changed-server", "94628.02"),
+        ("confirmed", "71399.00"),
+        ("ocp-cards", "282127.00"),
+    ],
+)
+def test_a_draft_keeps_the_total_that_its_release_gave(name, total):
+    assert Deal(read_project(RELEASES / "baed8b10" / f"{name}.rackwright")).total == Decimal(total)
 
 
 def test_a_branding_opens():
