@@ -6,8 +6,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-BASELINE_COMMIT = "babf0f50"
-"""Version 0.6.0: the baseline unless ``--against`` names a checkout."""
+BASELINE_COMMIT = "baed8b10"
+"""Version 0.7.0: the baseline unless ``--against`` names a checkout."""
 
 
 def start_script(checkout, settings_folder, name, *arguments):
