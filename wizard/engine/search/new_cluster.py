@@ -27,7 +27,7 @@ from wizard.engine.part_search.search_cache import SearchCache
 from wizard.engine.part_search.tie_breaker import cheapest_tie_breaker
 from wizard.engine.part_search.within_standard import next_lower_limits, search_closest_to_standard, topology_limits
 from wizard.engine.requirements.context import Context
-from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, Limits
+from wizard.engine.requirements.design_standard import LOOSEST_LIMITS, NO_LIMITS, Limits
 from wizard.engine.search.node_reasons import describe_node_count
 from wizard.engine.search.project_search import ClusterProposal
 from wizard.engine.storage.arrays import attach_external_storage, no_external_storage_reasons
@@ -59,7 +59,7 @@ def search_new_cluster(
     if not shapes:
         return ClusterProposal(None, (slow_restart_reason(allowed, context),))
     witness = cheapest_tie_breaker(cache) if shapes[0].tie_breaker else None
-    search = _ShapeSearch(shapes, cache, backup, witness.cents if witness else 0)
+    search = _ShapeSearch(tuple(shapes), cache, local_server_count(backup), witness.cents if witness else 0)
     wanted = topology_limits(shapes, cache)
     if limit is None:
         floor = next_lower_limits(shapes, cache)
@@ -117,24 +117,51 @@ def _describe_restart_cost(result: SearchResult, context: Context) -> Text | Non
 class _ShapeSearch:
     """The search among the shapes that the requirements allow a topology."""
 
-    shapes: Sequence[Shape]
+    shapes: tuple[Shape, ...]
     cache: SearchCache
-    backup: BackupPlan | None
+    backup_servers: int
     fixed_cents: int
     needs_restart: bool = True
 
     def run(self, limits: Limits, max_cents: int | None = None) -> SearchResult:
-        cache = self.cache.with_limits(limits if self.needs_restart else replace(limits, restarts=False))
+        """Search once for all sizings that ask for the same nodes, such as those that differ only in their backup."""
+        # What a new array's support counts depends on the lowered rules, so that search needs all answers.
+        has_new_array = any(shape.array for shape in self.shapes)
+        cache = self.cache if has_new_array else self.cache.for_nodes
+        limits = limits.with_rules(("subscription", "restore"), NO_LIMITS)  # neither limits a node
+        if not self.needs_restart:
+            limits = replace(limits, restarts=False)
+        search = _LimitedSearch(self.shapes, limits, self.backup_servers, self.fixed_cents, max_cents)
+        result: SearchResult | None = cache.searches.get(search)
+        if result is None:
+            result = search.run(cache)
+            cache.searches[search] = result
+        return result
+
+
+@dataclass(frozen=True, slots=True)
+class _LimitedSearch:
+    """All that one search reads besides its context. It is the key of its own result."""
+
+    shapes: tuple[Shape, ...]
+    limits: Limits
+    backup_servers: int
+    fixed_cents: int
+    max_cents: int | None
+
+    def run(self, cache: SearchCache) -> SearchResult:
+        cache = cache.with_limits(self.limits)
         context = cache.context
         shapes = (
             shape
             for shape in _with_allowed_arrays(self.shapes, cache)
-            if not any(missed_node_limits(shape, limits, context))
+            if not any(missed_node_limits(shape, self.limits, context))
         )
-        return find_cheapest_design(shapes, cache, self.fixed_cents, max_cents, partial(self._plan_networks, context))
+        plan_networks = partial(self._plan_networks, context)
+        return find_cheapest_design(shapes, cache, self.fixed_cents, self.max_cents, plan_networks)
 
     def _plan_networks(self, context: Context, shape: Shape) -> Shape | None:
-        planned = with_planned_networks([shape], context, local_server_count(self.backup))
+        planned = with_planned_networks([shape], context, self.backup_servers)
         return next(with_pinned_ports(planned, context), None)
 
 
