@@ -76,12 +76,13 @@ class Sizer:
         admitted: Container[str] = (),
         with_refresh: bool = False,
         offered_only: bool = False,
+        shown_only: bool = False,
     ) -> Assessment:
         """Assess every topology for a project; see :func:`assess` for the options.
 
         With ``adding``, the result is that of the first change to the project's stored hardware without a blocker.
         ``offered_only`` gives what is shown first: all but the topologies that lose, the saving hints and the guests
-        that a short budget covers.
+        that a short budget covers. ``shown_only`` leaves out only those guests, which no page or document shows.
 
         Raises
         ------
@@ -104,7 +105,9 @@ class Sizer:
             )
             if design_only:
                 return sizing.assess("design")
-            return sizing.assess("offered" if offered_only else "complete")
+            if offered_only:
+                return sizing.assess("offered")
+            return sizing.assess("shown" if shown_only else "complete")
 
     def _size_with_addition(self, project: Project, on: date, adding: Addition) -> Assessment:
         context = self.change_context(project, on)

@@ -215,7 +215,9 @@ class HardwareEditor:
         is_current = last is not None and last.project is self.project and last.cluster == cluster
         if last is not None and is_current and (last.hardware is not None or self.design is None):
             return last
-        design = self.design or (self.sizer.size(self.project, self.on).chosen if self.project.can_be_sized else None)
+        design = self.design
+        if design is None and self.project.can_be_sized:
+            design = self.sizer.size(self.project, self.on, design_only=True).chosen
         if design is None:
             return EditState(self.project, None, cluster, {})
         relaxed = relaxed_rules(design)

@@ -66,7 +66,7 @@ def without_optional_item(project: Project, line: OfferLine, sizer: Sizer, on: d
     """Return the project that no longer asks for a position's item, with all other hardware; None if it is no such."""
     if line.group not in ("backup", UPS_HEADING, "subscriptions") or line.own:
         return None
-    design = sizer.size(project, on).chosen
+    design = sizer.size(project, on, design_only=True).chosen
     if design is None or (item := optional_item_of(line, design)) is None:
         return None
     hardware = offered_hardware(design)

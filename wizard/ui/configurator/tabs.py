@@ -105,7 +105,8 @@ class DesignTabs(QWidget):
         services = self._session.services
         try:
             if session.project is not session.assessed_project:  # a change that is still being sized must be kept too
-                tabs = design_tabs(session.project, services.size(session.project, services.today()))
+                assessment = services.size(session.project, services.today(), offered_only=True)
+                tabs = design_tabs(session.project, assessment)
                 tab = next((other for other in tabs if other.key == tab.key), tab)
             session.apply_change(tab.select(session.project), tab.title)
         except InputFault as fault:

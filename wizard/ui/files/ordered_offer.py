@@ -21,7 +21,7 @@ def build_ordered_offer(
 ) -> Offer:
     """Return the offer with what the ordered files show; with ``renew``, with all that a revision stores."""
     lists_topologies = renew or export_needs(order, project.offer.mode, view).topologies
-    assessment = services.size(project, today, offered_only=not lists_topologies)
+    assessment = services.size(project, today, offered_only=not lists_topologies, shown_only=True)
     if not order.explore:
         assessment = replace(assessment, exploration=None)
     elif assessment.exploration is None:
