@@ -16,6 +16,7 @@ from reportlab.platypus import Paragraph
 
 from tests.support.counting import count_executed_lines
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.documents import sample
 from tests.support.engine.large_catalogues import enlarge_catalogue
 from tests.support.engine.large_workloads import build_large_guest_set
@@ -26,7 +27,12 @@ from wizard.documents.pdf.document import pdf
 from wizard.documents.pdf.tags import TaggedCanvas
 from wizard.engine.assess import assess
 from wizard.engine.compute.placement import place_on_equal_nodes
+from wizard.engine.search import budget, contenders
+from wizard.engine.upgrade_search.search import ExtensionSearch
 from wizard.flow.project.answers import with_answer
+from wizard.flow.scenarios.backup_choices import BACKUP_ROWS, price_row
+from wizard.flow.scenarios.budget_answer import answer_budget
+from wizard.flow.scenarios.failure_levels import price_failure_levels
 from wizard.importers.read_inventory import import_files
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import TIB
@@ -170,3 +176,57 @@ def test_search_evaluates_few_candidates_and_none_on_budget_change() -> None:
     assert count_executed_lines(lambda: assess(larger_budget, catalogue, rules, DAY, design_only=True)) < 50_000, (
         "sizing anew takes a hundred thousand"
     )
+
+
+def record_calls(monkeypatch, module, name):
+    """Return the list to which each call of a function adds its arguments."""
+    calls = []
+    function = getattr(module, name)
+
+    def recording(*arguments):
+        calls.append(arguments)
+        return function(*arguments)
+
+    monkeypatch.setattr(module, name, recording)
+    return calls
+
+
+def price_all_steps(deal):
+    pricer = deal.pricer
+    price_failure_levels(pricer)
+    for row in BACKUP_ROWS:
+        list(price_row(row, pricer))
+    list(answer_budget(pricer))
+    deal.buttons()
+
+
+@pytest.mark.slow
+def test_typing_a_name_repeats_no_sizing_of_any_step(monkeypatch):
+    deal = deal_of(61)
+    sizings = record_calls(monkeypatch, contenders, "_size_contenders")
+    price_all_steps(deal.answer({"budget.net": int(deal.total * 88 / 100)}))
+    assert len(sizings) > 60
+    sizings.clear()
+    price_all_steps(deal.answer({"customer.name": "Example Ltd"}))
+    assert not sizings
+
+
+@pytest.mark.slow
+def test_another_backup_repeats_no_search_for_an_extension(monkeypatch):
+    searches = record_calls(monkeypatch, ExtensionSearch, "_search_plans")
+    servers = [{"count": 3, "cores": 16, "memory": "64 GiB"}]
+    deal = deal_of(31, existing__servers=servers, existing__keep_nodes=True)
+    assert searches
+    searches.clear()
+    deal.answer({"backup.keep.daily": 13})
+    assert not searches
+
+
+@pytest.mark.slow
+def test_only_the_complete_assessment_counts_the_affordable_vms(monkeypatch):
+    counts = record_calls(monkeypatch, budget, "_affordable_guests")
+    deal = deal_of(30, budget__net=35_000)
+    shown = deal.pricer.completed().assessment
+    assert not counts
+    assert 0 < deal.complete.budget_relaxation.affordable_guests < 30
+    assert shown.topologies == deal.complete.topologies

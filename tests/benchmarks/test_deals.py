@@ -55,14 +55,34 @@ def compare_command(baseline, folder, rounds, name, *arguments):
     print_ratios(f"Now and in {baseline.name}", *map(fastest, zip(*pairs, strict=True)))
 
 
-def test_quote_for_branches_against_the_baseline(baseline, tmp_path):
-    branches = scaled(100, 1)
+def write_deal_with_branches(folder, branches):
     rows = vm_rows(scaled(60, 5), 1, "HQ")
     sites = [{"name": "HQ", "role": "data"}]
     for index in range(branches):
         rows += vm_rows(3 + index % 7, 10 + index, f"B{index}")
         sites.append({"name": f"B{index}", "role": "branch"})
-    path = write_deal(tmp_path / "branches.rackwright", rows, sites=sites)
+    return write_deal(folder / "branches.rackwright", rows, sites=sites)
+
+
+@pytest.mark.posix
+@pytest.mark.parametrize(("own_parts", "branches"), scaled([(0, 0), (5_000, 0), (0, 100)], [(0, 0)]))
+def test_walk_with_a_tight_budget_against_the_baseline(baseline, tmp_path, own_parts, branches):
+    path = write_deal_with_branches(tmp_path, branches)
+    with (
+        start_script(ROOT, tmp_path / "now", "walk_deal.py", path, str(own_parts)) as here,
+        start_script(baseline, tmp_path / "before", "walk_deal.py", path, str(own_parts)) as there,
+    ):
+        current = json.load(here.stdout)
+        earlier = json.load(there.stdout)
+    title = f"All steps with {own_parts} own parts and {branches} branches, now and in {baseline.name}"
+    print_ratios(title, current["seconds"], earlier["seconds"])
+    print(f"Peak memory: {current['MiB']} and {earlier['MiB']} MiB")
+    assert current["seconds"].keys() == earlier["seconds"].keys()
+
+
+def test_quote_for_branches_against_the_baseline(baseline, tmp_path):
+    branches = scaled(100, 1)
+    path = write_deal_with_branches(tmp_path, branches)
     compare_command(baseline, tmp_path, 1, f"quote, {branches} branches", "quote", path, "--out", tmp_path / "offer")
     assert list((tmp_path / "offer").glob("*.pdf"))
 
