@@ -39,4 +39,6 @@ def test_example_gives_the_recorded_result(path):
 
 
 if __name__ == "__main__":
-    RECORDED.write_text(json.dumps({path.stem: summarise(path) for path in EXAMPLES}, indent=1) + "\n")
+    RECORDED.write_text(
+        json.dumps({path.stem: summarise(path) for path in EXAMPLES}, indent=1) + "\n", encoding="utf-8"
+    )

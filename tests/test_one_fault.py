@@ -24,7 +24,9 @@ GERMAN = Language("de", {"is too large": "ist zu groß", "cannot be read": "ist 
 
 
 def write_project_file(path: Path, **fields: Any) -> Path:
-    path.write_text(json.dumps({"format": "rackwright-project/1", "workload": {"groups": [GROUP]}, **fields}))
+    path.write_text(
+        json.dumps({"format": "rackwright-project/1", "workload": {"groups": [GROUP]}, **fields}), encoding="utf-8"
+    )
     return path
 
 
@@ -74,14 +76,14 @@ def test_missing_file_is_reported_in_the_requested_language(tmp_path: Path, caps
 def test_impossible_layout_is_rejected_in_german(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "layout.json"
     layout = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "raidz2", "disks": 1, "disk": "3.84 TB"}
-    path.write_text(json.dumps(layout))
+    path.write_text(json.dumps(layout), encoding="utf-8")
     expected = f"{path}: disks: raidz2 hat 2-fache Parität und benötigt mehr als 1 Laufwerk"
     assert cli_error_lines(capsys, "capacity", path, "--language", "de") == [expected]
 
 
 def test_invalid_argument_is_named_in_the_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     prices = tmp_path / "list.csv"
-    prices.write_text("part;price\n")
+    prices.write_text("part;price\n", encoding="utf-8")
     lines = cli_error_lines(capsys, "prices", prices, "--out", tmp_path / "c.json", "--markup", "much")
     assert lines == ['prices: markup_percent: "much" is not a number']
 

@@ -99,7 +99,7 @@ def imported_modules(code: str, settings: Path, *args: str) -> set[str]:
     """Run a script that prints its imported modules to standard error and return their names."""
     environment = os.environ | {"RACKWRIGHT_CONFIG": str(settings), "PYTHONPATH": str(ROOT)}
     command = [sys.executable, "-c", code, *args]
-    result = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=True)
+    result = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, encoding="utf-8", check=True)
     modules = set(result.stderr.split())
     assert "wizard" in modules
     return modules

@@ -105,7 +105,9 @@ def test_validation_errors_add_little_work(tmp_path: Path) -> None:
 
     def count_read_lines(groups: list[dict[str, Any]]) -> int:
         path = tmp_path / "project.json"
-        path.write_text(json.dumps({"format": "rackwright-project/1", "workload": {"groups": groups}}))
+        path.write_text(
+            json.dumps({"format": "rackwright-project/1", "workload": {"groups": groups}}), encoding="utf-8"
+        )
 
         def try_read_project() -> None:
             try:

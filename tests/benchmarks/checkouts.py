@@ -15,7 +15,7 @@ def start_script(checkout, settings_folder, name, *arguments):
     environment = os.environ | {"PYTHONPATH": str(checkout), "RACKWRIGHT_CONFIG": str(settings_folder)}
     command = [sys.executable, Path(__file__).with_name(name), *arguments]
     return subprocess.Popen(
-        command, cwd=checkout, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+        command, cwd=checkout, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
     )
 
 

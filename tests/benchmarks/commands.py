@@ -32,7 +32,7 @@ def run_command(*arguments):
     """Run a command of Rackwright; the memory excludes that of any process that it starts."""
     command = [sys.executable, "-c", _RUN_AND_PRINT_PEAK, *arguments]
     started = perf_counter()
-    result = subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, check=False)
+    result = subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, encoding="utf-8", check=False)
     seconds = perf_counter() - started
     assert result.returncode == 0, result.stderr
     return Usage(seconds, int(result.stderr.split()[-1]) * 1024 / 1e6)

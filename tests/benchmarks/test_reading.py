@@ -116,7 +116,9 @@ def test_very_many_faults(benchmark: Any, tmp_path: Path) -> None:
     valid = tmp_path / "right.json"
     invalid = tmp_path / "wrong.json"
     for path, groups in ((valid, [group] * 2 * _ROWS), (invalid, [{**group, "memroy": 1}] * 2 * _ROWS)):
-        path.write_text(json.dumps({"format": "rackwright-project/1", "workload": {"groups": groups}}))
+        path.write_text(
+            json.dumps({"format": "rackwright-project/1", "workload": {"groups": groups}}), encoding="utf-8"
+        )
 
     def read_invalid() -> None:
         with pytest.raises(FileFault):

@@ -47,7 +47,7 @@ def write_minimal_project(path, **sections):
 @pytest.mark.slow
 def test_cli_module_is_executable():
     result = subprocess.run(
-        [sys.executable, "-m", "wizard.cli", "--version"], capture_output=True, text=True, check=True
+        [sys.executable, "-m", "wizard.cli", "--version"], capture_output=True, encoding="utf-8", check=True
     )
     assert result.stdout.strip() == f"rackwright {__version__}"
 
@@ -161,7 +161,7 @@ def test_capacity_of_ceph_and_zfs_layouts(tmp_path):
     names = {"ceph": "raw nominal ideal balanced nearfull usable", "zfs": "raw pool zvol usable"}
     for kind, layout in (("ceph", ceph), ("zfs", zfs)):
         path = tmp_path / f"{kind}.json"
-        path.write_text(json.dumps(layout))
+        path.write_text(json.dumps(layout), encoding="utf-8")
         capacity = json.loads(run_command("capacity", path, "--json").stdout)
         sizes = [capacity[f"{name}_bytes"] for name in names[kind].split()]
         assert all(isinstance(size, int) for size in sizes)
@@ -220,7 +220,7 @@ def test_a_missing_file_is_reported(tmp_path):
 @pytest.mark.slow
 def test_an_unwritable_folder_is_reported(tmp_path):
     blocked = tmp_path / "file"
-    blocked.write_text("")
+    blocked.write_text("", encoding="utf-8")
     result = run_command("quote", PROJECT, "--out", blocked / "offer")
     assert result.returncode == 2
     assert str(blocked) in result.stderr
@@ -273,7 +273,8 @@ def test_from_an_inventory_to_an_offer(tmp_path):
             f"vm-{n},poweredOn,False,{1 + n % 4},{4096 * (1 + n % 3)},{51200 + n},{2048},{40960 + n},u{n},vc\n"
             for n in range(60)
         )
-        + "golden,poweredOff,True,2,4096,40960,2048,40960,t1,vc\n"
+        + "golden,poweredOff,True,2,4096,40960,2048,40960,t1,vc\n",
+        encoding="utf-8",
     )
     project = tmp_path / "project.json"
     inventory = json.loads(run_process("import", folder, "--out", project, "--json").stdout)

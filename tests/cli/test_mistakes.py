@@ -14,7 +14,9 @@ GROUP = {"count": 6, "vcpus": 2, "memory": "8 GiB", "disk": "50 GiB"}
 
 def write_project(folder, **sections):
     path = folder / "deal.rackwright"
-    path.write_text(json.dumps({"format": "rackwright-project/1", "workload": {"groups": [GROUP]}, **sections}))
+    path.write_text(
+        json.dumps({"format": "rackwright-project/1", "workload": {"groups": [GROUP]}, **sections}), encoding="utf-8"
+    )
     return path
 
 
@@ -50,7 +52,7 @@ def test_without_a_display_the_wizard_names_the_commands(monkeypatch):
 
 def test_unknown_counts_of_a_list_are_left_out(tmp_path):
     path = tmp_path / "vms.csv"
-    path.write_text("Name,Count,vCPU,RAM GB,Disk GB\nweb,10,2,8,80\n")
+    path.write_text("Name,Count,vCPU,RAM GB,Disk GB\nweb,10,2,8,80\n", encoding="utf-8")
     assert run_command("import", path).stdout.splitlines()[1:3] == [
         "10 VMs from 1 row",
         "20 vCPUs, 80 GiB memory, 800 GiB provisioned",
@@ -99,7 +101,7 @@ def test_bash_completes(tmp_path, typed, completed):
     script += (
         f"\nCOMP_WORDS=(rackwright {typed}); COMP_CWORD={len(typed.split())}; _shtab_rackwright; echo ${{COMPREPLY[@]}}"
     )
-    result = subprocess.run(["bash"], input=script, cwd=tmp_path, capture_output=True, text=True, check=True)
+    result = subprocess.run(["bash"], input=script, cwd=tmp_path, capture_output=True, encoding="utf-8", check=True)
     assert result.stdout.split() == [completed]
 
 

@@ -24,7 +24,7 @@ def run(tmp_path, monkeypatch, capsys):
     def run_command(command_line, customer="Example Shop", **terms):
         project = json.loads((DEALS / "branch-shop.json").read_bytes())
         project |= {"offer": {"vendor": "Example Systems", **terms}, "customer": {"name": customer, "language": "en"}}
-        (tmp_path / "project.json").write_text(json.dumps(project))
+        (tmp_path / "project.json").write_text(json.dumps(project), encoding="utf-8")
         return main([*command_line.split(), "project.json", "--on", "2026-11-22"]), *capsys.readouterr()
 
     return run_command
@@ -42,7 +42,7 @@ def run(tmp_path, monkeypatch, capsys):
 )
 def test_no_customer_file_is_written_at_purchase_prices(run, tmp_path, words, terms):
     write_catalogue(with_purchase_prices(bundled_catalogue(), 8), tmp_path / "cost.json")
-    (tmp_path / "list.csv").write_text("No;Requirement;Class;Answer\n1;At least 1 server;A;\n")
+    (tmp_path / "list.csv").write_text("No;Requirement;Class;Answer\n1;At least 1 server;A;\n", encoding="utf-8")
     status, _, errors = run(f"{words} --catalogue cost.json --out out", **terms)
     assert status == 2
     assert "only the purchase price is known" in errors

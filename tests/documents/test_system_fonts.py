@@ -30,7 +30,7 @@ def font_folder(tmp_path, monkeypatch):
 def quote_first_page(tmp_path, name):
     project = json.loads((DEALS / "branch-shop.json").read_bytes())
     project["customer"] = {"name": name, "language": "en"}
-    (tmp_path / "project.json").write_text(json.dumps(project))
+    (tmp_path / "project.json").write_text(json.dumps(project), encoding="utf-8")
     assert main(["quote", str(tmp_path / "project.json"), "--out", str(tmp_path / "out"), "--formats", "pdf"]) == 0
     with pypdfium2.PdfDocument(next((tmp_path / "out").glob("*.pdf"))) as document:
         return document[0].get_textpage().get_text_range()

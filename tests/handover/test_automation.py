@@ -20,7 +20,7 @@ _PROVIDER_BLOCKS = re.compile(r"^(terraform|provider|resource) .*?^}\n", re.DOTA
 def run_in(folder, *command, **variables):
     environment = {**os.environ, "HOME": str(folder), "LC_ALL": "C.UTF-8", **variables}
     result = subprocess.run(
-        command, cwd=folder, env=environment, input="", capture_output=True, text=True, timeout=300, check=False
+        command, cwd=folder, env=environment, input="", capture_output=True, encoding="utf-8", timeout=300, check=False
     )
     return result.returncode, result.stdout + result.stderr
 
@@ -29,20 +29,22 @@ def prepare_machines(name, folder):
     """Give each machine its facts, and a folder with the hosts file of the installer."""
     plan = cached_plan(name)
     for file in ("inventory.ini", "playbook.yml"):
-        (folder / file).write_text(handover_files(name)[file])
+        (folder / file).write_text(handover_files(name)[file], encoding="utf-8")
     (folder / "facts").mkdir()
-    (folder / "chronyc").write_text(f"#!/bin/sh\necho \"$*\" >> '{folder}/calls'\n")
+    (folder / "chronyc").write_text(f"#!/bin/sh\necho \"$*\" >> '{folder}/calls'\n", encoding="utf-8")
     (folder / "chronyc").chmod(0o755)
     for machine in plan.machines:
         write_facts(folder, machine.name, machine.name, [leg.address for leg in machine.legs])
         (folder / machine.name / "chrony/sources.d").mkdir(parents=True)
-        (folder / machine.name / "hosts").write_text(f"{machine.address} {plan.fqdn(machine)} {machine.name}\n")
+        (folder / machine.name / "hosts").write_text(
+            f"{machine.address} {plan.fqdn(machine)} {machine.name}\n", encoding="utf-8"
+        )
     return plan
 
 
 def write_facts(folder, host, hostname, addresses):
     facts = {"ansible_hostname": hostname, "ansible_all_ipv4_addresses": addresses, "_ansible_facts_gathered": True}
-    (folder / "facts" / host).write_text(json.dumps(facts))
+    (folder / "facts" / host).write_text(json.dumps(facts), encoding="utf-8")
 
 
 def run_playbook(folder, *options):
@@ -71,10 +73,12 @@ def test_the_playbook_sets_what_the_runbook_sets_and_only_once(tmp_path):
     assert status == 0, output
     machines = plan.having("compute", "backup")
     for folder in (tmp_path / machine.name for machine in machines):
-        hosts, source = ((folder / file).read_text() for file in ("hosts", "chrony/sources.d/site.sources"))
+        hosts, source = (
+            (folder / file).read_text(encoding="utf-8") for file in ("hosts", "chrony/sources.d/site.sources")
+        )
         assert sorted(hosts.splitlines()) == sorted(handover_files("branch-office")["hosts"].splitlines())
         assert f"echo '{source.strip()}' > /etc/chrony/sources.d/site.sources" in runbook_commands("branch-office")
-    assert (tmp_path / "calls").read_text() == "reload sources\n" * len(machines)
+    assert (tmp_path / "calls").read_text(encoding="utf-8") == "reload sources\n" * len(machines)
     assert re.findall(r"changed=(\d+)", run_playbook(tmp_path)[1]) == ["0"] * len(machines)
 
 
@@ -106,9 +110,9 @@ def test_opentofu_finds_the_members_of_each_cluster(name, tmp_path):
     tofu = need_tool("tofu", in_ci=False)
     files = handover_files(name)
     for file in ("main.tf", "inventory.tfvars.json"):
-        (tmp_path / file).write_text(files[file])
+        (tmp_path / file).write_text(files[file], encoding="utf-8")
     assert run_in(tmp_path, tofu, "fmt", "-check")[0] == 0
-    (tmp_path / "main.tf").write_text(_PROVIDER_BLOCKS.sub("", files["main.tf"]))
+    (tmp_path / "main.tf").write_text(_PROVIDER_BLOCKS.sub("", files["main.tf"]), encoding="utf-8")
     apply = (tofu, "apply", "-auto-approve", "-var-file=inventory.tfvars.json", "-var")
     for cluster in cached_plan(name).installations:
         status, output = run_in(tmp_path, *apply, f"group=cluster_{cluster.name.replace('-', '_')}")

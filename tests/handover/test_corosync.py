@@ -76,7 +76,13 @@ def real_quorum(case, folder, home):
     isolated = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
     command = [*isolated, sys.executable, corosync_cluster.__file__, folder]
     result = subprocess.run(
-        command, input=json.dumps(case), env=environment, capture_output=True, text=True, timeout=400, check=False
+        command,
+        input=json.dumps(case),
+        env=environment,
+        capture_output=True,
+        encoding="utf-8",
+        timeout=400,
+        check=False,
     )
     assert result.returncode == 0, result.stderr[-3000:]
     return json.loads(result.stdout)

@@ -41,7 +41,9 @@ def test_commands_are_valid_and_no_owned_machine_has_an_answer_file(case, tmp_pa
     plan = plan_of(case)
     files = files_of(case)
     assert plan.faults == ()
-    (tmp_path / "all").write_text("".join(f"{{\n{text}}}\n" for _, text in blocks(files["runbook.md"])))
+    (tmp_path / "all").write_text(
+        "".join(f"{{\n{text}}}\n" for _, text in blocks(files["runbook.md"])), encoding="utf-8"
+    )
     assert run_bash("bash -n all", tmp_path).stderr == ""
     for machine in plan.having("compute", "tie-breaker", "backup"):
         assert (f"machines/{machine.name}/answer.toml" in files) is not machine.owned

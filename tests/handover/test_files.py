@@ -40,7 +40,7 @@ def files_ending_with(suffix):
 
 
 def run_ifup(text, folder):
-    (folder / "interfaces").write_text(text.replace("source /etc/network/", f"source {folder}/"))
+    (folder / "interfaces").write_text(text.replace("source /etc/network/", f"source {folder}/"), encoding="utf-8")
     (folder / "interfaces.d").mkdir(exist_ok=True)
     (folder / "interfaces.d" / "sdn").touch()
     result = run_command(
@@ -58,7 +58,9 @@ def run_corosync(text, folder):
     home = need_checkers()
     text = re.sub(r"ring0_addr: \S+", "ring0_addr: 127.0.0.1", text.replace(": 10.", ": 127."), count=1)
     text = text.replace("secauth: on", "crypto_cipher: none\ncrypto_hash: none")
-    (folder / "conf").write_text(f"{text}system {{\nstate_dir: {folder}\n}}\nlogging {{\nto_syslog: no\n}}\n")
+    (folder / "conf").write_text(
+        f"{text}system {{\nstate_dir: {folder}\n}}\nlogging {{\nto_syslog: no\n}}\n", encoding="utf-8"
+    )
     libraries = ":".join(str(path) for prefix in ("", "usr/") for path in home.glob(f"{prefix}lib/*-linux-*"))
     result = run_command(
         home / "usr/sbin/corosync", "-t", "-f", "-c", folder / "conf", env={"LD_LIBRARY_PATH": libraries}
@@ -129,7 +131,7 @@ def test_commands_are_valid_shell_without_free_text_or_secrets(name, tmp_path):
     scripts = [text for _, text in command_blocks(name)] + [
         text for path, text in files.items() if path.endswith(".sh")
     ]
-    (tmp_path / "all").write_text("".join(f"{{\n{text}}}\n" for text in scripts))
+    (tmp_path / "all").write_text("".join(f"{{\n{text}}}\n" for text in scripts), encoding="utf-8")
     assert run_bash("bash -n all", tmp_path).stderr == ""
     assert "EVIL" not in "".join((*scripts, *(text for path, text in files.items() if path[-3:] not in ("csv", ".md"))))
     assert not re.search(r"(?<!\\)(<b>|`x)|^# é", files["runbook.md"], re.MULTILINE)
@@ -162,8 +164,8 @@ def run_on_mock_drives(name, machine, keyword, folder, missing=0):
             *(f"{drive_set.use}{index}-{number}" for number in range(drive_set.count - missing)),
         )
     ]
-    (folder / "drives").write_text("\n".join(rows) + "\n")
-    (folder / "free-drives").write_text(handover_files(name)["free-drives"])
+    (folder / "drives").write_text("\n".join(rows) + "\n", encoding="utf-8")
+    (folder / "free-drives").write_text(handover_files(name)["free-drives"], encoding="utf-8")
     mock = """touch calls
     lsblk() { if [ $# = 2 ]; then cat drives
       elif [[ $3 = *taken* ]] || grep -qw -- "$(grep "^$3 " drives | cut -d' ' -f5)" calls
@@ -173,7 +175,7 @@ def run_on_mock_drives(name, machine, keyword, folder, missing=0):
     text = "".join(text for where, text in command_blocks(name) if machine in where and keyword in text)
     result = run_bash(mock + text.replace("/root/handover", "."), folder)
     assert bool(result.stderr) == bool(missing), result.stderr
-    return (folder / "calls").read_text(), sorted(row.split()[-1] for row in rows if "taken" not in row)
+    return (folder / "calls").read_text(encoding="utf-8"), sorted(row.split()[-1] for row in rows if "taken" not in row)
 
 
 @pytest.mark.slow
@@ -195,17 +197,22 @@ def test_iso_needs_placeholders_filled_and_alone_holds_the_hash(tmp_path):
     answer = tmp_path / "machines/pve-01/answer.toml"
     text = handover_files("disk")["machines/pve-01/answer.toml"]
     answer.parent.mkdir(parents=True)
-    (tmp_path / "make-iso").write_text(handover_files("disk")["make-iso"])
+    (tmp_path / "make-iso").write_text(handover_files("disk")["make-iso"], encoding="utf-8")
     script = """openssl() { echo '$6$a/b$c'; }; proxmox-auto-install-assistant() { [ $# = 2 ] || cp "$6" "$8"; }
     export -f openssl proxmox-auto-install-assistant; TMPDIR=. bash make-iso ve.iso pve-01"""
     for placeholder, value in (("*FILL-IN", "*ab"), ('"00:', '"3c:')):
-        answer.write_text(text)
+        answer.write_text(text, encoding="utf-8")
         assert "fill in these lines" in run_bash(script, tmp_path).stderr
         text = text.replace(placeholder, value)
-    answer.write_text(text)
+    answer.write_text(text, encoding="utf-8")
     assert run_bash(script, tmp_path).returncode == 0
-    assert tomllib.loads((tmp_path / "pve-01.iso").read_text())["global"]["root-password-hashed"] == "$6$a/b$c"
-    assert [path.name for path in tmp_path.rglob("*") if path.is_file() and "$6$" in path.read_text()] == ["pve-01.iso"]
+    assert (
+        tomllib.loads((tmp_path / "pve-01.iso").read_text(encoding="utf-8"))["global"]["root-password-hashed"]
+        == "$6$a/b$c"
+    )
+    assert [
+        path.name for path in tmp_path.rglob("*") if path.is_file() and "$6$" in path.read_text(encoding="utf-8")
+    ] == ["pve-01.iso"]
 
 
 @pytest.mark.parametrize(

@@ -39,33 +39,35 @@ class MockCluster:
     def migrate(self, *ids, node=None, running=True):
         for guest in map(self.guests.get, ids):
             kind = "qemu" if guest.group.kind == "vm" else "lxc"
-            (self.root / f"state/guests/{guest.id}").write_text(f"{kind} {node or guest.nodes[0].name}\n")
+            (self.root / f"state/guests/{guest.id}").write_text(
+                f"{kind} {node or guest.nodes[0].name}\n", encoding="utf-8"
+            )
             if running and not guest.stays_off:
                 (self.root / f"state/running/{guest.id}").touch()
 
     def run(self, *arguments, broken=""):
         """Run the script and return its exit status; ``output`` and ``changes`` are those of this run."""
         calls = self.root / "calls"
-        calls.write_text("")
+        calls.write_text("", encoding="utf-8")
         variables = {"STATE": self.root / "state", "CALLS": calls, "BROKEN": broken, "PYTHON": sys.executable}
         command = ['source "$0"; bash "$@"', Path(__file__).with_name("mock_cluster.sh"), self.root / "guests.sh"]
         result = subprocess.run(
             [need_tool("bash"), "-c", *command, *map(str, arguments)],
             env={"PATH": os.environ["PATH"], **variables},
             capture_output=True,
-            text=True,
+            encoding="utf-8",
             timeout=60,
             check=False,
         )
         assert bool(result.returncode) == bool(result.stderr), result.stderr
         self.output = result.stdout + result.stderr
-        self.changes = calls.read_text().splitlines()
+        self.changes = calls.read_text(encoding="utf-8").splitlines()
         return result.returncode
 
     @property
     def state(self):
         paths = (self.root / "state").glob("*/*")
-        return {f"{path.parent.name}/{path.name}": path.read_text().strip() for path in paths}
+        return {f"{path.parent.name}/{path.name}": path.read_text(encoding="utf-8").strip() for path in paths}
 
     def names(self, kind):
         return sorted(key.partition("/")[2] for key in self.state if key.startswith(f"{kind}/"))

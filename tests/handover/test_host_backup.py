@@ -40,17 +40,17 @@ sqlite3.connect(sys.argv[1]).backup(sqlite3.connect(sys.argv[-1].removeprefix(".
 @pytest.fixture
 def run(tmp_path):
     (tmp_path / "etc/pve/priv").mkdir(parents=True)
-    (tmp_path / "etc/pve/storage.cfg").write_text(STORAGES)
+    (tmp_path / "etc/pve/storage.cfg").write_text(STORAGES, encoding="utf-8")
     script = "\n".join(template_lines("backup-host"))
     for name, text in {"backup-host": script, "proxmox-backup-client": CLIENT, "sqlite3": SQLITE}.items():
-        (tmp_path / name).write_text(text)
+        (tmp_path / name).write_text(text, encoding="utf-8")
         (tmp_path / name).chmod(0o755)
     paths = {"ETC": "etc", "DATABASE": "config.db", "PORT_NAMES": "network", "LOG": "log"}
     env = {name: str(tmp_path / path) for name, path in paths.items()} | {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
 
     def run_script(*arguments, **variables):
         command = [tmp_path / "backup-host", *arguments]
-        return subprocess.run(command, env=env | variables, capture_output=True, text=True, check=False)
+        return subprocess.run(command, env=env | variables, capture_output=True, encoding="utf-8", check=False)
 
     with closing(sqlite3.connect(tmp_path / "config.db")) as database:
         database.executescript("pragma journal_mode=wal; create table tree(name); insert into tree values ('vm');")
@@ -62,7 +62,7 @@ def test_a_backup_is_silent_encrypted_and_has_the_open_database(run, tmp_path):
     run("create-key")
     result = run("backup", "pbs1")
     assert (result.returncode, result.stdout, result.stderr) == (0, "", "")
-    call = (tmp_path / "log").read_text().splitlines()[-1]
+    call = (tmp_path / "log").read_text(encoding="utf-8").splitlines()[-1]
     etc = tmp_path / "etc"
     assert call.startswith(f"pve-store1@pbs!api@192.0.2.1:8007:store1 aa:bb {etc}/pve/priv/storage/pbs1.pw backup")
     assert f"etc.pxar:{etc} pve.pxar:{etc}/pve " in call
@@ -75,9 +75,9 @@ def test_a_backup_is_silent_encrypted_and_has_the_open_database(run, tmp_path):
 def test_the_key_is_never_replaced(run, tmp_path):
     key = tmp_path / "etc/pve/priv/host-backup.key"
     run("create-key")
-    first = key.read_text()
+    first = key.read_text(encoding="utf-8")
     assert run("create-key").returncode == 0
-    assert key.read_text() == first
+    assert key.read_text(encoding="utf-8") == first
 
 
 @pytest.mark.posix
@@ -88,7 +88,7 @@ def test_failures_are_reported(run, tmp_path):
     failed = run("backup", "pbs1", STATUS="1")
     assert (failed.returncode, failed.stderr.splitlines()[0]) == (1, "client output")
     assert run("restore", "pbs1", "host/node/time", tmp_path / "etc").returncode == 1
-    assert " restore " not in (tmp_path / "log").read_text()
+    assert " restore " not in (tmp_path / "log").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

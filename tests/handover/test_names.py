@@ -108,12 +108,12 @@ def test_overrides_are_excluded_from_offers_and_copies():
 def test_command_saves_overrides_and_backs_up_edited_files(tmp_path, capsys):
     path = tmp_path / "project.json"
     out = tmp_path / "out"
-    path.write_text(json.dumps(PROJECT_DATA["disk"]))
+    path.write_text(json.dumps(PROJECT_DATA["disk"]), encoding="utf-8")
     command = ["handover", str(path), "--on", str(DAY)]
     assert main([*command, "--out", str(out), "--set", "name=old"]) == 0
-    (out / "machines/old-01/answer.toml").write_text("filled in")
+    (out / "machines/old-01/answer.toml").write_text("filled in", encoding="utf-8")
     assert main([*command, "--out", str(out), "--set", "cluster.name=new", "--set", "node-1.name=old-01"]) == 0
-    assert [backup.read_text() for backup in out.glob("machines/old-01/*.bak")] == ["filled in"]
+    assert [backup.read_text(encoding="utf-8") for backup in out.glob("machines/old-01/*.bak")] == ["filled in"]
     stderr = capsys.readouterr().err
     assert ("it has been kept" in stderr, "old is left over from an earlier plan" in stderr) == (True, True)
     before = path.read_bytes()

@@ -37,18 +37,20 @@ VMS = [(100, "qemu", "pve-02", "running"), (101, "lxc", "pve-02", "running"), (1
 @pytest.fixture
 def run(tmp_path):
     vms = [dict(zip(("vmid", "type", "node", "status"), vm, strict=True)) for vm in VMS]
-    (tmp_path / "vm.json").write_text(json.dumps(vms))
-    (tmp_path / "off.json").write_text(json.dumps([{**vm, "status": "stopped"} for vm in vms]))
-    (tmp_path / "node.json").write_text(json.dumps([{"node": f"pve-0{n}", "status": "online"} for n in (1, 2)]))
+    (tmp_path / "vm.json").write_text(json.dumps(vms), encoding="utf-8")
+    (tmp_path / "off.json").write_text(json.dumps([{**vm, "status": "stopped"} for vm in vms]), encoding="utf-8")
+    (tmp_path / "node.json").write_text(
+        json.dumps([{"node": f"pve-0{n}", "status": "online"} for n in (1, 2)]), encoding="utf-8"
+    )
     (tmp_path / "ceph.conf").touch()
 
     def run(action, storage="active"):
-        (tmp_path / "calls").write_text("")
+        (tmp_path / "calls").write_text("", encoding="utf-8")
         variables = {"STATE": tmp_path, "STOPPED": tmp_path / "stopped", "CEPH_CONF": tmp_path / "ceph.conf"}
         variables |= {"PAUSE": "0", "STORAGE": storage, "PYTHON": sys.executable, "PATH": os.environ["PATH"]}
         command = [need_tool("bash"), "-c", MOCKS, "bash", ROOT / "templates/handover/power-cut", action]
         subprocess.run(command, env=variables, timeout=60, check=False, capture_output=True)
-        return (tmp_path / "calls").read_text().splitlines()
+        return (tmp_path / "calls").read_text(encoding="utf-8").splitlines()
 
     return run
 

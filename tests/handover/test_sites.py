@@ -28,7 +28,7 @@ def bash(script, answer=""):
     if sys.platform != "linux":
         pytest.skip("the commands are for Linux")
     command = [need_tool("bash"), *script]
-    return subprocess.run(command, input=answer, capture_output=True, text=True, timeout=60, check=False)
+    return subprocess.run(command, input=answer, capture_output=True, encoding="utf-8", timeout=60, check=False)
 
 
 @pytest.mark.parametrize("name", PROJECTS)
@@ -110,5 +110,5 @@ def test_the_scripts_pass_shellcheck(name, tmp_path):
     for path, text in scripts.items():
         (tmp_path / path).write_text(text, encoding="utf-8", newline="\n")
     command = [need_tool("shellcheck"), "--format=gcc", *scripts]
-    result = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False)
+    result = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", timeout=120, check=False)
     assert (result.stdout, result.returncode) == ("", 0)

@@ -84,7 +84,7 @@ def test_a_planned_failover_and_failback_lose_nothing_and_can_be_repeated(empty,
     assert "run start or cancel" in sites.run("status")
     for action in ("start", "start", "stop", "replicate", "status", "reclaim", "cancel"):
         assert (sites.run(action), sites.running(), sites.read("standby", disk)) == ("", ["standby"], "last")
-    assert sites.settings_file("standby", kind=kind).read_text().splitlines()[1].endswith(disk)
+    assert sites.settings_file("standby", kind=kind).read_text(encoding="utf-8").splitlines()[1].endswith(disk)
     sites.write("standby", disk, "newer")
     for action in ("move-back", "move-back", "cancel", "reclaim"):
         assert (sites.run(action), sites.running(), sites.read("source", disk)) == ("", ["source"], "newer")
@@ -114,7 +114,7 @@ def test_an_old_replica_is_reported_and_keeps_the_vm_running(sites, method):
     for age, is_ok in ((minutes * 60 - 50, True), (minutes * 60 + 1, False)):
         then = int(time.time()) - age
         for site in ("source", "standby") * (method == "zsync"):
-            (sites.disk(site, DISK) / "snapshots").write_text(f"rep_standby_1 {then} 7 first\n")
+            (sites.disk(site, DISK) / "snapshots").write_text(f"rep_standby_1 {then} 7 first\n", encoding="utf-8")
         for backup in list(sites.root.glob("backups/from/vm/100/*")):
             backup.rename(backup.with_name(time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(then))))
         assert (sites.run("status") == "") is is_ok
@@ -158,9 +158,11 @@ def test_a_takeover_ejects_a_missing_iso_and_refuses_a_missing_disk(empty):
     empty.cut_line()
     assert ("scsi1 (nas:100/a.raw): has no" in empty.run("take-over"), empty.running()) == (True, ["source"])
     copy = empty.root / "100.conf"
-    copy.write_text(copy.read_text().replace("scsi1: nas:100/a.raw\n", ""))
+    copy.write_text(copy.read_text(encoding="utf-8").replace("scsi1: nas:100/a.raw\n", ""), encoding="utf-8")
     assert (empty.run("take-over"), "ide0 is emptied" in empty.output) == ("", True)
-    assert {"ide0: none,media=cdrom", isos[1]} < set(empty.settings_file("standby").read_text().splitlines())
+    assert {"ide0: none,media=cdrom", isos[1]} < set(
+        empty.settings_file("standby").read_text(encoding="utf-8").splitlines()
+    )
 
 
 def test_disks_of_the_same_name_stay_on_the_pool_of_their_medium(tmp_path):
@@ -176,13 +178,17 @@ def test_disks_of_the_same_name_stay_on_the_pool_of_their_medium(tmp_path):
     sites.write("source", "bulk:vm-100-disk-0", "files")
     assert sites.replicate() == ""
     sites.fail_over()
-    assert sites.settings_file("standby").read_text().endswith(f"scsi0: {DISK}\nscsi1: bulk:vm-100-disk-0\n")
+    assert (
+        sites.settings_file("standby")
+        .read_text(encoding="utf-8")
+        .endswith(f"scsi0: {DISK}\nscsi1: bulk:vm-100-disk-0\n")
+    )
     assert (sites.read("standby", DISK), sites.read("standby", "bulk:vm-100-disk-0")) == ("first", "files")
     assert (sites.run("move-back"), sites.running()) == ("", ["source"])
 
 
 def test_the_replica_of_another_disk_with_this_name_proves_nothing(sites):
-    (sites.disk("source", DISK) / "snapshots").write_text("")
+    (sites.disk("source", DISK) / "snapshots").write_text("", encoding="utf-8")
     assert "shares no snapshot" in sites.run("status")
 
 
@@ -214,7 +220,7 @@ def test_a_failed_move_leaves_the_vm_running_where_it_was(sites, action, fault, 
     sites.inject(fault)
     assert sites.run(action) != ""
     assert sites.running() == [site]
-    assert ("lock:" in sites.settings_file("source").read_text()) is (site == "standby")
+    assert ("lock:" in sites.settings_file("source").read_text(encoding="utf-8")) is (site == "standby")
     sites.inject()
     assert sites.run("status") == ""
 
@@ -272,7 +278,7 @@ def test_reclaim_stops_the_outdated_copy_even_if_it_is_locked(sites, lock):
     sites.take_over()
     sites.command("source", "qm", "set", 100, "--lock", lock)
     assert (sites.run("reclaim"), sites.running()) == ("", ["standby"])
-    assert "lock: migrate" in sites.settings_file("source").read_text()
+    assert "lock: migrate" in sites.settings_file("source").read_text(encoding="utf-8")
 
 
 def test_failback_works_after_ha_has_removed_the_lock(sites):
@@ -291,7 +297,7 @@ def test_a_vm_on_another_standby_node_is_seen_but_not_moved(sites):
 
 @pytest.mark.parametrize("action", ["status", "replicate", "reclaim", "stop", "move-back"])
 def test_another_guest_with_the_same_id_is_not_taken_for_a_failover(sites, action):
-    sites.settings_file("standby").write_text("name: stranger\n")
+    sites.settings_file("standby").write_text("name: stranger\n", encoding="utf-8")
     assert (sites.run(action), sites.running()) == ("100: another guest at pve-s2 has this ID\n", ["source"])
 
 
@@ -309,7 +315,9 @@ def test_a_vm_that_was_off_fails_over_and_back_without_being_started(empty, meth
     (failover,) = plan(method).failovers
     guest = replace(failover.guests[0], group=failover.guests[0].group.model_copy(update={"disks_only": True}))
     empty.add_guest(100, f"scsi0: {DISK}", power="off")
-    (empty.root / "standby.txt").write_text(next(standby_list_lines(replace(failover, guests=(guest,)))))
+    (empty.root / "standby.txt").write_text(
+        next(standby_list_lines(replace(failover, guests=(guest,)))), encoding="utf-8"
+    )
     for action in ("replicate", "stop", "start", "status", "move-back"):
         assert (empty.run(action), empty.running()) == ("", [])
     assert "zfs receive" in empty.calls

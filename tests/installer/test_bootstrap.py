@@ -403,7 +403,7 @@ def test_benchmarks_are_excluded_from_the_checks(boot: ModuleType) -> None:
 def test_plain_pytest_collects_no_benchmark() -> None:
     others = [f"--ignore={path}" for path in (ROOT / "tests").iterdir() if path.name != "benchmarks"]
     command = [sys.executable, "-m", "pytest", "--collect-only", "-p", "no:cacheprovider", *others]
-    result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
     assert result.returncode == pytest.ExitCode.NO_TESTS_COLLECTED, result.stdout
 
 
@@ -432,11 +432,11 @@ def test_steps_always_cache_bytecode(
 def test_ci_runs_the_quick_and_the_slow_tests(tmp_path, failing, status, runs):
     calls = tmp_path / "calls"
     python = tmp_path / "python3"
-    python.write_text(f'#!/bin/sh\nshift\necho "$*" >>"{calls}"\n[ "$*" != "{failing}" ]\n')
+    python.write_text(f'#!/bin/sh\nshift\necho "$*" >>"{calls}"\n[ "$*" != "{failing}" ]\n', encoding="utf-8")
     python.chmod(0o755)
     environment = {**os.environ, "RACKWRIGHT_PYTHON": str(python)}
     assert subprocess.run([ROOT / ".ci" / "run"], env=environment, check=False).returncode == status
-    assert calls.read_text().splitlines() == ["test", "test --slow"][:runs]
+    assert calls.read_text(encoding="utf-8").splitlines() == ["test", "test --slow"][:runs]
 
 
 def test_the_quick_and_the_slow_run_together_cover_every_test(boot):

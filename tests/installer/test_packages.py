@@ -57,7 +57,7 @@ def test_wheel_is_reproducible_and_complete(wheel: Path) -> None:
     with zipfile.ZipFile(wheel) as archive:
         packed = set(archive.namelist())
     command = ["git", "ls-files", "wizard", "resources", "templates"]
-    tracked = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines()
+    tracked = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=True).stdout.splitlines()
     expected = {name if name.startswith("wizard/") else f"wizard/{name}" for name in tracked}
     assert len(expected) > 400
     assert expected <= packed
@@ -153,7 +153,7 @@ def test_a_runtime_package_with_another_hash_is_refused(tmp_path, monkeypatch):
         cache.mkdir(parents=True)
         (cache / "python-3-0.conda").write_bytes(b"changed")
 
-    (tmp_path / "runtime.lock").write_text(f"{sha256(b'original').hexdigest()}  python-3-0.conda")
+    (tmp_path / "runtime.lock").write_text(f"{sha256(b'original').hexdigest()}  python-3-0.conda", encoding="utf-8")
     monkeypatch.setattr(windows_runtime, "LOCK", tmp_path / "runtime.lock")
     monkeypatch.setattr(windows_runtime, "_download_packages", download)
     with pytest.raises(SetupError, match="does not have the hash"):

@@ -68,6 +68,6 @@ def test_unambiguous_size_keeps_its_strict_meaning(written: int | str, size: int
 
 def test_layout_drive_size_requires_a_unit(tmp_path: Path) -> None:
     layout = {"format": "rackwright-layout/1", "storage": "zfs", "layout": "mirror", "disks": 2, "disk": 4}
-    (tmp_path / "layout.json").write_text(json.dumps(layout))
+    (tmp_path / "layout.json").write_text(json.dumps(layout), encoding="utf-8")
     with pytest.raises(FileFault, match="4 bytes or 4 GiB"):
         read_layout(tmp_path / "layout.json")

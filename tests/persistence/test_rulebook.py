@@ -25,7 +25,8 @@ def test_each_invalid_rule_is_reported(tmp_path: Path) -> None:
     rules = (("a.size", '"4"', "practice"), ("a.good", "4", "practice"), ("a.kind", "4", "hearsay"))
     incomplete = '[[rule]]\nid = "a.short"\nvalue = 4\n'
     path.write_text(
-        "".join(_RULE_TEMPLATE.format(id=id, value=value, kind=kind) for id, value, kind in rules) + incomplete
+        "".join(_RULE_TEMPLATE.format(id=id, value=value, kind=kind) for id, value, kind in rules) + incomplete,
+        encoding="utf-8",
     )
     with pytest.raises(InputFault) as caught:
         read_rulebook(path)
@@ -37,13 +38,13 @@ def test_each_invalid_rule_is_reported(tmp_path: Path) -> None:
 
 def test_duplicate_rule_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "rulebook.toml"
-    path.write_text(_RULE_TEMPLATE.format(id="a.b", value=4, kind="practice") * 2)
+    path.write_text(_RULE_TEMPLATE.format(id="a.b", value=4, kind="practice") * 2, encoding="utf-8")
     with pytest.raises(ValueError, match='rulebook\\.toml: "a\\.b" occurs 2 times'):
         read_rulebook(path)
 
 
 def test_invalid_toml_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "rulebook.toml"
-    path.write_text("[[rule]\n")
+    path.write_text("[[rule]\n", encoding="utf-8")
     with pytest.raises(ValueError, match=r"rulebook\.toml: is not valid TOML: .*line 1"):
         read_rulebook(path)

@@ -20,12 +20,12 @@ def test_settings_round_trip() -> None:
     assert read_settings() == changed
 
 
-def test_recent_files_keep_the_last_ten_without_duplicates() -> None:
+def test_recent_files_keep_the_last_ten_without_duplicates(tmp_path: Path) -> None:
     settings = Settings()
     for number in [*range(12), 5]:
-        settings = settings.with_recent(Path(f"/p/{number}.json"))
+        settings = settings.with_recent(tmp_path / f"{number}.json")
     assert [Path(name).stem for name in settings.recent] == ["5", "11", "10", "9", "8", "7", "6", "4", "3", "2"]
-    assert settings.without_recent(Path("/p/5.json")).recent[0] == "/p/11.json"
+    assert settings.without_recent(tmp_path / "5.json").recent[0] == str(tmp_path / "11.json")
 
 
 @pytest.mark.parametrize(

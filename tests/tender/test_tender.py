@@ -271,6 +271,6 @@ def test_csv_keeps_every_other_byte(end):
 
 def test_a_file_that_is_not_a_requirement_list_is_refused(tmp_path):
     path = tmp_path / "no.csv"
-    path.write_text("a;b\n1;2\n")
+    path.write_text("a;b\n1;2\n", encoding="utf-8")
     with pytest.raises(FileFault, match="no requirements column was found"):
         read_requirements(path)

@@ -126,7 +126,9 @@ def test_no_text_is_clipped_at_higher_scale_factors(scale: str, width: int, heig
         "PYTHONPATH": str(Path.cwd()),
         "RACKWRIGHT_CONFIG": str(tmp_path),
     }
-    result = subprocess.run([sys.executable, "-c", code], env=environment, capture_output=True, text=True, check=False)
+    result = subprocess.run(
+        [sys.executable, "-c", code], env=environment, capture_output=True, encoding="utf-8", check=False
+    )
     assert result.returncode == 0, result.stdout[-3000:] + result.stderr[-2000:]
 
 

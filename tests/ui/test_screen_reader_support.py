@@ -34,7 +34,7 @@ def test_screen_reader_announces_the_effect_of_a_change(tmp_path: Path) -> None:
     project = shutil.copy(EXAMPLE, tmp_path / "heard.json")
     command = [*need_screen_reader(), str(SUPPORT / "ui" / "screen_reader.py"), sys.executable, str(project)]
     environment = {**os.environ, "RACKWRIGHT_CONFIG": str(tmp_path)}
-    result = subprocess.run(command, capture_output=True, text=True, check=False, env=environment)
+    result = subprocess.run(command, capture_output=True, encoding="utf-8", check=False, env=environment)
     # A crash writes its stack to the program's log, not to standard error.
     log = tmp_path / "rackwright.log"
     crash_log = log.read_text(encoding="utf-8", errors="replace") if log.exists() else "no log"

@@ -23,7 +23,9 @@ _ATTACHMENT = Attachment("project.rackwright.json", "The project", b'{"format": 
 
 def run_pdfsig(content: bytes, path: Path) -> str:
     path.write_bytes(content)
-    result = subprocess.run([need_tool("pdfsig"), str(path)], check=False, capture_output=True, text=True, timeout=60)
+    result = subprocess.run(
+        [need_tool("pdfsig"), str(path)], check=False, capture_output=True, encoding="utf-8", timeout=60
+    )
     return result.stdout
 
 

@@ -87,7 +87,7 @@ def test_the_ceph_sections_of_a_report_are_read(tmp_path, weight, size):
         for n in (1, 2, 3)
     )
     path = tmp_path / "report.txt"
-    path.write_text(REPORT.format(nodes=nodes, osds=osds))
+    path.write_text(REPORT.format(nodes=nodes, osds=osds), encoding="utf-8")
     existing = draft_project(read_inventory([path], ENGLISH)).existing
     [drives] = existing.servers[0].drives
     assert (existing.topology, existing.storage_used) == ("hci-ceph", 3 * TIB // 2)

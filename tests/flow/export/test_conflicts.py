@@ -65,7 +65,7 @@ def test_at_most_eight_differences_are_listed(tmp_path: Path) -> None:
 
 def test_details_state_who_saved_the_file_and_when(tmp_path: Path, monkeypatch) -> None:  # type: ignore[no-untyped-def]
     path = tmp_path / "p.json"
-    path.write_text("{}")
+    path.write_text("{}", encoding="utf-8")
     os.utime(path, (1_790_000_000, 1_790_000_000))  # 21 September 2026
     monkeypatch.setattr(Path, "owner", lambda self: "eva", raising=False)
     monkeypatch.setattr(conflicts, "getuser", lambda: "eva")

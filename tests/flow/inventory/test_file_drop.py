@@ -46,7 +46,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     ):
         (directory / name).write_bytes(legacy_xls_prefix(strings))
     (directory / "export").mkdir()
-    (directory / "export" / "RVTools_tabvInfo.CSV").write_text("VM")
+    (directory / "export" / "RVTools_tabvInfo.CSV").write_text("VM", encoding="utf-8")
     (directory / "empty").mkdir()
     return directory
 

@@ -16,7 +16,7 @@ DECEMBER = {"app-1": "4,16,200", "app-2": "4,24,200", "cad": "8,32,300", "old-fi
 def inventory_of(vms, folder):
     rows = (f"{name},{figures}" for name, figures in vms.items())
     file = folder / "vms.csv"
-    file.write_text("\n".join(("Name,vCPUs,Memory GiB,Disk GiB", *rows)))
+    file.write_text("\n".join(("Name,vCPUs,Memory GiB,Disk GiB", *rows)), encoding="utf-8")
     return read_inventory([file])
 
 

@@ -167,7 +167,7 @@ def zip_members(content):
 @pytest.mark.slow
 def test_bid_is_identical_for_both_price_lists_and_omits_the_budget(tmp_path):
     list_path = tmp_path / "list.csv"
-    with list_path.open("w", newline="") as file:
+    with list_path.open("w", newline="", encoding="utf-8") as file:
         csv.writer(file).writerows([("Nr.", "Anforderung", "Erfüllt"), ("1", "Mindestens 2 Server", "")])
     offers = []
 

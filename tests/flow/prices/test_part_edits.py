@@ -146,7 +146,7 @@ def test_a_full_disk_leaves_the_active_catalogue_unchanged(monkeypatch):
 
 def test_a_catalogue_that_cannot_be_read_is_not_used(tmp_path):
     broken = tmp_path / "broken.json"
-    broken.write_text('{"format": "rackwright-catalogue/1"}')
+    broken.write_text('{"format": "rackwright-catalogue/1"}', encoding="utf-8")
     service = CatalogueService()
     with pytest.raises(FileFault):
         service.activate_catalogue(broken)
@@ -155,7 +155,7 @@ def test_a_catalogue_that_cannot_be_read_is_not_used(tmp_path):
 
 def test_price_list_is_previewed_and_its_mapping_is_saved(tmp_path):
     path = tmp_path / "list.csv"
-    path.write_text("SKU;Dealer price;UVP;Farbe\nepyc-4245p;100;150;rot\nam5-1u;200;300;blau\n")
+    path.write_text("SKU;Dealer price;UVP;Farbe\nepyc-4245p;100;150;rot\nam5-1u;200;300;blau\n", encoding="utf-8")
     service = CatalogueService()
     price_list = service.open_list(path, BUNDLED)
     assert price_list.headings == ("SKU", "Dealer price", "UVP", "Farbe")

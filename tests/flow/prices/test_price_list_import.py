@@ -138,7 +138,7 @@ def test_sizer_uses_the_catalogue_from_the_settings(german, monkeypatch, tmp_pat
     write_catalogue(catalogue, tmp_path / "own.json")
     write_settings(Settings(catalogue=str(tmp_path / "own.json")))
     assert own_sizer().catalogue == catalogue
-    (tmp_path / "own.json").write_text("{")
+    (tmp_path / "own.json").write_text("{", encoding="utf-8")
     with pytest.raises(FileFault):
         own_sizer()
     (tmp_path / "own.json").unlink()
@@ -155,14 +155,14 @@ def test_sizer_uses_the_catalogue_from_the_settings(german, monkeypatch, tmp_pat
 )
 def test_a_file_that_is_not_a_price_list_is_refused(tmp_path, content, words):
     path = tmp_path / "list.csv"
-    path.write_text(content)
+    path.write_text(content, encoding="utf-8")
     with pytest.raises(FileFault, match=words):
         read_price_list(path)
 
 
 def test_list_without_matching_rows_leaves_the_catalogue_unchanged(tmp_path):
     path = tmp_path / "list.csv"
-    path.write_text("part,price\nnothing,1\n")
+    path.write_text("part,price\nnothing,1\n", encoding="utf-8")
     catalogue, report = apply_price_list(CATALOGUE, read_price_list(path), DAY)
     assert catalogue == CATALOGUE
     assert report.taken == 0
@@ -338,7 +338,7 @@ def test_prices_of_all_sheets_with_the_same_headings_are_read(tmp_path):
 
 def test_price_with_an_unreadable_price_unit_is_rejected(tmp_path):
     path = tmp_path / "list.csv"
-    path.write_text("Artikelnummer;EK netto;Preiseinheit\na;442,00;100\nb;442,00;?\nc;4,42;\n")
+    path.write_text("Artikelnummer;EK netto;Preiseinheit\na;442,00;100\nb;442,00;?\nc;4,42;\n", encoding="utf-8")
     rows = read_price_list(path).rows
     assert [row.purchase_net for row in rows] == [D("4.42"), None, D("4.42")]
     assert "“?” is not a valid amount" in str(rows[1].problem)
@@ -346,7 +346,7 @@ def test_price_with_an_unreadable_price_unit_is_rejected(tmp_path):
 
 def test_one_unambiguous_date_sets_month_first_order_for_all(tmp_path):
     path = tmp_path / "list.csv"
-    path.write_text("Part,Net price,Date,Valid until\na,1,12/01/2026,03/02/2027\nb,1,12/15/2026,\n")
+    path.write_text("Part,Net price,Date,Valid until\na,1,12/01/2026,03/02/2027\nb,1,12/15/2026,\n", encoding="utf-8")
     dates = [(row.date, row.valid_until) for row in read_price_list(path).rows]
     assert dates == [(date(2026, 12, 1), date(2027, 3, 2)), (date(2026, 12, 15), None)]
 
@@ -363,6 +363,6 @@ def test_one_unambiguous_date_sets_month_first_order_for_all(tmp_path):
 )
 def test_distributor_headers_are_recognised(tmp_path, headings, part, purchase, listed):
     path = tmp_path / "list.csv"
-    path.write_text(f"{headings}\na;b;3;4\n")
+    path.write_text(f"{headings}\na;b;3;4\n", encoding="utf-8")
     (row,) = read_price_list(path).rows
     assert (row.part, row.purchase_net, row.list_net) == (part, purchase, listed)

@@ -98,7 +98,9 @@ def test_the_import_command_lists_accepts_and_excludes(tmp_path, capsys):
         f"{name},4,8,100,{state}"
         for name, state in (("web", "on"), ("web_replica", "off"), ("vcsa", "on"), ("sql1", "on"))
     ]
-    (source := tmp_path / "vms.csv").write_text("\n".join(["Name,vCPU,RAM GB,Disk GB,Power state", *rows]))
+    (source := tmp_path / "vms.csv").write_text(
+        "\n".join(["Name,vCPU,RAM GB,Disk GB,Power state", *rows]), encoding="utf-8"
+    )
 
     def planned(*options):
         assert main(["import", str(source), "--out", str(tmp_path / "p.json"), *options]) == 0

@@ -36,7 +36,7 @@ def test_missing_empty_and_unknown_files_get_distinct_messages(tmp_path: Path) -
     empty = tmp_path / "empty.xlsx"
     text = tmp_path / "notes.txt"
     empty.touch()
-    text.write_text("Dear customer,\nthank you\n")
+    text.write_text("Dear customer,\nthank you\n", encoding="utf-8")
     assert rejection_message(tmp_path / "gone.xlsx") == "gone.xlsx: does not exist: check the name and the folder"
     assert rejection_message(empty) == "empty.xlsx: is empty"
     assert "has an unknown format: import or paste a table" in rejection_message(text)
@@ -161,7 +161,8 @@ def test_memory_limit_stops_worker_if_prescan_misses_sparse_sheet(
     script.write_text(
         "import sys\nfrom wizard.importers.files import worker, prescan\n"
         "assert callable(prescan.validate_xlsx)\nprescan.validate_xlsx = lambda book: {}\n"
-        "raise SystemExit(worker.main(sys.argv[1:]))\n"
+        "raise SystemExit(worker.main(sys.argv[1:]))\n",
+        encoding="utf-8",
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(script)])
@@ -174,7 +175,7 @@ def test_workbook_is_read_on_platforms_without_sigxcpu(tmp_path: Path) -> None:
     path = books.write_workbook(tmp_path / "book.xlsx", VALID_SHEETS)
     as_on_windows = "import signal, sys; del signal.SIGXCPU; from wizard.cli import main; sys.exit(main(sys.argv[1:]))"
     command = [sys.executable, "-c", as_on_windows, "import", str(path)]
-    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    result = subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
     assert (result.returncode, result.stderr) == (0, "")
 
 
@@ -187,7 +188,8 @@ def test_a_workbook_is_read_where_limits_cannot_be_set(tmp_path, monkeypatch):
     script.write_text(
         "import resource, sys\nfrom wizard.importers.files import worker\n"
         "def refuse(*_): raise ValueError('current limit exceeds maximum limit')\n"
-        "resource.setrlimit = refuse\nsys.exit(worker.main(sys.argv[1:]))\n"
+        "resource.setrlimit = refuse\nsys.exit(worker.main(sys.argv[1:]))\n",
+        encoding="utf-8",
     )
     monkeypatch.setattr(tables, "child_command", lambda: [sys.executable, str(script)])
     assert read.import_files([path]) == expected
@@ -197,7 +199,7 @@ def test_a_workbook_is_read_where_limits_cannot_be_set(tmp_path, monkeypatch):
 def test_hanging_worker_is_terminated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = books.write_workbook(tmp_path / "book.xlsx", VALID_SHEETS)
     slow = tmp_path / "slow.py"
-    slow.write_text("import time\ntime.sleep(60)\n")
+    slow.write_text("import time\ntime.sleep(60)\n", encoding="utf-8")
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(slow)])
     monkeypatch.setattr(limits, "CHILD_SECONDS", 1)
@@ -215,7 +217,8 @@ def test_slow_but_active_worker_is_not_terminated(tmp_path: Path, monkeypatch: p
         "import sys, time\nfrom wizard.importers.files import worker\n"
         "end = time.monotonic() + 2\nwhile time.monotonic() < end:\n"
         "    sum(range(9999))\n    time.sleep(0.01)\n"
-        "raise SystemExit(worker.main(sys.argv[1:]))\n"
+        "raise SystemExit(worker.main(sys.argv[1:]))\n",
+        encoding="utf-8",
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(slow)])
@@ -230,7 +233,8 @@ def test_worker_exceeding_cpu_limit_is_terminated(tmp_path: Path, monkeypatch: p
     endless = tmp_path / "endless.py"
     endless.write_text(
         "from wizard.importers.files import worker, limits\nlimits.CHILD_SECONDS = 1\nworker._set_resource_limits()\n"
-        "while True:\n    pass\n"
+        "while True:\n    pass\n",
+        encoding="utf-8",
     )
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(endless)])
@@ -284,7 +288,7 @@ def test_worker_output_is_limited_for_repeated_long_strings(tmp_path: Path, monk
 def test_cell_and_byte_limits_are_enforced(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(limits, "CSV_CELLS", 100)
     path = tmp_path / "wide.csv"
-    path.write_text("VM,CPUs\n" * 51)
+    path.write_text("VM,CPUs\n" * 51, encoding="utf-8")
     assert "more than 100 cells" in rejection_message(path)
     monkeypatch.setattr(limits, "CSV_BYTES", 100)
     assert "is too large: the limit is 100 B" in rejection_message(path)
@@ -333,5 +337,5 @@ def test_that_any_change_of_a_byte_is_survived_by_the_scan(tmp_path: Path, place
 
 def test_unknown_text_format_is_rejected_in_one_line(tmp_path: Path) -> None:
     path = tmp_path / "page.html"
-    path.write_text("<html>\n<body>Hello</body>\n</html>\n")
+    path.write_text("<html>\n<body>Hello</body>\n</html>\n", encoding="utf-8")
     assert "has an unknown format" in rejection_message(path)

@@ -36,7 +36,8 @@ def test_vm_lines_in_an_email_are_imported(tmp_path: Path) -> None:
     path = tmp_path / "mail.txt"
     path.write_text(
         "Gesendet: Montag, 14. Dezember 2026 09:12\nAn: a@example.org; b@example.org\n\nHallo,\n\nunsere Server:\n"
-        "- DC01: 2 vCPU, 8 GB RAM, 100 GB\n- SQL01: 8 vCPU, 64 GB RAM und 1,5 TB\n\nGruß\n"
+        "- DC01: 2 vCPU, 8 GB RAM, 100 GB\n- SQL01: 8 vCPU, 64 GB RAM und 1,5 TB\n\nGruß\n",
+        encoding="utf-8",
     )
     assert import_guest_sizes(path) == [("DC01", 2, 8 * GIB, 100 * GIB), ("SQL01", 8, 64 * GIB, 1536 * GIB)]
 
@@ -57,7 +58,7 @@ def test_ambiguous_or_unrelated_prose_yields_no_rows(text: str) -> None:
 
 def test_that_a_letter_without_a_list_is_refused(tmp_path: Path) -> None:
     path = tmp_path / "mail.txt"
-    path.write_text("Termin: 14 Uhr, 3 Personen\nRaum: 12 Stühle, 3 Tische\n")
+    path.write_text("Termin: 14 Uhr, 3 Personen\nRaum: 12 Stühle, 3 Tische\n", encoding="utf-8")
     with pytest.raises(FileFault, match="unknown format"):
         read.import_files([path])
 

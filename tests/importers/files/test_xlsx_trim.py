@@ -197,7 +197,7 @@ def test_cancellation_stops_the_workbook_reader(tmp_path: Path, monkeypatch: pyt
 
     path = books.write_workbook(tmp_path / "a.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row("web")]})
     slow = tmp_path / "slow.py"
-    slow.write_text("import time\ntime.sleep(60)\n")
+    slow.write_text("import time\ntime.sleep(60)\n", encoding="utf-8")
     command = tables.child_command()
     monkeypatch.setattr(tables, "child_command", lambda: [command[0], str(slow)])
     start = monotonic()

@@ -352,7 +352,7 @@ def test_duplicate_names_without_ids_are_counted_and_reported(tmp_path: Path) ->
 
 def test_that_two_lists_of_guests_in_one_folder_are_two_exports(tmp_path: Path) -> None:
     for name in ("north", "south"):
-        (tmp_path / f"{name}.csv").write_text(f"VM,Powerstate,CPUs,Memory\n{name},poweredOn,2,4096\n")
+        (tmp_path / f"{name}.csv").write_text(f"VM,Powerstate,CPUs,Memory\n{name},poweredOn,2,4096\n", encoding="utf-8")
     inventory = import_files([tmp_path / "north.csv", tmp_path / "south.csv"])
     assert [guest.name for guest in inventory.guests] == ["north", "south"]
 
@@ -492,7 +492,7 @@ def test_that_exports_of_two_vcenters_in_one_folder_both_count(tmp_path: Path) -
             ("vInfo", [books.VINFO_HEADER, books.guest_row("web")]),
             ("vDisk", [["VM", "Capacity MiB"], ["web", 1024 * number]]),
         ):
-            (tmp_path / f"{site}_RVTools_tab{tab}.csv").write_text(books.csv_text(rows))
+            (tmp_path / f"{site}_RVTools_tab{tab}.csv").write_text(books.csv_text(rows), encoding="utf-8")
     inventory = import_files([tmp_path])
     assert [guest.disk_bytes for guest in inventory.guests] == [GIB, 2 * GIB]
 
@@ -514,7 +514,7 @@ def test_ambiguous_memory_unit_produces_a_question(tmp_path: Path) -> None:
 
 def test_unrecognised_files_in_a_folder_are_skipped_and_reported(tmp_path: Path) -> None:
     books.write_workbook(tmp_path / "a.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row("web")]})
-    (tmp_path / "read me.txt").write_text("Hello")
+    (tmp_path / "read me.txt").write_text("Hello", encoding="utf-8")
     inventory = import_files([tmp_path])
     assert inventory.totals.guests == 1
     assert audit_contains(inventory, "were skipped: read me.txt")

@@ -199,7 +199,8 @@ def test_fixed_width_shell_output_is_split_into_columns(tmp_path: Path) -> None:
 def test_table_is_extracted_from_surrounding_email_text(tmp_path: Path) -> None:
     path = tmp_path / "mail.txt"
     path.write_text(
-        "Hello,\n\nour servers:\n\nName  CPU  RAM  Disk\nsql 1  8  64 GB  1,5 TB\nweb  2  512 MB  40 GB\n\nBye, all\n"
+        "Hello,\n\nour servers:\n\nName  CPU  RAM  Disk\nsql 1  8  64 GB  1,5 TB\nweb  2  512 MB  40 GB\n\nBye, all\n",
+        encoding="utf-8",
     )
     inventory = import_files([path])
     assert [(guest.name, guest.vcpus) for guest in inventory.guests] == [("sql 1", 8), ("web", 2)]

@@ -23,7 +23,7 @@ def _profile_directory() -> TemporaryDirectory[str]:
     home = TemporaryDirectory(prefix="office-")
     user = Path(home.name) / "user"
     user.mkdir()
-    (user / "registrymodifications.xcu").write_text(_ALWAYS_RECALCULATE)
+    (user / "registrymodifications.xcu").write_text(_ALWAYS_RECALCULATE, encoding="utf-8")
     return home
 
 

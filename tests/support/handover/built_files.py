@@ -55,5 +55,5 @@ def simulate_cluster_output(design):
 
 def write_cluster_output(files, folder):
     for name, content in files.items():
-        (folder / f"{name}.json").write_text(json.dumps(content))
+        (folder / f"{name}.json").write_text(json.dumps(content), encoding="utf-8")
     return [folder / f"{name}.json" for name in files]

@@ -111,7 +111,7 @@ class Cluster:
         monitors = self.folder / "monmap"
         (self.folder / "osd").mkdir(parents=True)
         (self.folder / "no-modules").mkdir()
-        self.config.write_text(_CONFIG.format(fsid=fsid, port=port, folder=self.folder))
+        self.config.write_text(_CONFIG.format(fsid=fsid, port=port, folder=self.folder), encoding="utf-8")
         self.run("ceph-authtool", "--create-keyring", keyring)
         for user in ("mon.", "mgr.a", "osd.0", "client.admin"):
             self.run("ceph-authtool", keyring, "--gen-key", "--name", user, *_CAPS)

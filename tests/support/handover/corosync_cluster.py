@@ -18,7 +18,7 @@ QNETD = "qdevice"
 
 
 def run(*command, check=True):
-    return subprocess.run(list(map(str, command)), capture_output=True, text=True, check=check)
+    return subprocess.run(list(map(str, command)), capture_output=True, encoding="utf-8", check=check)
 
 
 class Machine:
@@ -108,7 +108,7 @@ def quorate(nodes):
 
 def main(folder, case):
     conf = folder / "corosync.conf"
-    conf.write_text(adapted(case["conf"]))
+    conf.write_text(adapted(case["conf"]), encoding="utf-8")
     machines = build_machines(case["conf"])
     nodes = [machine for name, machine in machines.items() if name != QNETD]
     for node in nodes:

@@ -86,7 +86,7 @@ class PlacedPool:
     def __init__(self, pool, osds, commands, folder: Path):
         self._map = folder / f"{pool.storage}.map"
         crush = folder / f"{pool.storage}.crush"
-        crush.with_suffix(".txt").write_text(_crush_text(osds, commands, pool.steps))
+        crush.with_suffix(".txt").write_text(_crush_text(osds, commands, pool.steps), encoding="utf-8")
         subprocess.run([need_tool("crushtool"), "-c", crush.with_suffix(".txt"), "-o", crush], check=True)
         slots = 1 << (len(osds) - 1).bit_length()  # the tool makes this many groups, doubled "bits" times
         bits = (pool.placement_groups // slots).bit_length() - 1
@@ -117,4 +117,4 @@ class PlacedPool:
 
 def _osdmaptool(path, *arguments):
     command = [need_tool("osdmaptool"), path, *arguments]
-    return subprocess.run(list(map(str, command)), check=True, capture_output=True, text=True).stdout
+    return subprocess.run(list(map(str, command)), check=True, capture_output=True, encoding="utf-8").stdout

@@ -9,7 +9,7 @@ from tests.support.heavy_tools import need_tool
 
 
 def run_command(*command, **options):
-    return subprocess.run(command, input="", capture_output=True, text=True, timeout=120, check=False, **options)
+    return subprocess.run(command, input="", capture_output=True, encoding="utf-8", timeout=120, check=False, **options)
 
 
 def run_bash(script, folder):

@@ -31,14 +31,16 @@ class TwoSites:
                 (root / site / folder).mkdir(parents=True)
             (root / site / "local").symlink_to("nodes/node")
             storages = "".join(f"{kind}: {name}\n\tcontent images\n\tpool {name}\n\n" for name in ("guests", "bulk"))
-            (root / site / "storage.cfg").write_text(f"nfs: nas\n\tpath /mnt/pve/nas\n\n{storages}{_BACKUP_STORAGES}")
+            (root / site / "storage.cfg").write_text(
+                f"nfs: nas\n\tpath /mnt/pve/nas\n\n{storages}{_BACKUP_STORAGES}", encoding="utf-8"
+            )
         (root / "bin").mkdir()
         shutil.copy(Path(__file__).with_name("mock_sites.sh"), root / "mock")
         (root / "mock").chmod(0o755)
         for name in _MOCKS:
             (root / "bin" / name).symlink_to(root / "mock")
-        (root / "standby.sh").write_text(script)
-        (root / "standby.txt").write_text("999 vm another-node guests\n")
+        (root / "standby.sh").write_text(script, encoding="utf-8")
+        (root / "standby.txt").write_text("999 vm another-node guests\n", encoding="utf-8")
         (root / "calls").touch()
         self.environment = {
             **os.environ,
@@ -55,12 +57,12 @@ class TwoSites:
     def add_guest(self, id, *drives, kind="vm", power=""):
         """Create a guest at the source site, with a snapshot and a detached disk, and list it for replication."""
         lines = (f"name: guest{id}", "parent: old", *drives, f"unused0: nas:{id}/old.raw", "[old]", "scsi9: nas:gone")
-        self.settings_file("source", id, kind).write_text("\n".join(lines) + "\n")
+        self.settings_file("source", id, kind).write_text("\n".join(lines) + "\n", encoding="utf-8")
         for volume in re.findall(r"\b((?:guests|bulk):)(?:base-\S+/)?([\w-]+)", " ".join(drives)):
             self.write("source", "".join(volume), "first")
         if power != "off":
             (self.root / f"source/running-{id}").touch()
-        with (self.root / "standby.txt").open("a") as rows:
+        with (self.root / "standby.txt").open("a", encoding="utf-8") as rows:
             rows.write(f"{id} {kind} {NODE} guests {power}\n")
 
     def settings_file(self, site, id=100, kind="vm"):
@@ -72,10 +74,10 @@ class TwoSites:
     def write(self, site, volume, text):
         self.disk(site, volume).mkdir(parents=True, exist_ok=True)
         (self.disk(site, volume) / "snapshots").touch()
-        (self.disk(site, volume) / "data").write_text(text + "\n")
+        (self.disk(site, volume) / "data").write_text(text + "\n", encoding="utf-8")
 
     def read(self, site, volume):
-        return (self.disk(site, volume) / "data").read_text().strip()
+        return (self.disk(site, volume) / "data").read_text(encoding="utf-8").strip()
 
     def command(self, site, *words):
         subprocess.run(list(map(str, words)), env=self.environment | {"SITE": site}, check=True, timeout=60)
@@ -87,7 +89,9 @@ class TwoSites:
         # A test run in the background ignores Ctrl+C, and the script would inherit that.
         command = ["env", "--default-signal=INT", need_tool("bash"), self.root / "standby.sh", *map(str, words)]
         pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
-        return subprocess.Popen(command, env=self.environment | variables, text=True, start_new_session=True, **pipes)
+        return subprocess.Popen(
+            command, env=self.environment | variables, encoding="utf-8", start_new_session=True, **pipes
+        )
 
     def run(self, *words, answer="pve-s1\n", **variables):
         """Run an action, and return its error messages. It must fail if there are any, and only then."""
@@ -99,11 +103,11 @@ class TwoSites:
 
     def inject(self, *patterns):
         """Make the calls fail that match a pattern such as ``source qm start``; without one, none."""
-        (self.root / "faults").write_text("".join(f"^{pattern}\n" for pattern in patterns))
+        (self.root / "faults").write_text("".join(f"^{pattern}\n" for pattern in patterns), encoding="utf-8")
 
     def hook(self, code):
         """Run shell code before each mock command, which is described in ``$call``."""
-        (self.root / "hook").write_text(code)
+        (self.root / "hook").write_text(code, encoding="utf-8")
 
     def cut_line(self):
         (self.root / "line-down").touch()
@@ -116,7 +120,7 @@ class TwoSites:
 
     @property
     def calls(self):
-        return (self.root / "calls").read_text()
+        return (self.root / "calls").read_text(encoding="utf-8")
 
 
 def next_second():

@@ -13,8 +13,8 @@ package, file = map(Path, sys.argv[1:])
 home = file.parent
 sys.path[:0] = [str(package / "usr/share"), str(package / "usr/lib/python3/dist-packages")]
 modules = ("link", "bond", "vlan", "bridge", "address")
-(home / "addons.conf").write_text("".join(f"pre-up,{name}\n" for name in modules))
-(home / "ifupdown2.conf").write_text(f"addon_syntax_check=1\ntemplate_enable=0\nstate_dir={home}\n")
+(home / "addons.conf").write_text("".join(f"pre-up,{name}\n" for name in modules), encoding="utf-8")
+(home / "ifupdown2.conf").write_text(f"addon_syntax_check=1\ntemplate_enable=0\nstate_dir={home}\n", encoding="utf-8")
 config = import_module("ifupdown2.ifupdown.config")
 config.IFUPDOWN2_CONF_PATH = str(home / "ifupdown2.conf")
 config.ADDONS_CONF_PATH = str(home / "addons.conf")

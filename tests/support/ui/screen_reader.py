@@ -196,7 +196,7 @@ def main(python: str, project: str) -> None:
         ["Xvfb", "-displayfd", "1", "-screen", "0", "1600x1000x24", "-nolisten", "tcp"],
         stdout=subprocess.PIPE,
         stderr=subprocess.DEVNULL,
-        text=True,
+        encoding="utf-8",
     ) as screen:
         assert screen.stdout is not None
         os.environ["DISPLAY"] = f":{screen.stdout.readline().strip()}"

@@ -188,10 +188,10 @@ def test_answers_are_saved_separately_from_the_offer(open_window: OpenWindow, tm
     person.window.exports.save_answers()
     assert saved == [path]
     assert read_project(path) == sample.project()
-    path.write_text("other")
+    path.write_text("other", encoding="utf-8")
     person.answers.agrees = False
     person.window.exports.save_answers()
-    assert path.read_text() == "other", "who is asked and says no keeps it"
+    assert path.read_text(encoding="utf-8") == "other", "who is asked and says no keeps it"
 
 
 def test_exception_while_saving_answers_shows_a_bug_report(open_window: OpenWindow, tmp_path: Path) -> None:
