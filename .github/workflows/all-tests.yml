@@ -1,0 +1,26 @@
+name: All tests
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  all-tests:
+    runs-on: ubuntu-24.04
+    container:
+      image: python:3.11-bookworm
+      # The tests of the handover's network files create network namespaces.
+      options: --privileged
+    timeout-minutes: 120
+    env:
+      RACKWRIGHT_PYTHON: python3
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the benchmarks check out the last release
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
