@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import os
 import re
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import nullcontext
 from pathlib import Path
@@ -16,6 +17,8 @@ from tests.support.property_runs import EXAMPLES_OVERRIDE
 from wizard.persistence.home import FOLDER_VARIABLE
 from wizard.process import infrequent_gc
 
+QUICK_CASES_OF_SWEEP = 2
+_cases_of_sweep: Counter[str] = Counter()
 SLOW_FILE = re.compile(r"^pytestmark = \[?pytest\.mark\.slow", re.MULTILINE)
 
 if EXAMPLES_OVERRIDE is not None:
@@ -79,6 +82,15 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 def pytest_runtest_setup(item: pytest.Item) -> None:
     if item.get_closest_marker("posix") and os.name != "posix":
         pytest.skip("needs POSIX: file modes, links, signals, fork or shell scripts")
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Leave the first cases of a sweep in the quick stage."""
+    if item.get_closest_marker("sweep"):
+        function = item.nodeid.partition("[")[0]
+        _cases_of_sweep[function] += 1
+        if _cases_of_sweep[function] > QUICK_CASES_OF_SWEEP:
+            item.add_marker(pytest.mark.slow)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

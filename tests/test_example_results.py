@@ -33,6 +33,7 @@ def summarise(path):
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_example_gives_the_recorded_result(path):
     assert summarise(path) == json.loads(RECORDED.read_bytes())[path.stem]

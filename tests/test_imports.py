@@ -4,10 +4,12 @@ import ast
 from graphlib import TopologicalSorter
 
 import grimp
+import pytest
 
 from tests.support.paths import ROOT
 
 
+@pytest.mark.slow
 def test_no_modules_import_each_other_even_for_their_types():
     graph = grimp.build_graph("wizard", cache_dir=None)
     imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
@@ -22,6 +24,7 @@ def imported_names(path):
             yield from ".".join(names).split(".")
 
 
+@pytest.mark.slow
 def test_shared_test_code_is_not_imported_from_tests_or_conftest_files():
     offenders = [
         (path.name, name)

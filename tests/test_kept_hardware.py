@@ -24,6 +24,7 @@ KEEPING_ACTIONS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("action", KEEPING_ACTIONS)
 @pytest.mark.parametrize(
     "sites", [pytest.param((), id="no site"), pytest.param([{"name": "Works"}], id="site", marks=pytest.mark.slow)]
@@ -74,6 +75,7 @@ def test_a_further_cluster_joins_kept_hardware(action, guests):
     assert ([cluster.name for cluster in deal.hardware.clusters], deal.design.blockers) == ([None, "DMZ"], ())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [
@@ -98,6 +100,7 @@ def test_further_nodes_of_a_mesh_get_the_switches_that_the_search_would_buy(node
     assert deal.release("switches").parts() == parts
 
 
+@pytest.mark.slow
 def test_keeping_four_owned_nodes_adds_no_qdevice():
     deal = deal_of(30, "running short")
     assert (deal.hardware.clusters[0].nodes, deal.hardware.quorum_host) == (4, None)
@@ -115,6 +118,7 @@ def test_fitting_to_the_budget_never_raises_the_total():
     assert deal.fit().total <= total
 
 
+@pytest.mark.slow
 def test_a_fresh_design_is_offered_only_if_it_differs():
     assert deal_of(30).type_server_price(20_000).redesign() is None
     deal = Deal(read_project(EARLIER / "kept-for-more-vms.rackwright"))

@@ -61,6 +61,7 @@ def test_every_task_page_exists_in_german():
     assert [page for page in GUIDE_PARTS[Text("Tasks")] if not (ROOT / f"docs/de/{page}.md").exists()] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("page", ["README.md", pytest.param("docs/terminal.md", marks=pytest.mark.slow)])
 def test_commands_print_what_a_page_shows(page, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -101,6 +102,7 @@ def test_source_files_named_by_packages_exist():
     assert [name for name in named if not any(file.endswith(f"/{name}") for file in files)] == []
 
 
+@pytest.mark.slow
 def test_the_api_example_writes_an_offer(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert main(["examples", "--out", "examples"]) == 0
@@ -125,6 +127,7 @@ def test_the_vmware_replacement_ends_with_an_offer_that_can_be_sent(tmp_path):
     assert deal.offer.costs.case is not None
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_no_example_lacks_a_backup_copy(path):
     keys = {finding.key for finding in assess_example(path)[1].chosen.findings if finding.level is not Level.ADVICE}

@@ -62,6 +62,7 @@ def test_the_first_design_and_price_are_final(seed):
     assert sizer.size(project, DAY, design_only=True).offer_total_net == complete.offer_total_net
 
 
+@pytest.mark.slow
 def test_topologies_that_cannot_win_are_sized_only_on_request():
     project = deal_of(60).project
     shown = SIZER.size(project, DAY, offered_only=True)

@@ -77,6 +77,7 @@ def test_progress_is_delivered_in_order(other: WorkerProcess) -> None:
     assert received == [0, 1, 2, 3, 4]
 
 
+@pytest.mark.slow
 def test_worker_error_matches_the_local_error(other: WorkerProcess) -> None:
     for work, kind in (
         (raise_file_fault, FileFault),
@@ -91,6 +92,7 @@ def test_worker_error_matches_the_local_error(other: WorkerProcess) -> None:
         assert {key: value for key, value in vars(remote.value).items() if key != "__notes__"} == vars(local.value)
 
 
+@pytest.mark.slow
 def test_unexpected_exception_includes_the_worker_traceback(other: WorkerProcess) -> None:
     with pytest.raises(KeyError) as caught:
         other.run(partial(raising, KeyError("x")))
@@ -99,6 +101,7 @@ def test_unexpected_exception_includes_the_worker_traceback(other: WorkerProcess
         other.run(own_bug)
 
 
+@pytest.mark.slow
 def test_cancelled_work_stops_and_cleans_up(other: WorkerProcess, tmp_path: Path) -> None:
     marker = tmp_path / "offer.pdf.part"
     worker_pid = other.run(os.getpid)

@@ -46,6 +46,7 @@ def undescribed_fields(definitions):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["project", "layout"])
 def test_every_field_of_a_published_input_schema_is_described(name):
     schema = build_schema(name)

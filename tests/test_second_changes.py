@@ -62,6 +62,7 @@ def test_after_more_memory_mail_gateways_are_still_billed():
     assert [line.quantity for line in deal.design.bill if line.part == "pmg-basic"] == [2]
 
 
+@pytest.mark.slow
 def test_a_fixed_backup_that_lacks_a_request_blocks_until_its_fix_is_bought():
     deal = with_fixed_backup(deal_of(30)).answer({"backup.offsite": "one-way"})
     assert [found.key for found in deal.design.blockers] == ["backup.offsite_copies/not-included"]
@@ -74,6 +75,7 @@ def test_a_fixed_backup_that_lacks_a_request_blocks_until_its_fix_is_bought():
     assert "offsite" in items_in(deal.hardware.backup)
 
 
+@pytest.mark.slow
 def test_a_fixed_backup_that_is_no_longer_wanted_warns_and_can_be_removed():
     deal = with_fixed_backup(deal_of(30)).answer({"backup.wanted": False})
     assert not deal.design.blockers
@@ -81,6 +83,7 @@ def test_a_fixed_backup_that_is_no_longer_wanted_warns_and_can_be_removed():
     assert deal.apply(removal.project).hardware.backup is None
 
 
+@pytest.mark.slow
 def test_a_released_part_follows_its_answers_and_the_others_stay():
     deal = with_fixed_backup(deal_of(30).plus("memory_per_node")).answer({"backup.tape": True})
     servers = deal.servers
@@ -98,6 +101,7 @@ def test_stored_hardware_is_fixed_except_for_the_parts_marked_automatic(automati
     assert not deal.design.blockers
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("answer", "heading", "field"),
     [
@@ -208,6 +212,7 @@ def test_a_revision_keeps_the_sent_nodes_and_adds_the_requested_backup():
     assert "offsite" in items_in(deal.hardware.backup)
 
 
+@pytest.mark.slow
 def test_proposed_services_follow_the_answers_until_one_is_edited():
     def days(deal):
         return {line.key: line.quantity for line in deal.offer.lines if line.group == "services" and line.counted}
@@ -221,6 +226,7 @@ def test_proposed_services_follow_the_answers_until_one_is_edited():
     assert days(edited) == followed | {line.key: 20}
 
 
+@pytest.mark.slow
 def test_an_option_shares_the_answers_that_came_later():
     deal = deal_of(30)
     deal.apply(keep_option(deal.project, deal.design, "Good"))

@@ -30,6 +30,7 @@ def test_a_pocket_calculator_gives_each_result():
         assert float(result) == pytest.approx(ceil(value) if "rounded up" in label else value, abs=0.01), label
 
 
+@pytest.mark.slow
 def test_the_bold_results_are_those_of_the_design(deal):
     design = deal.design
     (nodes,) = design.cluster_nodes

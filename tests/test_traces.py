@@ -46,6 +46,7 @@ def test_trace_keeps_messages_that_mention_only_code() -> None:
     assert format_trace(capture_exception(partial(stumble))).endswith("missing 1 required positional argument: 'over'")
 
 
+@pytest.mark.slow
 def test_trace_includes_the_worker_process_traceback() -> None:
     trace = format_trace(capture_exception(partial(WorkerProcess().run, partial(stumble, SECRET))))
     assert "In another process:\n" in trace

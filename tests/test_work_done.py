@@ -42,6 +42,7 @@ from wizard.persistence.projects import read_project
 from wizard.persistence.rulebook import bundled_rulebook
 
 
+@pytest.mark.slow
 def test_each_part_of_the_catalogue_is_checked_once() -> None:
     path = asset_folder(AssetKind.RESOURCES) / "catalogue" / BUNDLED_CATALOGUE_FILE
     read_catalogue(path)  # warm up: exclude one-time loading

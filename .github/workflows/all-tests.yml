@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: python:3.11-bookworm
-      # The tests of the handover's network files create network namespaces.
+      # The Corosync tests create network namespaces.
       options: --privileged
     timeout-minutes: 120
     env:

@@ -100,6 +100,7 @@ def test_the_field_decides_how_a_value_is_read(flags, path, value):
     assert get_answer(with_flags(PROJECT, flags), path) == value
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("line", "message"),
     [

@@ -59,6 +59,7 @@ def test_unknown_counts_of_a_list_are_left_out(tmp_path):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sections", "cause"),
     [
@@ -75,6 +76,7 @@ def test_only_a_strict_size_fails_if_nothing_fits(tmp_path, sections, cause):
     assert cause in strict.stderr
 
 
+@pytest.mark.slow
 def test_a_strict_size_names_the_blockers_of_fixed_hardware(tmp_path):
     design = json.loads(run_command("size", write_project(tmp_path), "--json").stdout)["chosen"]
     grown = {"groups": [{**GROUP, "count": 200}]}

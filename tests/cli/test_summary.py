@@ -57,6 +57,7 @@ def test_long_warnings_are_shortened_and_repeated_in_the_details() -> None:
     assert all(text in " ".join(output_with(Level.WARNING, texts, brief=False)) for text in texts)
 
 
+@pytest.mark.slow
 def test_every_blocker_is_shown() -> None:
     texts = [f"fault {number}." for number in range(30)]
     assert all(text in " ".join(output_with(Level.BLOCKER, texts, brief=True)) for text in texts)

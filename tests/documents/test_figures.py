@@ -57,6 +57,7 @@ def test_every_example_input_has_a_unit() -> None:
     assert without_unit == set()
 
 
+@pytest.mark.slow
 def test_every_input_unit_has_a_german_translation() -> None:
     symbols = {"", "BTU/Wh", "MB/s", "Mbit/s", "bytes", "s", "EUR", "EUR/kWh"}
     formatter = Formatter(language("de"), "EUR")
@@ -64,6 +65,7 @@ def test_every_input_unit_has_a_german_translation() -> None:
     assert {unit for unit in units if formatter.unit_label(unit) == unit and not unit.startswith("bytes/")} == set()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_traced_input_matches_its_source_calculation(path: Path) -> None:
     project, assessment = assess_example(path)

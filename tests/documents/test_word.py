@@ -43,6 +43,7 @@ def test_no_word_figure_or_drawing_is_lost(name: str) -> None:
     assert set(file.element.xpath("//w:hyperlink/@w:anchor")) <= set(file.element.xpath("//w:bookmarkStart/@w:name"))
 
 
+@pytest.mark.slow
 def test_branding_and_names_are_kept_and_timestamps_are_fixed() -> None:
     name = "<w:p> & \x00{page}"
     document = replace(example_document("branch-shop"), title=name * 40, footer=name, blocks=(Paragraph(name),))

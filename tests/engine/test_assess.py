@@ -40,12 +40,14 @@ def test_every_topology_is_judged_in_order(assessment):
         assert excluded == (judged.design is None) == bool(judged.reasons)
 
 
+@pytest.mark.slow
 def test_exclusion_reasons_have_sources_and_figures(assessment):
     for judged in assessment.topologies:
         assert all(reason.source and reason.rule for reason in judged.reasons)
         assert not judged.reasons or any(any(char.isdigit() for char in str(reason.text)) for reason in judged.reasons)
 
 
+@pytest.mark.slow
 def test_every_calculation_gives_its_result(assessment):
     calculations = [
         *assessment.calculations,
@@ -60,6 +62,7 @@ def test_every_calculation_gives_its_result(assessment):
 FIGURE_RECORDS = ("compute", "storage", "quorum", "power", "price", "recovery", "traffic")
 
 
+@pytest.mark.slow
 def test_every_figure_of_a_design_has_its_calculation(assessment):
     for judged, design in feasible_designs(assessment):
         results = {calculation.key: calculation.result for calculation in design.calculations}
@@ -108,6 +111,7 @@ def test_capacity_covers_demand(assessment):
         assert not [finding for finding in design.findings if finding.level is Level.BLOCKER]
 
 
+@pytest.mark.slow
 def test_the_drives_are_minimal(catalogue, rules):
     """One drive fewer in each node would not do."""
     from wizard.engine.capacity import ceph
@@ -145,6 +149,7 @@ def test_budget_one_cent_short_of_economy_is_over_budget(catalogue, rules):
     assert short.best.missing_net == standard - total + Decimal("0.01")
 
 
+@pytest.mark.slow
 def test_the_same_inputs_give_the_same_bytes(catalogue, rules):
     first, second = (
         ASSESSMENT_ADAPTER.dump_json(assess_project(catalogue, rules, **PROJECTS["grown"])) for _ in range(2)
@@ -187,6 +192,7 @@ def test_exclusions_name_the_unmet_requirement(catalogue, rules, parts, excluded
     ]
 
 
+@pytest.mark.slow
 def test_two_occupied_sites_without_a_third_stand_in_for_each_other(catalogue, rules):
     workload = {"groups": [group(site="Wien"), group(site="Graz")]}
     parts = {"sites": TWO_SITES["sites"][:2], "availability": {"survive_site_loss": True}, "workload": workload}
@@ -217,6 +223,7 @@ def test_stretch_cluster_runs_all_guests_at_one_site(catalogue, rules):
     assert design.recovery.site_loss_survived
 
 
+@pytest.mark.slow
 def test_ports_per_node_match_the_tables(catalogue, rules):
     ha = assess_project(catalogue, rules, preferences={"max_nodes_per_site": 3})
     assert ha.judged(Topology.HCI_CEPH).design.ports_per_node == 5
@@ -228,6 +235,7 @@ def test_ports_per_node_match_the_tables(catalogue, rules):
     assert replicated.judged(Topology.CLUSTER_REPLICATED).design.ports_per_node == 5
 
 
+@pytest.mark.slow
 def test_replication_meets_the_requested_rpo(catalogue, rules):
     for rpo in (2, 15, 16, 60):
         assessment = assess_project(catalogue, rules, availability={"ha": True, "rpo_minutes": rpo})
@@ -235,6 +243,7 @@ def test_replication_meets_the_requested_rpo(catalogue, rules):
         assert 1 < design.recovery.rpo_minutes <= rpo
 
 
+@pytest.mark.slow
 def test_the_largest_guest_fits_one_node_after_the_failure(catalogue, rules):
     groups = [group(count=30), group(name="database", count=1, memory="700 GiB", vcpus=48)]
     assessment = assess_project(catalogue, rules, workload={"groups": groups, "years": 0})
@@ -257,6 +266,7 @@ def test_defaults_are_listed(catalogue, rules):
     assert not {assumption.key for assumption in explicit.assumptions} & {"availability.ha", "availability.rpo_minutes"}
 
 
+@pytest.mark.slow
 def test_defaults_of_partly_specified_sections_are_listed(catalogue, rules):
     """The headless contract: the assessment lists each default that it used."""
     sites = [{"name": "A"}, {"name": "B"}]
@@ -271,6 +281,7 @@ def test_defaults_of_partly_specified_sections_are_listed(catalogue, rules):
     assert "availability.ha" not in {assumption.key for assumption in without.assumptions}
 
 
+@pytest.mark.slow
 def test_a_changed_rule_is_printed(catalogue, rules):
     assessment = assess_project(catalogue, rules, rules={"backup.compression": 2})
     (changed,) = assessment.rules_changed
@@ -293,6 +304,7 @@ def test_invalid_project_error_names_the_field(catalogue, rules, parts, message)
         assess_project(catalogue, rules, **parts)
 
 
+@pytest.mark.slow
 def test_hostile_names_pass(catalogue, rules):
     name = "<b>&\"=cmd|' /C calc'!A0 🙂 שלום {n} {0} %s " + "x" * 10_000
     assessment = assess_project(
@@ -306,6 +318,7 @@ def test_hostile_names_pass(catalogue, rules):
     assert ASSESSMENT_ADAPTER.dump_json(assessment)
 
 
+@pytest.mark.slow
 def test_backup_capacity_covers_the_stored_data(catalogue, rules):
     assessment = assess_project(
         catalogue,
@@ -339,6 +352,7 @@ def test_without_ha_nothing_restarts_by_itself(catalogue, rules):
     assert quick.judged(Topology.TWO_NODE_REPLICATED).verdict is Verdict.EXCLUDED
 
 
+@pytest.mark.slow
 def test_excluded_pinned_topology_is_reported(catalogue, rules):
     assessment = assess_project(catalogue, rules, preferences={"topology": "stretch-ceph"})
     assert assessment.recommended is assess_project(catalogue, rules).recommended
@@ -393,6 +407,7 @@ def test_one_quorum_host_for_a_whole_fleet(catalogue, rules):
     assert sum(nodes.role == "qdevice" for nodes in assessment.best.design.nodes) == 1
 
 
+@pytest.mark.slow
 def test_many_sequential_replication_jobs_miss_a_short_rpo(catalogue, rules):
     parts = {"availability": {"ha": True, "rpo_minutes": 1.5}}
     few = assess_project(catalogue, rules, workload={"groups": [group(count=4)], "years": 0}, **parts)
@@ -401,6 +416,7 @@ def test_many_sequential_replication_jobs_miss_a_short_rpo(catalogue, rules):
     assert many.judged(Topology.TWO_NODE_REPLICATED).verdict is Verdict.EXCLUDED
 
 
+@pytest.mark.slow
 def test_every_design_meets_the_requested_iops(catalogue, rules):
     groups = [group(count=200, iops=2500, write_percent=40)]
     assessment = assess_project(
@@ -413,6 +429,7 @@ def test_every_design_meets_the_requested_iops(catalogue, rules):
     assert without_iops.best.design.storage.iops is None
 
 
+@pytest.mark.slow
 def test_replication_that_never_catches_up_is_excluded(catalogue, rules):
     """If a restore is acceptable any data loss is allowed, but a run must end before the next one starts."""
     parts = {"availability": {"ha": False}, "workload": {"groups": [group(count=2000, disk="1 GiB", memory="1 GiB")]}}
@@ -427,6 +444,7 @@ def test_replication_that_never_catches_up_is_excluded(catalogue, rules):
     assert not any("must finish" in text for text in reasons)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("growth", [0, 8, 20])
 def test_count_of_non_ha_guests_ignores_growth(catalogue, rules, growth):
     """Sixteen guests restart and four do not; the document reports the same numbers on every page."""

@@ -88,6 +88,7 @@ def test_a_stated_reason_is_true_of_the_design(seed):
     assert ("rebuilds" in nodes) == (design.storage.is_ceph and design.traffic.rebuild_minutes is not None)
 
 
+@pytest.mark.slow
 def test_a_storage_system_is_not_explained_by_what_ceph_does_too():
     _, text = reasons(sized(150, {"rpo_minutes": 0}, standard="economy"))["topology"]
     assert text == "All nodes share one storage system, so a failed node loses no data."

@@ -43,6 +43,7 @@ from wizard.persistence.catalogues import bundled_catalogue
 from wizard.persistence.projects import project_text
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("case", EDITED_CASES, ids=[case[-1][:60] for case in EDITED_CASES])
 def test_changed_hardware_or_requirement_is_reported_in_figures(case):
     name, changes, answers, sentence = case
@@ -216,6 +217,7 @@ def test_any_counts_under_any_requirements_are_evaluated_or_refused(situation, g
         assert billed_quantities(result) == bought_quantities(configuration)
 
 
+@pytest.mark.slow
 def test_chosen_configuration_in_a_project_is_offered_as_it_is():
     project = make_project(**PROJECTS["ceph"][1])
     stored = json.loads(ASSESSMENT_ADAPTER.dump_json(assess(project, bundled_catalogue(), RULES, DAY)))["chosen"]

@@ -19,12 +19,14 @@ def test_each_cluster_has_its_own_vms_and_the_site_one_backup():
     assert design.active_site_count == 1
 
 
+@pytest.mark.slow
 def test_separate_switches_add_a_pair():
     shared = deal_of(120, "SQL cluster")
     separate = deal_of(120, "SQL cluster", clusters__0__own_switches=True)
     assert (switches(shared), switches(separate)) == (2, 4)
 
 
+@pytest.mark.slow
 def test_a_change_by_hand_stays_in_its_cluster():
     deal = deal_of(30, "SQL cluster")
     main, further = deal.design.clusters
@@ -33,12 +35,14 @@ def test_a_change_by_hand_stays_in_its_cluster():
     assert nodes == [sum(one.count for one in main.nodes), sum(one.count for one in further.nodes) + 1]
 
 
+@pytest.mark.slow
 def test_the_drill_covers_each_cluster():
     deal = deal_of(30, "SQL cluster")
     design = with_drill_results(deal.project, deal.assessment).chosen
     assert {key.partition(":")[0] for scenario in design.failures for key in scenario.devices} >= {"1", "2"}
 
 
+@pytest.mark.slow
 def test_a_standby_site_has_only_one_cluster():
     deal = deal_of(30, "standby")
     standby = next(site.name for site in deal.project.sites if site.role == "standby")
@@ -47,6 +51,7 @@ def test_a_standby_site_has_only_one_cluster():
         deal.answer({"workload.groups": (*deal.project.workload.groups, lab, lab.model_copy(update={"cluster": None}))})
 
 
+@pytest.mark.slow
 def test_shared_switches_without_enough_ports_are_a_blocker():
     deal = deal_of(120, "SQL cluster")
     main, further = deal.hardware.clusters
@@ -60,6 +65,7 @@ def test_the_free_ports_of_a_site_include_those_of_the_backup_server():
     assert "8 × 10 Gbit/s" in str(ports.text)
 
 
+@pytest.mark.slow
 def test_the_uplinks_of_shared_switches_count_once():
     shared = deal_of(100, "DMZ", preferences__new_switches=True)
     assert switches(shared) == 2

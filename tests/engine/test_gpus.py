@@ -185,6 +185,7 @@ def test_delivered_servers_with_a_known_limit_get_cards():
     assert gpu_lines(design)[0][:2] == ("gpu-l4", 6)
 
 
+@pytest.mark.slow
 def test_the_cards_in_a_makers_quote_are_not_bought_again():
     rows = (*CONTENTS, (2, "ThinkSystem NVIDIA L4 24GB PCIe Gen4 Passive GPU"))
     server_quote = quote(count=3, contents=rows)
@@ -211,6 +212,7 @@ def test_cards_and_limits_pass_through_the_part_form(group, part):
     assert draft.build(part).model_dump() == SIZER.catalogue.parts[part].model_dump(exclude={"price"})
 
 
+@pytest.mark.slow
 def test_the_drill_restarts_only_as_many_vms_as_have_a_gpu():
     project = project_of(CAD | {"memory": "4 GiB"}, INFERENCE)
     drill = build_drill(project, SIZER.size(project, DAY).chosen)

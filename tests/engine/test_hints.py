@@ -22,6 +22,7 @@ def savings_by_key(assessment):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("vms", "discount", "answer"), [(6, 10, {"availability.rpo_minutes": 15}), (12, 0, {"availability.ha": False})]
 )
@@ -33,6 +34,7 @@ def test_a_hint_states_what_its_answer_saves(vms, discount, answer):
     assert hint.endswith(f"saves {before - deal.answer(answer).total:,.0f} EUR.")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "availability", [{"ha": True, "rpo_minutes": 0}, {"ha": False}, {"ha": True, "rpo_minutes": 15}]
 )

@@ -159,6 +159,7 @@ def test_a_fleet_in_another_currency_adds_up_at_every_site(rules):
         assert results[f"{number}.price.total_net" if number else "price.total_net"] == ("CHF", price.total_net)
 
 
+@pytest.mark.slow
 def test_fingerprint_depends_on_selling_prices(rules):
     """The fingerprint may reflect list selling prices, but not the purchase prices behind them."""
     cheap = with_purchase_prices(minimal_catalogue(), 5, sold=True)

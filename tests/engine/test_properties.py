@@ -82,6 +82,7 @@ def test_a_ceph_design_is_sufficient_and_minimal(chosen):
     assert pool.drives == min_drives or fewer < context.demand.disk_bytes
 
 
+@pytest.mark.slow
 @property_settings
 @given(chosen=st.lists(groups, min_size=1, max_size=4), disks=st.integers(0, 3))
 def test_a_zfs_design_is_sufficient_and_minimal(chosen, disks):
@@ -100,6 +101,7 @@ def test_a_zfs_design_is_sufficient_and_minimal(chosen, disks):
     assert pool.groups == 1 or usable_bytes(pool.groups - 1) < context.demand.disk_bytes
 
 
+@pytest.mark.slow
 @property_settings
 @given(
     nodes=st.integers(3, 6),

@@ -15,6 +15,7 @@ THREE_SITES = [{"name": "Wien"}, {"name": "Graz"}, {"name": "Linz", "role": "wit
 LARGE = {"workload": {"groups": [group(disk="2 TiB")], "years": 0}, "backup": {"wanted": True}}
 
 
+@pytest.mark.slow
 def test_single_node_fits_exactly_at_its_recovery_time(catalogue, rules):
     """Recovery includes the repair and a full restore."""
 
@@ -31,6 +32,7 @@ def test_single_node_fits_exactly_at_its_recovery_time(catalogue, rules):
     assert f"takes {hours} h {minutes} min" in str(late.reasons[0].text)
 
 
+@pytest.mark.slow
 def test_no_restart_is_promised_without_spare_capacity(catalogue, rules):
     assessment = assess(make_project(availability={"ha": True, "node_failures": 0}), catalogue, rules, DAY)
     recovery = assessment.judged(Topology.HCI_CEPH).design.recovery
@@ -42,6 +44,7 @@ def test_no_restart_is_promised_without_spare_capacity(catalogue, rules):
     assert all(judged.verdict is Verdict.EXCLUDED for judged in assessment.topologies)
 
 
+@pytest.mark.slow
 def test_surviving_site_loss_requires_guests_that_restart(catalogue, rules):
     """Without HA, or if all guests are tied to their nodes, the other site reserves no capacity."""
     cases = {
@@ -82,6 +85,7 @@ def test_restore_is_limited_by_network_speed(sites, catalogue, rules):
     assert restore_minutes(1) > 2 * restore_minutes(10)
 
 
+@pytest.mark.slow
 def test_restore_is_limited_by_target_drive_speed(catalogue, rules):
     """Each mirror of 10 MB/s drives writes 10 MB/s, however fast the backup server and ports are."""
     slow = tuple(drive.model_copy(update={"write_mb_s": 10}) for drive in catalogue.drives)
@@ -213,6 +217,7 @@ OUTCOMES = [
 ]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("topology", "parts", "loss", "minutes", "sentence"), OUTCOMES)
 def test_rpo_rto_and_recovery_text(topology, parts, loss, minutes, sentence):
     sized = design_for("fleet", parts).per_site[1].design if topology == "branch" else design_for(topology, parts)

@@ -109,11 +109,13 @@ def test_no_two_warnings_share_a_key(warnings):
     assert not shared, "name the new warning: “rule/name”"
 
 
+@pytest.mark.slow
 def test_a_key_is_written_where_its_warning_is_built(warnings):
     assert not [key for key in warnings if re.fullmatch(r"\{.*\}", key)]
     assert not [key for key in warnings if re.search(r"\{[^}]*(text|template)", key, re.IGNORECASE)]
 
 
+@pytest.mark.slow
 def test_the_keys_that_projects_store_still_exist(warnings):
     table = json.loads(Path("resources/earlier_keys.json").read_bytes())["warnings"]
     built = re.compile("|".join(re.sub(r"\\\{.*?\\\}", "[^/]+", re.escape(key)) for key in warnings))

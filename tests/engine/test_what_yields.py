@@ -54,6 +54,7 @@ def nodes_by_site(assessment):
 # --- owned storage
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("gib", "is_tight"), [(12288, False), (11250, False), (11249, True), (9000, True)])
 def test_a_san_that_holds_the_data_is_used(gib, is_tight):
     """60 VMs have 9,000 GiB, which is 80 % of 11,250."""
@@ -194,6 +195,7 @@ def test_the_step_to_nvme_is_the_exception_and_costs_less_than_a_third():
     assert price(32) < price(30) * 4 / 3
 
 
+@pytest.mark.slow
 def test_standard_buys_an_entry_array_only_on_request():
     unasked = size_every_topology(project(20))
     assert unasked.chosen.configuration.clusters[0].array is None

@@ -33,6 +33,7 @@ def test_cluster_built_as_sold_agrees_and_is_unverified_without_files(name, tmp_
     assert {point.result for point in compare_as_built(project, [], SIZER, DAY).points} == {"unseen"}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("mistake", "title"),
     [

@@ -34,6 +34,7 @@ def changes_of(plan):
     return {change.name: str(change.text) for change in plan.changes.vms}
 
 
+@pytest.mark.slow
 def test_sold_vms_keep_their_ids_and_a_removed_id_is_not_used_again():
     sold = plan_for(sent_project())
     plan = plan_with(TYPED, named("new", "c", "b"))
@@ -45,6 +46,7 @@ def test_sold_vms_keep_their_ids_and_a_removed_id_is_not_used_again():
     assert plan.offer.design.configuration == sold.offer.design.configuration
 
 
+@pytest.mark.slow
 def test_another_order_is_no_change():
     assert plan_with(TYPED, named("c", "b", "a")).changes is None
 
@@ -75,6 +77,7 @@ def test_too_much_data_does_not_fit():
     assert plan_with(named("a", "b", "c", disk="90 TiB"), TYPED).changes.fit == "does-not-fit"
 
 
+@pytest.mark.slow
 def test_vms_can_use_up_the_room_for_growth():
     workload = {"groups": [{**TYPED, "count": 40}], "growth_percent_per_year": 40}
     sent = send(imported_project(workload=workload, inventory=None))
@@ -92,6 +95,7 @@ def with_sites(project, *names):
     return Project.model_validate(project.model_dump(mode="json") | {"sites": [{"name": name} for name in names]})
 
 
+@pytest.mark.slow
 def test_vms_follow_their_site_and_one_without_hardware_is_reported():
     groups = [named("a", "b", site="A"), named("c", "d", site="B")]
     fleet = {"topology": "fleet"}
@@ -135,6 +139,7 @@ def test_the_name_of_an_added_vm_reaches_no_script():
     assert "\n# é" not in files["runbook.md"]
 
 
+@pytest.mark.slow
 def test_more_branches_than_were_sold_do_not_fit():
     sent = send(project_with("branches"))
     more = sent.model_copy(update={"sites": (sent.sites[0], sent.sites[1].model_copy(update={"count": 4}))})

@@ -92,6 +92,7 @@ def test_corosync_accepts_generated_configs_and_rejects_invalid_ones(tmp_path):
     assert run_corosync(text.replace("nodeid: 2", "nodeid: 1"), tmp_path)[0] == 8
 
 
+@pytest.mark.sweep
 @for_each_design
 def test_answers_interfaces_cables_and_inventory_agree(name):
     plan = cached_plan(name)

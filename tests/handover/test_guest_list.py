@@ -42,6 +42,7 @@ def waves_of(plan):
     return {guest.id: guest.wave for guest in plan.guests}
 
 
+@pytest.mark.slow
 def test_a_row_shows_what_the_inventory_knows_after_the_earlier_columns():
     rows = csv_rows(imported_plan())
     assert ",".join(rows[ERP]).startswith("ID,Name,Kind,vCPU,Memory,Disk,Node,Replication,Pool,HA,Backup,")
@@ -61,6 +62,7 @@ def test_every_obstacle_has_a_description():
     assert set(OBSTACLE_TASKS) == {kind for literal in get_args(VmObstacle) for kind in get_args(literal)}
 
 
+@pytest.mark.slow
 def test_names_are_valid_and_unique_and_a_valid_one_is_kept():
     names = ["Web", "web", "web-2", "web_", "pve-01", "a" * 70, "a" * 71, "Müller.lan", "db.lan", "-", "x\n", "app 1"]
     groups = [{**SIZE, "name": "app", "count": 2}, {**SIZE, "count": len(names), "members": names}]
@@ -74,6 +76,7 @@ def test_names_are_valid_and_unique_and_a_valid_one_is_kept():
     assert len({guest.proxmox_name for guest in fleet}) == len({guest.wave_key for guest in fleet}) == len(fleet)
 
 
+@pytest.mark.slow
 def test_workbook_and_csv_agree_and_user_text_stays_text():
     plan = imported_plan()
     plan = replace(plan, offer=replace(plan.offer, at_cost=True))
@@ -105,6 +108,7 @@ def test_waves_stay_within_the_rules():
         assert sum(minutes) <= plan.rules("moving.wave_hours") * 60 or len(minutes) == 1
 
 
+@pytest.mark.slow
 def test_a_changed_wave_follows_the_name_and_moves_no_other_vm():
     project = with_handover_override(imported_project(), imported_plan(), "wave.ERP 01", " 9 ")
     assert waves_of(plan_for(project)) == waves_of(imported_plan()) | {ERP: 9}
@@ -125,6 +129,7 @@ def test_the_command_lists_and_saves_waves(tmp_path, capsys):
     assert read_project(path).handover == {"wave.ERP 01": "7"}
 
 
+@pytest.mark.slow
 def test_a_sent_offer_takes_the_details_from_the_current_inventory():
     project = imported_project()
     sent = freeze_revision(project, replace(size_and_offer(project), sendable=True), ENGLISH)

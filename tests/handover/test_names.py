@@ -124,6 +124,7 @@ def test_command_saves_overrides_and_backs_up_edited_files(tmp_path, capsys):
     assert "cluster.name=new\n" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_an_extension_is_handed_over(tmp_path):
     assert main(["handover", str(EXAMPLES / "server-check.json"), "--out", str(tmp_path), "--language", "en"]) == 0
     assert "| pve-existing-01 | 8 × 32 GB DDR4 ECC RDIMM |" in (tmp_path / "runbook.md").read_text(encoding="utf-8")

@@ -21,6 +21,7 @@ def runbook(name):
     return handover_files(name)["runbook.md"]
 
 
+@pytest.mark.sweep
 @for_each_design
 def test_notifications_and_a_restore_come_before_the_first_vm(name):
     before = runbook(name).partition("Move each VM")[0]
@@ -29,6 +30,7 @@ def test_notifications_and_a_restore_come_before_the_first_vm(name):
     assert ("pvesm set local-zfs --disable 1" in before) == (name not in ("disk", "lvm"))
 
 
+@pytest.mark.sweep
 @for_each_design
 def test_only_attached_or_routed_networks_are_pinged(name):
     plan = cached_plan(name)
@@ -40,6 +42,7 @@ def test_only_attached_or_routed_networks_are_pinged(name):
             assert any(IPv4Address(address) in prefix for prefix in (*routed, *attached))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "is_member"), [("two-sites", True), ("far", False)])
 def test_only_a_tie_breaker_that_is_a_member_has_a_corosync_port(name, is_member):
     tie_breaker = cached_plan(name).installations[0].tie_breaker
@@ -89,6 +92,7 @@ def parse_assignments(words):
     return variables
 
 
+@pytest.mark.sweep
 @for_each_design
 def test_the_opentofu_variables_are_those_of_the_ansible_inventory(name):
     files = handover_files(name)

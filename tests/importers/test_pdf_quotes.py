@@ -27,6 +27,7 @@ LAYOUTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", LAYOUTS)
 def test_layout(tmp_path, layout):
     pages, options = LAYOUTS[layout]
@@ -36,6 +37,7 @@ def test_layout(tmp_path, layout):
     assert (quote.currency, quote.valid_until) == ("EUR", date(2027, 1, 31))
 
 
+@pytest.mark.slow
 def test_figures_in_the_middle_of_evenly_spaced_lines(tmp_path):
     rows = [("", "Rack server 1U, 1x AMD EPYC 9355P"), ("1", "32C, 8x 64GB DDR5 RDIMM, 4x", *SERVER[2:])]
     (quote,) = read_quote(write_pdf(tmp_path / "quote.pdf", [(HEADINGS, *rows, ("", "3.84TB NVMe SSD"), *SUMS)]))
@@ -61,6 +63,7 @@ def test_a_dropped_pdf_of_a_supplier_is_no_project(tmp_path):
     assert preview_drop([write_pdf(tmp_path / "quote.pdf", [PAGE])], at_start=False).action == "prices"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("pages", "options", "cause"),
     [

@@ -28,6 +28,7 @@ def _untranslated_checks(path: Path) -> list[int]:
     return [error.lineno for error in raised if error is not None and ast.unparse(error).startswith(untranslated)]
 
 
+@pytest.mark.slow
 def test_no_check_of_the_model_raises_a_plain_value_error() -> None:
     model = Path("wizard/model")
     found = {path.relative_to(model).as_posix(): _untranslated_checks(path) for path in model.rglob("*.py")}

@@ -50,6 +50,7 @@ def check_assessment(assessment):
             assert Fraction(3, 5) < software <= 1
 
 
+@pytest.mark.slow
 def test_the_worked_example():
     pins = {"preferences.drive": "ssd-nvme-ri-7.68tb", "preferences.nodes_per_site": 4}
     assessment = bundled_sizer().size(
@@ -127,6 +128,7 @@ def basis_of(name):
     return {str(fact.label): str(fact.text) for fact in sizing_basis(project, assessment, assessment.chosen)}
 
 
+@pytest.mark.slow
 def test_the_basis_marks_what_nobody_stated():
     stated = basis_of("vmware-replacement")
     assumed = basis_of("vmware")

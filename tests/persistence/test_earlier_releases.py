@@ -41,6 +41,7 @@ def test_projects_lose_no_value(path):
     assert contains_stored_values(plain_project(read_project(path)), json.loads(path.read_bytes()))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("release", ["0f5372f", "76cffc3", "029217c1", *VERSIONS])
 def test_stored_files_open(release, monkeypatch):
     folder = RELEASES / release
@@ -65,6 +66,7 @@ def test_brandings_lose_no_value(path, tmp_path):
     assert tomllib.loads(written.read_text(encoding="utf-8")) == tomllib.loads(path.read_text(encoding="utf-8"))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", WITH_RESULTS, ids=lambda path: "/".join(path.parts[-2:]))
 def test_stored_results_are_restored(path):
     project = read_project(path)
@@ -135,6 +137,7 @@ def test_sent_files_are_restored(release, tmp_path):
     assert written.read_bytes() == next(path.parent.glob("sent-offers/*/*.csv")).read_bytes()
 
 
+@pytest.mark.slow
 def test_accepted_warnings_stay_accepted():
     project = read_project(RELEASES / "76cffc3" / "sent.rackwright")
     findings = bundled_sizer().size(project, date(2026, 11, 22)).chosen.findings
@@ -143,6 +146,7 @@ def test_accepted_warnings_stay_accepted():
     assert len(causes) == len(project.offer.set_aside) - 1 > 3
 
 
+@pytest.mark.slow
 def test_a_revision_sized_without_memory_overhead_keeps_its_figures():
     assessment = bundled_sizer().size(read_project(RELEASES / "76cffc3" / "sent.rackwright"), date(2026, 11, 22))
     compute = assessment.chosen.compute

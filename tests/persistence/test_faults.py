@@ -37,6 +37,7 @@ def error_lines(tmp_path: Path, content: object, read: Any = read_project) -> li
 INVALID_SIZE = 'is not a valid size: use a number and a unit, such as "16 GiB" or "3.84 TB"'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "expected"),
     [
@@ -173,6 +174,7 @@ def test_layout_error_paths_omit_union_tags(tmp_path: Path) -> None:
     assert error_lines(tmp_path, blocks, read_layout) == ["volblocksize_kib: 24 is not one of 4, 8, 16, 32, 64, 128"]
 
 
+@pytest.mark.slow
 def test_values_are_truncated_and_stripped_of_control_characters(tmp_path: Path) -> None:
     hostile = "\x1b[31m\u202e\x00" + "x" * 100
     (value, key) = error_lines(tmp_path, project_data({"kind": hostile}, **{hostile: 1}))

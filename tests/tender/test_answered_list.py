@@ -86,6 +86,7 @@ def test_empty_leading_columns_do_not_shift_the_answers(tmp_path: Path) -> None:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", [["Voll erfüllt", "Nicht erfüllt"], "=Listen!$B$2:$B$3", "=Antworten"])
 def test_drop_down_choices_are_used_from_any_source(source: object, tmp_path: Path) -> None:
     path = tmp_path / "list.xlsx"

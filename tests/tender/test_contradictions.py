@@ -45,6 +45,7 @@ def answered_with_yes(tmp_path, text, **answers):
     return answer_as_shown(project, draft.proposed[0], draft.hardware, is_met=True), draft, listed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [
@@ -64,6 +65,7 @@ def test_a_yes_against_the_design_blocks_until_it_is_explained(tmp_path, text):
     assert list(check_answers(SERVICE.refresh_answers(explained, draft))) == []
 
 
+@pytest.mark.slow
 def test_a_figure_that_only_shares_a_word_is_not_attached(tmp_path):
     project, draft, listed = answered_with_yes(tmp_path, "Incremental, deduplicated and encrypted backups")
     [answer] = SERVICE.refresh_answers(project, draft)
@@ -79,6 +81,7 @@ def test_the_price_sheet_is_one_sheet_whose_formulas_need_no_other():
     assert not any("!" in str(cell.value) for row in book.active.iter_rows() for cell in row if cell.data_type == "f")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "short", "enough"),
     [
@@ -105,6 +108,7 @@ def test_only_hardware_raises_the_question_of_the_machine(text, asks):
     assert row.asks_machine == asks
 
 
+@pytest.mark.slow
 def test_only_the_checklist_has_reservations_and_no_file_a_default_date():
     deal = deal_of(6, preferences__drives_per_node=8).terms(mode="tender")
     offer = make_offer(deal.project, deal.assessment, on=DAY)
@@ -132,6 +136,7 @@ def test_a_suppliers_shorter_service_moves_to_the_checklist():
     assert any("on-site service" in str(text) for text in describe_unprinted(offer, ENGLISH))
 
 
+@pytest.mark.slow
 def test_a_copied_figure_follows_the_design_and_is_confirmed_again(tmp_path):
     project, draft, listed = answered_with_yes(tmp_path, "Warranty from the maker")
     [row] = listed.requirements
@@ -149,6 +154,7 @@ def test_a_copied_figure_follows_the_design_and_is_confirmed_again(tmp_path):
     assert not SERVICE.refresh_answers(project, changed)[0].is_unconfirmed
 
 
+@pytest.mark.slow
 def test_a_copied_figure_in_a_filled_list_is_no_explanation(tmp_path):
     project, draft, _ = answered_with_yes(tmp_path, "At least 300 TB usable backup capacity")
     [shown] = draft.proposed

@@ -14,6 +14,7 @@ from wizard.tender.answers import propose_answer
 ROWS = read_rows("qualified_requirements.csv")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("label", "feature", "value"), ROWS)
 def test_no_row_gets_an_untrue_verdict(label: str, feature: str, value: str) -> None:
     result = answer(feature, value)

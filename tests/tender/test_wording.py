@@ -13,6 +13,7 @@ from tests.support.tender.answers import answer, read_rows
 ROWS = read_rows("requirements.csv")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("label", "feature", "value"), ROWS)
 def test_only_met_requirements_are_fulfilled_and_only_unmet_ones_missed(label: str, feature: str, value: str) -> None:
     result = answer(feature, value)

@@ -105,6 +105,7 @@ def test_plain_mode_answer_can_be_selected_without_a_click(open_window: OpenWind
     assert unchecked.isChecked()
 
 
+@pytest.mark.slow
 def test_tab_order_is_field_then_glossary_button_then_next_field(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
@@ -116,12 +117,14 @@ def test_tab_order_is_field_then_glossary_button_then_next_field(open_window: Op
     assert stops == ["Node failures", "Definitions: Node, Node failures", "Maximum data loss (RPO)"]
 
 
+@pytest.mark.slow
 def test_a_field_is_described_with_its_unit(open_window: OpenWindow) -> None:
     person = open_window()
     person.go(StepId.AVAILABILITY)
     assert person.line("availability.rpo_minutes").accessibleDescription().startswith("minutes. ")
 
 
+@pytest.mark.slow
 def test_page_title_is_announced_before_its_first_control(open_window: OpenWindow) -> None:
     """Orca announces the layered panes around the focused widget; none may carry a previous page's name."""
     person = open_window()
@@ -137,6 +140,7 @@ def test_page_title_is_announced_before_its_first_control(open_window: OpenWindo
     assert [name for name in names if name] == ["What must survive a failure?"]
 
 
+@pytest.mark.slow
 def test_qt_scroll_areas_are_not_used_directly() -> None:
     """A screen reader can crash the application in Qt's scroll areas; use ``ScrollArea``."""
     pattern = re.compile(r"class \w+\(.*\bQ(Abstract)?ScrollArea\b|\bQScrollArea\(")

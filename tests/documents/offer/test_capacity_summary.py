@@ -118,6 +118,7 @@ def test_the_stepped_bar_divides_by_the_copies_first_and_ends_at_what_is_availab
     )
 
 
+@pytest.mark.slow
 def test_the_bill_has_no_type_below_eight_points_and_is_mostly_set_in_nine():
     document = pypdfium2.PdfDocument(pdf(offer_of("two-nodes"), ENGLISH, edition="bill"))
     sizes = []

@@ -66,11 +66,13 @@ def test_indicative_offer_includes_expansion_and_topologies() -> None:
     )
 
 
+@pytest.mark.slow
 def test_the_customers_documents_have_none_of_the_vendors_chapters() -> None:
     expected = [chapter for chapter in CHAPTERS["complete"].split() if chapter not in ("costing", "search")]
     assert chapter_anchors(offer_document(revised_offer("customer"), ENGLISH)) == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("edition", CHAPTERS)
 def test_only_self_assessment_has_the_non_binding_note(edition: Edition) -> None:
     document = offer_document(revised_offer("customer"), ENGLISH, edition=edition)

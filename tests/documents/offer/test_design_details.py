@@ -29,6 +29,7 @@ def test_switches_are_never_named_by_their_catalogue_id(name: str, code: str) ->
     assert "sw-" not in repr(blocks)
 
 
+@pytest.mark.slow
 def test_only_headquarters_lacks_an_offsite_copy() -> None:
     (finding,) = (finding for finding in example_source("fleet").offer.design.findings if finding.combined)
     assert "lacks an off-site copy for Headquarters" in str(finding.text)

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from wizard.api import bundled_sizer, change_project, make_offer, read_project
 from wizard.documents.offer.bill_document import bill_blocks
 from wizard.documents.offer.document import offer_source
@@ -10,6 +12,7 @@ from wizard.model.values.text import ENGLISH
 DAY = date(2026, 11, 22)
 
 
+@pytest.mark.slow
 def test_a_looked_up_value_is_listed_as_an_assumption():
     project = read_project("templates/examples/server-check.json")
     project = change_project(project, {"existing.servers.0.free_memory_slots": None})

@@ -29,6 +29,7 @@ def usage_texts(edition: Edition, **answers: object) -> tuple[str, str]:
     return " ".join(sentences).replace("\xa0", " "), " ".join(cells).replace("\xa0", " ")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("edition", ["offer", "annex", "complete"])
 def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
     text, cells = usage_texts(edition, size_by="measured", reserve_percent=40)
@@ -37,6 +38,7 @@ def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
     assert ("17 20 %, 6 GiB" in cells) is (edition != "offer")
 
 
+@pytest.mark.slow
 def test_usage_note_states_when_sizing_is_by_allocation() -> None:
     text, _ = usage_texts("complete")
     assert "sized by their allocated resources" in text

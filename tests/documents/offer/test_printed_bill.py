@@ -33,6 +33,7 @@ def test_a_block_has_the_quantity_and_the_price_per_server():
     assert all(row.keep_with_previous for row in table.rows[1 : 1 + len(nodes)])
 
 
+@pytest.mark.slow
 def test_a_drive_says_what_it_is_for_in_this_server():
     offer = deal_of(60, preferences__drive="hdd-20tb").offer
     notes = {row.note for row in bill_of(offer, "bill").rows if "SSD" in row.cells[1]}
@@ -40,6 +41,7 @@ def test_a_drive_says_what_it_is_for_in_this_server():
     assert not any("VM" in note for note in notes)
 
 
+@pytest.mark.slow
 def test_example_products_are_named_only_for_a_supplier_and_identify_nothing():
     offer = deal_of(60).offer
     named = [line for line in offer.lines if line.article.example]

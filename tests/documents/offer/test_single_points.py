@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from tests.support.deals import Deal, deal_of
 from wizard.documents.offer.failure_table import failure_scenarios
 from wizard.flow.results.drill import offer_with_drill_results
@@ -18,6 +20,7 @@ def test_a_lone_card_is_listed_and_two_cards_are_not():
     assert not any("card" in event for event in rows(offer_with_drill_results(deal_of(35).offer)))
 
 
+@pytest.mark.slow
 def test_a_cut_link_with_a_tie_breaker_node_promises_no_survivor():
     offer = offer_with_drill_results(Deal(read_project(Path("tests/data/deals/two-sites.json"))).offer)
     [cut] = [failure for failure in offer.sized.failures if failure.devices == ("site-link",)]

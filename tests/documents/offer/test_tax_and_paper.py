@@ -29,6 +29,7 @@ def offer_for(country, usual=None, **terms):
     return make_offer(project, SIZER.size(project, DAY), on=DAY, usual=usual or Particulars())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("country", "name", "paper"),
     [(None, "None", "a4"), ("GB", "None", "a4"), ("US", "sales tax", "letter"), ("CA", "GST/HST", "letter")],

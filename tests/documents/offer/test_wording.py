@@ -128,6 +128,7 @@ def test_changes_reconcile_the_previous_and_current_totals() -> None:
     assert rows[1].cells[0] == "Growth per year from 10 to 20"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", ["en", "de"])
 def test_catalogue_label_appears_only_in_the_internal_view(code: str) -> None:
     project, assessment = assess_example(PATHS["vmware-replacement"])
@@ -138,6 +139,7 @@ def test_catalogue_label_appears_only_in_the_internal_view(code: str) -> None:
     assert any(label in text for text in document_texts(internal))
 
 
+@pytest.mark.slow
 def test_offer_lists_exclusions_and_customer_prerequisites() -> None:
     texts = document_texts(example_document("vmware-replacement"))
     assert any("migration of your VMs" in text for text in texts)
@@ -234,6 +236,7 @@ def test_requested_topology_is_not_called_the_cheapest() -> None:
     assert "cheapest" not in first
 
 
+@pytest.mark.slow
 def test_names_of_adjacent_machines_are_not_truncated() -> None:
     project, _ = assess_example(DEALS / "san-reuse.json")
     project = with_answer(project, "preferences.nodes_per_site", 5)
@@ -271,6 +274,7 @@ def test_fleet_describes_each_site_type_separately(chapter: str) -> None:
     assert any("Branch 6" in text for text in texts)
 
 
+@pytest.mark.slow
 def test_workload_common_to_all_branches_is_listed_once() -> None:
     project, assessment = assess_example(PATHS["fleet"])
     rows = rows_under(example_document("fleet"), "workload")

@@ -67,6 +67,7 @@ def test_a_chapter_begins_with_the_drawing_of_its_first_section(filling: int) ->
     assert page_index("Kapitel", pages) == page_index("Abschnitt", pages) == page_index("In der Mitte", pages)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("filling", _FILLER_LINE_COUNTS)
 def test_drawing_stays_on_the_page_of_its_table(filling: int) -> None:
     pages = render_page_texts(
@@ -75,6 +76,7 @@ def test_drawing_stays_on_the_page_of_its_table(filling: int) -> None:
     assert page_index("Summen", pages) == page_index("Zeile 0", pages) == page_index("In der Mitte", pages)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("filling", _FILLER_LINE_COUNTS)
 def test_closing_note_stays_with_the_last_table_row(filling: int) -> None:
     pages = render_page_texts(

@@ -82,6 +82,7 @@ def test_pdf_has_title_language_and_outline() -> None:
             ]
 
 
+@pytest.mark.slow
 def test_every_page_has_number_and_fingerprint() -> None:
     import pypdfium2
 
@@ -111,6 +112,7 @@ def test_forty_groups_are_listed_and_the_rest_is_summed_up() -> None:
     assert "and 3 more groups, combined" in text
 
 
+@pytest.mark.slow
 def test_the_customer_sees_nothing_internal() -> None:
     text = pdf_text(pdf(sample.offer(), ENGLISH))
     for word in ("SecretDistributor", "Candidates", "4,242", "Internal", "Confidence"):

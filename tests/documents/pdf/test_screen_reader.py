@@ -163,6 +163,7 @@ def test_line_breaks_preserve_word_boundaries() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_a_paragraph_on_several_pages_is_read_as_one() -> None:
     text = " ".join(f"Wort{number}" for number in range(500)) + "🚀 Ende"
     story = tuple(Paragraph(text) for _ in range(5))
@@ -183,6 +184,7 @@ def test_letterhead_is_read_first() -> None:
     assert lines[:2] == [f"/P {line}" for line in brand.letterhead]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["vmware-replacement", "two-sites"])
 def test_row_headers_are_unique(name: str) -> None:
     """The row header is the identifying cell, so no two rows of a table have the same header."""

@@ -139,6 +139,7 @@ def test_links_have_a_description_and_a_valid_target(name: str) -> None:
         assert isinstance(target, pikepdf.Array) or str(target) in destinations
 
 
+@pytest.mark.slow
 def test_tagged_heading_levels_match_the_document() -> None:
     tagged = load_tagged_pdf("sample", "en")
     levels = [int(str(heading.S)[2:]) for heading in tagged.kinds("H1", "H2")]

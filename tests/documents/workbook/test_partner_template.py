@@ -86,6 +86,7 @@ def test_headers_of_older_templates_are_recognised() -> None:
     assert (sheet["A10"].value, sheet["B10"].value) == (first.position, str(first.because))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("key", sample.HOSTILE)
 def test_a_hostile_name_stays_a_text(key: str) -> None:
     cell = fill_and_load(build_template(), sample.HOSTILE[key])["Quote"]["B3"]

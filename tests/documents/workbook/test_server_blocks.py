@@ -123,6 +123,7 @@ def test_bill_has_the_sections_and_blocks_of_the_pdf():
             assert shares == [line.per_server for line in block.lines]
 
 
+@pytest.mark.slow
 def test_no_sheet_has_price_marks():
     offer = offer_of(two_sites()[0])
     assert offer.estimated
@@ -208,6 +209,7 @@ def test_package_price_has_an_order_list_without_prices_or_inputs():
     assert {(row[4].value, row[8].value) for row in titles} == {(None, None)}
 
 
+@pytest.mark.slow
 def test_only_inputs_are_unlocked():
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer_of(two_sites()[0]), ENGLISH)))
     assert book["Bill"].protection.sheet
@@ -251,6 +253,7 @@ def test_libreoffice_follows_the_number_of_servers(tmp_path):
     assert all("no longer applies" in edited.values[sheet][cell] for sheet, cell in WARNING_CELLS)
 
 
+@pytest.mark.slow
 def test_csv_and_json_name_the_servers_after_the_released_columns():
     offer = offer_of(deal())
     memory = memory_of(node_blocks(offer)[1])

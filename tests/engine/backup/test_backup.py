@@ -137,6 +137,7 @@ def test_each_site_sends_its_own_share():
     assert offsite.mbps_everything > offsite.mbps_needed
 
 
+@pytest.mark.slow
 def test_two_way_sync_avoids_loops_and_roles_are_minimal(catalogue, rules):
     sites = [{"name": "Wien"}, {"name": "Graz"}]
     design = assess_project(
@@ -231,6 +232,7 @@ def test_tape_device_holds_a_set_without_manual_changes():
     assert too_much.per_set == 59
 
 
+@pytest.mark.slow
 def test_one_adapter_reaches_all_disks_behind_an_expander(catalogue, rules):
     # Over 300 TiB at 80 % needs at least 19 disks of 22 TB; an adapter has 16 ports, and the nodes have no adapter
     existing = {"storage": [{"kind": "fc", "usable": "2000 TiB", "redundant": True}]}
@@ -281,6 +283,7 @@ def test_tape_without_catalogue_parts_is_a_blocker(catalogue, rules):
     assert "tape" not in design.backup.copy_rule.media
 
 
+@pytest.mark.slow
 def test_fixed_hardware_without_the_requested_tape_gets_only_a_warning(catalogue, rules):
     hardware = assess(make_project(backup={"wanted": True}), catalogue, rules, DAY).chosen.configuration
     design = assess(make_project(backup={"tape": True}, configuration=hardware), catalogue, rules, DAY).chosen
@@ -298,6 +301,7 @@ def test_removable_disks_rotate_in_free_bays(catalogue, rules):
     assert disks + removable.per_set <= sum(bay.count for bay in platform.bays if bay.form == "3.5in")
 
 
+@pytest.mark.slow
 def test_removable_set_exceeding_the_bays_is_not_billed(catalogue, rules):
     workload = {"groups": [group(count=150, disk="1 TiB")], "years": 0}
     design = design_with_backup(
@@ -324,6 +328,7 @@ def test_an_object_store_needs_a_cache_and_is_not_immutable(catalogue, rules):
 # --- the 3-2-1 rule ------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("backup", "copies", "kinds", "away", "offline"),
     [
@@ -413,6 +418,7 @@ def fleet_design(catalogue, rules, **parts):
     return assessment.judged(Topology.FLEET).design
 
 
+@pytest.mark.slow
 def test_branches_back_up_to_headquarters(catalogue, rules):
     design = fleet_design(catalogue, rules, mail_gateways=2, preferences={"subscription": "community"})
     copy = design.backup.offsite_copy
@@ -475,6 +481,7 @@ def test_every_figure_of_the_backup_has_its_calculation(catalogue, rules):
     assert_calculated(design.backup, "backup")
 
 
+@pytest.mark.slow
 def test_air_gap_assumes_standard_and_excludes_object_store(catalogue, rules):
     """Offline keys require Standard or Premium, and an unreachable object store does not count as a copy."""
     gapped = make_project(air_gapped=True, backup={"wanted": True, "s3": True})
@@ -485,6 +492,7 @@ def test_air_gap_assumes_standard_and_excludes_object_store(catalogue, rules):
     assert assumed.value == "standard"
 
 
+@pytest.mark.slow
 def test_large_backup_is_split_across_servers(catalogue, rules):
     """Each server holds its share, and one server fewer would not be cheaper."""
     project = make_project(
@@ -515,6 +523,7 @@ def test_large_backup_is_split_across_servers(catalogue, rules):
     assert design.backup.copy_rule.offsite == 1
 
 
+@pytest.mark.slow
 def test_oversized_backup_is_reported_and_not_billed(catalogue, rules):
     project = make_project(
         workload={"groups": [group(count=4000, disk="10 TiB", memory="4 GiB")], "years": 0},
@@ -529,6 +538,7 @@ def test_oversized_backup_is_reported_and_not_billed(catalogue, rules):
     )
 
 
+@pytest.mark.slow
 def test_copy_over_a_slow_link_does_not_count(catalogue, rules):
     """Exactly the required bandwidth counts; 1 Mbit/s less does not, and the rule lists the missing copy."""
 

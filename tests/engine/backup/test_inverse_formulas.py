@@ -20,6 +20,7 @@ def test_required_pool_is_the_smallest_that_holds_the_backups(stored: int) -> No
     assert datastore_usable_bytes(pool - 1).value(RULES) < stored <= datastore_usable_bytes(pool).value(RULES)
 
 
+@pytest.mark.slow
 @given(STORED_BYTES, st.integers(TB, 30 * TB))
 def test_removable_set_has_the_fewest_sufficient_disks(stored: int, disk: int) -> None:
     disks = disks_per_set(stored, disk).value(RULES)

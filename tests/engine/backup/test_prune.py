@@ -9,6 +9,7 @@ from wizard.engine.backup.retention import daily_backup_gaps, prune_backups, sim
 from wizard.model.inputs.project import Keep
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("case", load_measurements("pbs-prune"), ids=lambda case: str(case["keep"]))
 def test_prune_matches_measured_history(case):
     expected = [datetime.fromisoformat(moment) for moment in case["kept"]]

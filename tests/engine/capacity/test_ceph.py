@@ -215,6 +215,7 @@ def test_fast_path_equals_the_general_one(hosts: int, osds: int, size: int, copi
     assert fast == general
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(150), deadline=None)
 @given(
     st.integers(1, 12),

@@ -66,6 +66,7 @@ def test_draid_space_is_below_nominal_and_stripe_aligned() -> None:
     assert pool.vdev_bytes % (10 * 16 * 2**20) == 0
 
 
+@pytest.mark.slow
 @given(
     st.sampled_from(["mirror", "raidz1", "raidz2", "raidz3"]),
     st.integers(4, 12),

@@ -48,6 +48,7 @@ def test_anti_affinity_guests_go_first_if_largest_first_fails():
     assert place_on_equal_nodes(guest_set, 2, 100, Fraction(9), 5000) is None
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.tuples(st.integers(1, 9), st.integers(1, 4), st.sampled_from([None, "a", "b"])), min_size=1, max_size=5
@@ -76,6 +77,7 @@ def _is_valid_assignment(sizes, assignment, nodes):
     return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("failures", [1, 2])
 @pytest.mark.parametrize("number", [2, 3, 5])
 def test_node_count_covers_anti_affinity_and_failures(catalogue, rules, number, failures):
@@ -90,6 +92,7 @@ def test_node_count_covers_anti_affinity_and_failures(catalogue, rules, number, 
     assert "cluster.apart_guests_per_node" in needed.rules
 
 
+@pytest.mark.slow
 def test_exclusion_states_the_required_node_count(catalogue, rules):
     groups = [group(name="dc", count=5, apart="dc")]
     assessment = assess_groups(catalogue, rules, groups)
@@ -121,6 +124,7 @@ def test_growth_adds_no_member_to_a_label():
     assert grown.grown_count == 2 * Fraction(12, 10) ** 3
 
 
+@pytest.mark.slow
 def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rules):
     plain = group(count=4)
     bound = group(name="gpu", count=2, migratable=False)
@@ -140,6 +144,7 @@ def test_a_guest_bound_to_its_node_does_not_survive_unless_stated(catalogue, rul
         assert phrase in texts[1]
 
 
+@pytest.mark.slow
 def test_stopping_non_ha_guests_after_failure_is_reported(catalogue, rules):
     assessment = assess_groups(catalogue, rules, [group(count=4), group(count=60, ha=False)])
     design = assessment.judged(Topology.HCI_CEPH).design

@@ -75,6 +75,7 @@ def test_guests_are_spread_in_proportion_to_node_memory():
     assert guests_per_node(drill) == [2, 2, 6]
 
 
+@pytest.mark.slow
 def test_the_largest_nodes_are_the_worst_to_lose():
     drill = drill_for("ceph pools", with_memory(sized("ceph pools"), 100, 100, 100, 300, 200))
     node = find_scenario(drill, "One node")

@@ -61,6 +61,7 @@ def test_site_link_loss_warns_of_corosync_and_ceph_disagreeing(name):
     assert "Corosync" not in str(simulate_failure(name, "site-link site-2").remedy)
 
 
+@pytest.mark.sweep
 @every_case
 def test_manual_recovery_is_never_reported_as_automatic(name):
     for scenario in design_and_drill(name)[1].scenarios:

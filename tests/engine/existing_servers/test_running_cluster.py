@@ -53,6 +53,7 @@ def growing(servers, existing=RUNNING, *, vcpus=5, memory="16 GiB", disk="320 Gi
     return Deal(Project.model_validate(answers))
 
 
+@pytest.mark.slow
 def test_new_drives_and_nodes_resemble_the_existing_ones():
     deal = growing(NODES | {"drives": NVME})
     kept, new = deal.hardware.clusters[0].groups
@@ -64,6 +65,7 @@ def test_new_drives_and_nodes_resemble_the_existing_ones():
     assert not any("3 are planned" in str(finding.text) for finding in open_findings(deal.project, deal.assessment))
 
 
+@pytest.mark.slow
 def test_modules_come_before_nodes_without_drives():
     servers = NODES | {"drives": NVME, "memory": "160 GiB", "free_memory_slots": 14}
     deal = growing(servers, {"keep_nodes": True}, vcpus=1, memory="10 GiB", disk="50 GiB")
@@ -71,6 +73,7 @@ def test_modules_come_before_nodes_without_drives():
     assert all(group.pools for group in groups)
 
 
+@pytest.mark.slow
 def test_without_known_drives_the_offer_asks_for_them_and_promises_no_date():
     deal = growing(NODES, RUNNING | {"storage_fill_percent": 67})
     offer = str(offer_document(deal.offer, ENGLISH).blocks)

@@ -62,6 +62,7 @@ def test_exact_fits(fits, too_much, missing):
     )
 
 
+@pytest.mark.slow
 def test_a_vm_needs_a_thread_for_each_vcpu():
     fits = vm_group(1, vcpus=64)
     too_wide = vm_group(1, vcpus=65)
@@ -91,6 +92,7 @@ def test_one_large_host_does_not_help_three_copies():
     )
 
 
+@pytest.mark.slow
 def test_growth_sets_the_runway_and_memory_fills_free_slots():
     """250 VMs of 1,250 MiB, 305.2 GiB, grow to 347.2 in ln(347.2 / 305.2) / ln(1.1) = 1.35 years.
 
@@ -107,6 +109,7 @@ def test_growth_sets_the_runway_and_memory_fills_free_slots():
     assert [way.way for way in full.ways] == ["parts", "nodes"], "larger modules cost less than a node with drives"
 
 
+@pytest.mark.slow
 def test_memory_missing_from_the_catalogue_is_on_request():
     line = existing_assessment([existing_server(memory_type="DDR3")], vm_group(memory=11)).extension.bill[0]
     assert (line.on_request, line.net, str(line.text)) == (True, 0, "32 GB DDR3")
@@ -118,6 +121,7 @@ def test_slow_ports_get_cards_and_slow_switches_a_pair():
     assert str(result.extension.title) == "Add 6 cards, 2 switches"
 
 
+@pytest.mark.slow
 def test_host_with_too_few_cores_for_its_osds_is_replaced():
     result = existing_assessment([existing_server(cores=4, threads=4, free_pcie_slots=0)])
     assert result.verdict == "replace"
@@ -130,6 +134,7 @@ def test_extension_without_servers_is_only_a_backup_server():
     assert [nodes.role for nodes in assessment.extension.nodes] == ["backup"]
 
 
+@pytest.mark.slow
 def test_a_second_site_gets_as_many_nodes_and_a_tie_breaker():
     extension = existing_assessment([existing_server()], **STRETCHED).extension
     assert (extension.topology, [(added.site, added.count) for added in extension.added]) == (
@@ -139,6 +144,7 @@ def test_a_second_site_gets_as_many_nodes_and_a_tie_breaker():
     assert any(line.group == "quorum" for line in extension.bill)
 
 
+@pytest.mark.slow
 def test_a_new_branch_leaves_the_first_site_alone():
     extension = existing_assessment(
         [existing_server()], vm_group(), vm_group(5, site="Graz"), sites=[{"name": "Wien"}, {"name": "Graz"}]
@@ -146,6 +152,7 @@ def test_a_new_branch_leaves_the_first_site_alone():
     assert ({added.site for added in extension.added}, extension.way) == ({"Graz"}, "nodes")
 
 
+@pytest.mark.slow
 def test_oldest_servers_retire_and_new_ones_match_the_vendor():
     servers = [existing_server(4, year=2022, cpu="Xeon Gold 6326"), existing_server(2, year=2016)]
     extension = existing_assessment(servers, vm_group(100), there={"retire": 2}).extension
@@ -165,6 +172,7 @@ def test_all_nodes_get_the_same_subscription_level():
     assert subscriptions(preferences={"subscription": "premium"}) == {"pve-premium-1": 1, "pve-premium-2": 3}
 
 
+@pytest.mark.slow
 def test_extension_is_offered_only_if_servers_are_kept():
     def offered_way(**existing):
         extension = assess_with_servers([existing_server()], vm_group(memory=12), there=existing).extension
@@ -177,6 +185,7 @@ def test_extension_is_offered_only_if_servers_are_kept():
     ), "no node is added for the headroom, which parts alone cannot reach"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("runs", "count"), [("single-zfs", 1), ("cluster-replicated", 3), ("hci-ceph", 3)])
 def test_running_system_is_assessed_with_its_own_topology(runs, count):
     for drives, answer in ((flash_drives(), "Yes"), ([], "Yes, if the storage is sufficient")):
@@ -186,6 +195,7 @@ def test_running_system_is_assessed_with_its_own_topology(runs, count):
         assert (result.topology, str(result.answer)) == (runs, answer)
 
 
+@pytest.mark.slow
 def test_replicated_vm_disks_must_fit_on_one_node():
     """Four mirrors of 3.84 TB hold about 10 TiB, and four such nodes twice that with replicas."""
     existing = {"topology": "cluster-replicated"}

@@ -41,6 +41,7 @@ def test_headline_names_its_assumptions(stated, there, guests, condition):
     assert (result.verdict, str(result.answer)) == ("enough", f"Yes, if {condition}" if condition else "Yes")
 
 
+@pytest.mark.slow
 def test_the_headline_of_a_fleet_has_the_conditions_of_every_site():
     servers = [existing_server(site="Wien"), existing_server(site="Graz", drives=flash_drives(kind=None))]
     result = existing_assessment(
@@ -49,6 +50,7 @@ def test_the_headline_of_a_fleet_has_the_conditions_of_every_site():
     assert str(result.answer) == "Yes, if the drives are as assumed"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("there", "parts", "name"),
     [
@@ -84,6 +86,7 @@ def guest_cores_per_server(**overrides):
     return next(row.available for row in rows if (row.resource, row.failures) == ("cores", 0)) // 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("part", "cpu", "cores"), [("xeon-6740e", "Xeon 6740E", 96), ("xeon-6710e", "Intel(R) Xeon(R) 6710E", 64)]
 )
@@ -98,6 +101,7 @@ def test_efficiency_cores_count_the_same_in_owned_and_new_servers(part, cpu, cor
     )
 
 
+@pytest.mark.slow
 def test_unlisted_efficiency_cpu_counts_as_lowest_of_its_generation():
     size = {"cores": 144, "threads": 144}
     assert (
@@ -110,6 +114,7 @@ def test_unlisted_efficiency_cpu_counts_as_lowest_of_its_generation():
     assert any("Each Xeon 6780E core" in str(finding.text) for finding in result.findings)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("memory", "answer"), [(200, "Yes"), (90, "Yes, if the hard disks form 3-way mirrors"), (60, "No, short of")]
 )

@@ -63,6 +63,7 @@ def test_project_without_vms_is_rejected() -> None:
         list(evaluate_parts(project, bundled_catalogue(), bundled_rulebook(), DAY, "cpu"))
 
 
+@pytest.mark.slow
 def test_parts_are_evaluated_in_the_pinned_topology():
     """Ten drives of 0.96 TB cannot hold 12 TiB locally; with existing storage no drives are needed."""
     catalogue = minimal_catalogue(platforms=("sp6-1u-10n",), drives=("ssd-sata-ri-3.84tb", "ssd-nvme-ri-0.96tb"))

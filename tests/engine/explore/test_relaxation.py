@@ -78,6 +78,7 @@ def test_each_requirement_is_relaxed_by_its_smallest_step():
     }
 
 
+@pytest.mark.slow
 def test_absent_requirements_are_not_relaxed():
     assert relaxation_texts(**LOOSE) == {}
 
@@ -156,6 +157,7 @@ def test_economy_title_reflects_the_budget(budget, title):
     assert str(economy_variant(find_relaxations(baseline), baseline).title) == title
 
 
+@pytest.mark.slow
 def test_economy_makes_a_design_possible():
     """Nothing restarts within a minute."""
     baseline = make_baseline(make_project(**with_availability(rto_minutes=1)))
@@ -164,6 +166,7 @@ def test_economy_makes_a_design_possible():
     )
 
 
+@pytest.mark.slow
 def test_runway_years():
     """Whole years count; servers are replaced after ten."""
     baseline = make_baseline(make_project())

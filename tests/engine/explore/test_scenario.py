@@ -42,6 +42,7 @@ def test_comparison_has_the_changed_project_and_its_price_difference():
     assert comparison.price_difference == difference > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("changes", [{"workload.years": -1}, {"workload.groups": ()}, {"preferences.cpu": "unknown"}])
 def test_invalid_input_is_a_result(changes):
     comparison = run(changes)
@@ -49,6 +50,7 @@ def test_invalid_input_is_a_result(changes):
     assert (comparison.assessment, comparison.design, comparison.price_difference) == (None, None, None)
 
 
+@pytest.mark.slow
 def test_infeasible_requirements_give_an_assessment_without_a_design():
     comparison = run({"availability.rto_minutes": 1})
     assert comparison.assessment is not None

@@ -67,6 +67,7 @@ def test_only_fleet_headquarters_has_a_backup_network():
     assert not any(backup_cable_targets(design, "") for design in (fleet, *branches))
 
 
+@pytest.mark.slow
 def test_kept_servers_get_cards_or_a_warning():
     def with_slots(free):
         servers = tuple(

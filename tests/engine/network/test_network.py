@@ -72,6 +72,7 @@ def test_ports_of_a_tie_breaker():
     assert sum(ports.count for ports in machine.machine.connections) == 3
 
 
+@pytest.mark.slow
 def test_block_storage_is_never_bonded(catalogue, rules):
     for kind in ("iscsi", "fc", "sas"):
         assessment = assess_project(catalogue, rules, existing=existing_storage(kind))
@@ -84,6 +85,7 @@ def test_block_storage_is_never_bonded(catalogue, rules):
         assert "separate switches" in str(network.redundancy)
 
 
+@pytest.mark.slow
 def test_each_kind_of_block_storage_gets_its_own_ports(catalogue, rules):
     """Fibre Channel has its adapter, SAS another, and the iSCSI paths are on two cards."""
     for kind, card in (("fc", "FC"), ("sas", "SAS")):
@@ -99,6 +101,7 @@ def test_each_kind_of_block_storage_gets_its_own_ports(catalogue, rules):
     assert len(paths) == 2
 
 
+@pytest.mark.slow
 def test_iscsi_uses_switches_if_nodes_exceed_array_ports(catalogue, rules):
     """Two nodes connect directly; three have one path over each of two switches, which reach both controllers."""
     assessment = assess_project(
@@ -143,6 +146,7 @@ def test_new_switches_have_uplinks_to_the_existing_network(catalogue, rules):
     assert f"{sum(run.gbps == 1 for run in lan) + 2} × 1 Gbit/s RJ45 (2 of them" in free_ports_text
 
 
+@pytest.mark.slow
 def test_switches_without_mlag_use_active_backup_bonds(catalogue, rules):
     without_mlag = [switch.model_copy(update={"mlag": False}) for switch in catalogue.switches]
     for switches, bond_mode in ((catalogue.switches, "LACP bond"), (tuple(without_mlag), "active-backup")):
@@ -170,6 +174,7 @@ def test_switches_are_joined_at_the_speed_of_the_nodes_or_faster():
     assert min(speeds) >= 25
 
 
+@pytest.mark.slow
 def test_corosync_has_a_port_of_its_own_and_a_second_link(catalogue, rules):
     for judged in assess_project(catalogue, rules, existing=existing_storage("nfs")).topologies:
         if judged.design is not None and judged.design.nodes[0].count > 1:
@@ -204,6 +209,7 @@ def test_a_rebuild_in_time_takes_faster_ports_or_more_nodes(catalogue, rules):
         assert "within 1 h" in because
 
 
+@pytest.mark.slow
 def test_rebuild_target_alone_can_require_faster_ports(catalogue, rules):
     parts = {**LARGE, "preferences": {"rebuild_hours": 2, "max_nodes_per_site": 4}}
     judged = assess_project(catalogue, rules, **parts).judged(Topology.HCI_CEPH)
@@ -211,6 +217,7 @@ def test_rebuild_target_alone_can_require_faster_ports(catalogue, rules):
     assert judged.design.traffic.rebuild_minutes <= 120
 
 
+@pytest.mark.slow
 def test_unreachable_rebuild_target_is_explained(catalogue, rules):
     for hours, phrase in ((0.1, "0.17 h"), (0.2, "Gbit/s")):
         parts = {**LARGE, "preferences": {"rebuild_hours": hours, "max_nodes_per_site": 5}}
@@ -271,6 +278,7 @@ def test_inter_site_link_load_and_findings(catalogue, rules, gbps, words):
     assert design.traffic.site_load_gbps == pytest.approx(float(across * 16384 * 8 / 10**9))
 
 
+@pytest.mark.slow
 def test_figures_of_traffic_are_explained(catalogue, rules):
     assessment = assess_project(catalogue, rules, **LARGE, existing=existing_storage("nfs"))
     for judged in assessment.topologies:
@@ -288,6 +296,7 @@ def test_a_lone_node_has_no_traffic(catalogue, rules):
     assert assessment.judged(Topology.SINGLE_ZFS).design.traffic is None
 
 
+@pytest.mark.slow
 def test_rebuild_bytes_equal_the_data_of_one_node(catalogue, rules):
     design = (
         assess_project(catalogue, rules, **LARGE, preferences={"max_nodes_per_site": 4})
@@ -333,6 +342,7 @@ def test_many_nvme_osds_per_node_need_faster_ports_unless_a_standard_sets_the_sp
     assert ceph_speed(design_for("hci-ceph", parts)) == 25
 
 
+@pytest.mark.slow
 def test_link_below_ceph_minimum_excludes_a_stretch_cluster(catalogue, rules):
     """The documented 10 Gbit/s is enough; below it two clusters are offered, and the reason has both figures."""
     for gbps, excluded in ((9.9, True), (10, False)):
@@ -353,6 +363,7 @@ def test_link_below_ceph_minimum_excludes_a_stretch_cluster(catalogue, rules):
         assert excluded == (assessment.recommended is Topology.FLEET)
 
 
+@pytest.mark.slow
 def test_evacuation_without_spare_capacity_is_reported(catalogue, rules):
     for failures in (0, 1):
         assessment = assess_project(catalogue, rules, availability={"ha": True, "node_failures": failures})
@@ -361,6 +372,7 @@ def test_evacuation_without_spare_capacity_is_reported(catalogue, rules):
         assert ("may have to be stopped" in evacuation) == (failures == 0)
 
 
+@pytest.mark.slow
 def test_an_existing_ceph_cluster_is_reached_over_uplinks_not_controllers(catalogue, rules):
     existing = {"quorum_host": True, "storage": [{"kind": "ceph", "usable": "60 TiB"}]}
     design = assess_project(catalogue, rules, existing=existing).judged(Topology.CLUSTER_SHARED).design

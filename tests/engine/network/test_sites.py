@@ -127,6 +127,7 @@ def test_first_link_that_specifies_a_value_is_used():
         assert slowest_site_gbps(context) == 40
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("level", "found_level", "share"), [("basic", Level.ADVICE, 1), ("community", Level.WARNING, 0)]
 )
@@ -143,6 +144,7 @@ def test_datacenter_manager_repository_depends_on_subscriptions(catalogue, rules
     assert figure.result == share
 
 
+@pytest.mark.slow
 def test_recovery_parts_add_up_to_rto_and_rpo(catalogue, rules):
     for parts in (
         {},

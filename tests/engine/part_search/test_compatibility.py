@@ -58,6 +58,7 @@ def assert_machine_parts_fit(nodes, catalogue):
             assert bays[drive.form, drive.interface] <= available
 
 
+@pytest.mark.slow
 def test_cards_fit_into_slots_and_lanes(found, catalogue):
     for design in site_designs(found):
         nodes = next(entry for entry in design.nodes if entry.role == "compute")
@@ -83,6 +84,7 @@ def test_cards_fit_into_slots_and_lanes(found, catalogue):
         assert lanes <= platform.nvme_lanes * nodes.sockets // platform.sockets
 
 
+@pytest.mark.slow
 def test_every_port_is_on_a_card(found, catalogue):
     for design in site_designs(found):
         nodes = next(entry for entry in design.nodes if entry.role == "compute")
@@ -101,6 +103,7 @@ def test_every_port_is_on_a_card(found, catalogue):
         assert all(offered[kind] >= number for kind, number in required.items())
 
 
+@pytest.mark.slow
 def test_switch_ports_and_cable_connectors_match_the_links(found, catalogue):
     for design in site_designs(found):
         cables = Counter()

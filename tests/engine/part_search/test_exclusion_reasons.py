@@ -121,6 +121,7 @@ def exclusion_texts(topology, parts, **catalogue):
     return [str(reason.text) for reason in judged.reasons]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("topology", "sentence", "beyond", "enough"), CASES, ids=[case[1][:50] for case in CASES])
 def test_exclusion_reason_appears_just_beyond_the_limit(topology, sentence, beyond, enough):
     (text,) = exclusion_texts(topology, beyond)

@@ -91,6 +91,7 @@ def test_zfs_uses_exactly_the_pinned_drives(size, drives, layout, width):
     assert (pool.layout, pool.width, blocker_texts(assessment)) == (layout, width, [])
 
 
+@pytest.mark.slow
 def test_faster_vm_ports_than_the_existing_switches_add_switches(size):
     pins = {"topology": "single-zfs"}
     single = {"availability": {"ha": False}}
@@ -107,6 +108,7 @@ def test_every_site_of_a_fleet_keeps_the_pins(size):
     assert re.match(r"B: Short of .* of memory with 1 node down", blocker)
 
 
+@pytest.mark.slow
 def test_dominated_parts_stay_available_to_pins(size, catalogue):
     def dearer_copy(part_id, **fields):
         part = catalogue.parts[part_id]
@@ -158,6 +160,7 @@ def test_a_backup_server_that_is_too_small_is_filled_and_blocks(size):
     assert assessment.chosen.configuration.backup.servers.pools[0].drive_count == 6
 
 
+@pytest.mark.slow
 def test_an_excluded_pinned_topology_is_chosen_while_another_is_recommended(size):
     assessment = size({"topology": "single-zfs"})
     assert assessment.recommended not in (None, Topology.SINGLE_ZFS)

@@ -45,6 +45,7 @@ def test_pinning_the_search_result_keeps_the_price(catalogue, rules):
     assert total_price(assess_with_pins(catalogue, rules, pins), "hci-ceph") == total_price(unpinned, "hci-ceph")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "pins",
     [
@@ -91,6 +92,7 @@ def test_a_tie_breaker_has_its_own_processor(catalogue, rules):
     assert compute_nodes(pinned, "stretch-ceph").cpu == "epyc-9455p"
 
 
+@pytest.mark.slow
 def test_a_backup_server_keeps_its_own_parts(catalogue, rules):
     parts = {"backup": {"wanted": True}}
     unpinned = assess_with_pins(catalogue, rules, {}, **parts)

@@ -37,6 +37,7 @@ def test_search_matches_exhaustive_enumeration(topology, catalogue, project):
     assert (None if candidate is None else candidate.cents) == min(prices, default=None)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("kind", TOPOLOGY_SPECS, ids=lambda kind: kind.id)
 @settings(max_examples=example_count(8), deadline=None, suppress_health_check=list(HealthCheck))
 @given(catalogue=catalogues(), project=projects, share=st.fractions(0, 1))
@@ -52,6 +53,7 @@ def test_price_limit_prunes_only_more_expensive_options(kind, catalogue, project
         assert within == [option for option in options if option.cents <= limit]
 
 
+@pytest.mark.slow
 @settings(max_examples=example_count(50), deadline=None)
 @given(asked=st.none() | st.fractions(0, 40), disk=st.integers(1, 4000), number=st.integers(1, 400))
 def test_replication_interval_is_the_longest_within_the_rpo(asked, disk, number):

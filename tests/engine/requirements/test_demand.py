@@ -2,6 +2,7 @@
 
 from fractions import Fraction
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -27,6 +28,7 @@ def test_growth_in_decimals_is_exact():
     assert demand_of([group(count=1000, vcpus=1)], growth=1.1, years=1).vcpus == 1011
 
 
+@pytest.mark.slow
 @given(
     number=st.integers(1, 500),
     vcpus=st.integers(1, 64),

@@ -39,6 +39,7 @@ def test_six_nodes_in_three_rooms_need_no_qdevice_and_plan_for_two_lost_nodes():
     assert design.configuration.quorum_host is None
 
 
+@pytest.mark.slow
 def test_a_mirrored_san_is_kept():
     design = size(mirrored_san()).chosen
     assert (design.topology, design.rooms, design.storage.existing) == ("cluster-shared", ("North", "South"), True)
@@ -56,6 +57,7 @@ def test_rooms_must_be_within_the_corosync_latency(project, topology):
     assert any(finding.role == "prerequisite" and "round trip below 5 ms" in str(finding.text) for finding in findings)
 
 
+@pytest.mark.slow
 def test_two_rooms_without_a_third_place_have_no_automatic_failover():
     project = project_with_sites(
         {"A": "data", "B": "data"}, [servers(12)], {"survive_site_loss": True, "rpo_minutes": 15}
@@ -70,10 +72,12 @@ def test_the_site_rpo_shortens_the_replication_interval():
     assert 2 < size(two_rooms(availability={"site_rpo_minutes": 5})).chosen.recovery.site_rpo_minutes <= 5
 
 
+@pytest.mark.slow
 def test_a_slow_link_between_the_rooms_rules_out_replication():
     assert size(two_rooms(gbps=0.02)).judged(Topology.TWO_NODE_REPLICATED).design is None
 
 
+@pytest.mark.slow
 def test_hardware_in_one_room_is_blocked_if_a_site_loss_must_be_survived():
     one_room = size(with_answer(three_rooms(), "availability.survive_site_loss", False)).judged(Topology.HCI_CEPH)
     design = size(with_hardware(three_rooms(), one_room.design.configuration)).chosen

@@ -54,6 +54,7 @@ def test_a_journal_is_used_only_below_the_shortest_snapshot_interval():
     assert "does not work for the 60 containers" in reasons(containers)[1]
 
 
+@pytest.mark.slow
 def test_pve_zsync_to_one_server():
     required = {"site_rpo_minutes": 30, "rpo_minutes": 15}
     design = size(standby(12, required)).chosen
@@ -62,6 +63,7 @@ def test_pve_zsync_to_one_server():
     assert [size(standby(count, required)).chosen.standby.method for count in (20, 21)] == ["zsync", "rbd-snapshot"]
 
 
+@pytest.mark.slow
 def test_backup_sync_buys_a_second_backup_server_and_hosts():
     design = size(standby(60)).chosen
     # 24 h + 1 h + 8 h; 290 GB ÷ 1.7 in 8 h on a line that is 80 % full
@@ -82,6 +84,7 @@ def test_a_line_that_is_too_slow_is_a_reason_in_figures():
     assert any("Replication needs a link of 154 Mbit/s" in str(finding.text) for finding in unknown.findings)
 
 
+@pytest.mark.slow
 def test_a_site_rto_below_the_manual_start_is_refused():
     assert size(standby(60, {"site_rto_minutes": 120})).chosen.recovery.site_rto_minutes == 120
     assert "here it takes 2 h" in reasons(size(standby(60, {"site_rto_minutes": 119})))[0]
@@ -96,6 +99,7 @@ def test_standby_capacity_is_not_usable_capacity():
     assert (design.compute.failures_tolerated, reserve.compute.failures_tolerated) == (1, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rpo", [30, None])
 def test_only_the_chosen_groups_go_to_the_standby_site(rpo):
     groups = [servers(30), servers(30, name="Test", standby=False)]
@@ -169,6 +173,7 @@ def test_impossible_roles_are_refused(roles):
         size(project_with_sites(dict(zip("ABC", roles, strict=False)), [servers(5)], {}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("required", [{"rto_minutes": 30}, {"rpo_minutes": 0}, {"rpo_minutes": 15}])
 def test_rpo_and_rto_do_not_bind_shops_without_ha(required):
     head_office, *branches = size(shops(required)).chosen.per_site
@@ -181,6 +186,7 @@ def test_rpo_and_rto_bind_every_site_of_a_project_without_ha():
     assert size(shops({"ha": False, "rto_minutes": 30})).chosen is None
 
 
+@pytest.mark.slow
 def test_changing_one_site_sizes_and_evaluates_only_that_site(monkeypatch):
     project = shops({}, 4)
     groups = [group.model_copy(update={"vcpus": 2 + n}) for n, group in enumerate(project.workload.groups)]

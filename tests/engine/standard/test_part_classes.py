@@ -114,6 +114,7 @@ def test_a_branch_has_its_own_level_unless_one_is_stated(stated, expected):
     assert (levels(works), levels(shop)) == ({"pve-standard-1"}, {expected})
 
 
+@pytest.mark.slow
 def test_a_server_at_its_memory_limit_says_so_and_has_a_priced_fix():
     deal = deal_of(12)
     assert "host.memory_limit_share" in {finding.rule for finding in deal.design.findings}

@@ -38,6 +38,7 @@ def node_ports(deal):
     return ports
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("answers", [{}, {"existing__switch_gbps": 25}, {"preferences__new_switches": True}])
 @pytest.mark.parametrize(("count", "cards"), [(15, 1), (16, 2)])
 def test_ceph_is_on_two_cards_above_fifteen_vms(count, cards, answers):
@@ -45,6 +46,7 @@ def test_ceph_is_on_two_cards_above_fifteen_vms(count, cards, answers):
     assert len({card for (card, _), (network, _) in ports.items() if network == "ceph"}) == cards
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("answers", "topology"),
     [
@@ -60,12 +62,14 @@ def test_there_is_no_mesh_beside_switches_that_could_carry_ceph(answers, topolog
     assert (design.topology, design.deviations) == (topology, ())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("stated", "used"), [(10, 10), (25, 25), (100, 25)])
 def test_the_customers_switches_are_used_at_their_speed(stated, used):
     deal = deal_of(30, existing__switch_gbps=stated, existing__storage=OWN_ARRAY)
     assert (speeds(deal)["production"], speeds(deal)["storage"]) == (used, used)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("count", [3, 5, 8])
 @pytest.mark.parametrize("ha", [False, True])
 def test_small_flash_drives_are_only_one_mirror(count, ha):
@@ -78,6 +82,7 @@ def test_a_channel_has_one_registered_module():
     assert nodes.memory[0].count <= nodes.chassis.part.channels_per_socket * nodes.sockets
 
 
+@pytest.mark.slow
 def test_replication_is_recommended_up_to_fifty_vms_unless_it_is_chosen():
     lossy = {"availability__rpo_minutes": 15}
     assert deal_of(workload__groups=vms(18), **lossy).design.topology == "two-node-replicated"
@@ -108,6 +113,7 @@ def test_the_standby_site_has_the_same_class_of_hardware():
     assert not nodes_of(deal, 1).chassis.part.edge
 
 
+@pytest.mark.slow
 def test_far_sites_get_the_latency_as_the_reason_and_a_mirror_within_the_budget():
     deal = deal_of(60, **FAR_SITES)
     assert "18 ms apart, and one cluster allows 5 ms" in str(deal.design.missed_requirements[0])
@@ -127,6 +133,7 @@ def random_vms(seed):
     return vms(random.randint(3, 200), random.choice([4, 8, 16, 24]), random.choice([60, 200, 500]))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", [*range(3), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(3, 25))])
 def test_a_weaker_promise_never_costs_more(seed):
     groups = random_vms(seed)
@@ -140,6 +147,7 @@ def test_a_weaker_promise_never_costs_more(seed):
         assert lossy.hardware == lossless.hardware
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("count", [4, 10, 13, 16, 22, 37, 46])
 def test_the_assumption_is_named_only_if_it_decided(count):
     lossless = deal_of(count)

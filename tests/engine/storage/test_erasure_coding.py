@@ -129,6 +129,7 @@ def test_what_erasure_coding_cannot_do_is_refused_with_the_reason(fields, cause)
     assert "only a Ceph cluster has it" in reasons["cluster-replicated"]
 
 
+@pytest.mark.slow
 def test_a_stretch_cluster_refuses_it():
     sites = [{"name": "A"}, {"name": "B"}, {"name": "C", "role": "witness"}]
     assessment = SIZER.size(project(APPS, ARCHIVE, sites=sites, availability={"survive_site_loss": True}), DAY)
@@ -177,6 +178,7 @@ def test_erasure_coding_costs_iops_and_threads():
     assert any(finding.key == "ceph.erasure.write_share/busy" for finding in coded.findings)
 
 
+@pytest.mark.slow
 def test_the_configurator_switches_the_same_hardware_to_erasure_coding_and_back():
     before = design_of(FILES)
 
@@ -196,6 +198,7 @@ def test_the_configurator_switches_the_same_hardware_to_erasure_coding_and_back(
         change(project(APPS), design_of(APPS, preferences={"nodes_per_site": 5}), "erasure", "2+2")
 
 
+@pytest.mark.slow
 def test_hardware_that_the_user_left_follows_a_later_request():
     for nodes, blockers in ((5, []), (4, ["ceph.capacity.spare_hosts"])):
         hardware = design_of(APPS, {**ARCHIVE, "protection": "replicas"}, preferences={"nodes_per_site": nodes})
@@ -217,6 +220,7 @@ def test_a_bid_claims_no_number_of_replicas():
     assert proofs["erasure coding"].value.render(ENGLISH) == "3 replicas and erasure coding 2+2"
 
 
+@pytest.mark.slow
 def test_the_handover_creates_both_pools_and_each_osd_once():
     plan, runbook = handover(APPS, ARCHIVE)
     assert {(guest.group.name, guest.pool) for guest in plan.guests} == {("app", "guests"), ("archive", "guests-ec")}

@@ -85,6 +85,7 @@ def test_small_data_stay_on_flash_where_that_is_cheaper():
     assert all(drives.use != "special" and "hdd" not in drives.part for drives in sized.nodes[0].drives)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("topology", ["single-raid", "single-zfs", "two-node-replicated"])
 def test_more_files_never_cost_less(topology):
     prices = [design_for(topology, archive_project(f"{size} TiB")).price.total_net for size in (1, 5, 20, 45, 90)]

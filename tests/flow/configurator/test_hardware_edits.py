@@ -102,6 +102,7 @@ def test_half_the_memory_halves_the_figures_and_cannot_be_sent():
     assert collect_proofs(offer) == ()
 
 
+@pytest.mark.slow
 def test_offer_of_another_topology_is_reduced_too():
     project = with_answer(pinned("two-node-replicated", 12), "preferences.topology", None)
     other = offer_of(project, topology=Topology.HCI_CEPH)
@@ -159,6 +160,7 @@ def test_topology_and_network_follow_the_number_of_servers(topology, nodes, resu
     assert nodes == 1 or not blockers(offer) or blockers(offer).endswith("of usable storage.")
 
 
+@pytest.mark.slow
 def test_optional_and_removed_lines_stay_restorable_when_other_hardware_changes():
     before = offer_of(four_nodes())
     server = next(line for line in before.lines if line.group == "backup")

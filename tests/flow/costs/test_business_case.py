@@ -184,6 +184,7 @@ def test_entered_rows_replace_the_estimates():
     assert lines(offer_with(today=[{"name": "VMware and Veeam", "per_year_net": 9000}]))["Backup fees"] < 0
 
 
+@pytest.mark.slow
 def test_licences_that_do_not_move_never_raise_the_saving():
     moving, bought = (
         offer_with(base=with_answers(WINDOWS, {"licences.windows_moves": answer, "existing.servers": [HOSTS]}))

@@ -40,6 +40,7 @@ def sent():
     return freeze_revision(project, build_internal_offer(project), ENGLISH)
 
 
+@pytest.mark.slow
 def test_a_sent_revision_is_kept_and_the_next_gets_a_letter(sent, tmp_path):
     assert build_internal_offer(PROJECT).revision == "A"
     assert [revision.label for revision in sent.revisions] == ["A"]
@@ -60,6 +61,7 @@ def test_an_offer_that_is_not_sendable_is_not_frozen():
         freeze_revision(binding_project, build_internal_offer(binding_project), ENGLISH)
 
 
+@pytest.mark.slow
 def test_position_numbers_are_stable_and_dropped_lines_stay_visible(sent):
     before = {line.key: line.position for line in build_internal_offer(sent).lines}
     first = build_internal_offer(sent).lines[0]

@@ -100,6 +100,7 @@ def test_hardware_of_an_older_revision_is_rebuilt_from_its_positions(name):
             assert offer.design.storage == storage
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["0f5372f", "76cffc3"])
 def test_revision_sent_by_an_earlier_release_stays_as_it_was(release):
     project = read_project(RELEASES / release / "sent.rackwright")
@@ -239,6 +240,7 @@ def test_discounts_on_list_prices_stay_as_sent():
     assert (after.total_net, after.vat, after.discounts) == (before.total_net, before.vat, before.discounts)
 
 
+@pytest.mark.slow
 def test_pinned_part_that_left_the_catalogue_does_not_strand_a_sent_offer():
     draft = change_terms(read_project(EXAMPLES["small-company-ha"]), vendor="Systemhaus Beispiel GmbH")
     draft = draft.model_copy(update={"preferences": draft.preferences.model_copy(update={"cpu": "epyc-8324p"})})
@@ -296,6 +298,7 @@ def test_surplus_that_an_earlier_release_sent_in_one_position_stays_there():
     assert f"{line.key}#spares" in {item.key for item in offer_of(with_next_revision(project, "same-hardware")).lines}
 
 
+@pytest.mark.slow
 def test_reduction_after_sending_applies_to_the_kept_hardware():
     project = sent_project("small-company-ha")
     before = offer_of(project)

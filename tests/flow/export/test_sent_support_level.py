@@ -1,10 +1,13 @@
 """A next revision keeps the support level that was sent."""
 
+import pytest
+
 from tests.support.deals import Deal, deal_of, vm_groups
 from tests.support.flow.sending import send
 from wizard.engine.evaluation.deviations import subscription_level
 
 
+@pytest.mark.slow
 def test_more_vms_keep_the_sent_level_and_advise_the_higher_one():
     more = vm_groups((42, 4, 12, 150), (4, 8, 48, 600))
     assert subscription_level(deal_of(workload__groups=more).hardware) == "standard"

@@ -4,6 +4,8 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
+import pytest
+
 from tests.support.days import DAY
 from tests.support.flow.remedies import SIZER, example_with_answers, size_and_build_offer
 from wizard.flow.export.revisions import freeze_revision
@@ -24,6 +26,7 @@ from wizard.persistence.projects import project_text
 DRAFT = example_with_answers(answers={"customer.address": "Lane 2", "offer.discount_percent": 3})
 
 
+@pytest.mark.slow
 def test_offer_state_follows_sending_outcome_and_expiry() -> None:
     sent = freeze_revision(DRAFT, size_and_build_offer(DRAFT), ENGLISH)
     won = Project.model_validate_json(project_text(with_revision_outcome(sent, "A", "accepted")))
@@ -43,6 +46,7 @@ def test_offer_state_follows_sending_outcome_and_expiry() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_sent_revision_keeps_its_particulars_and_the_next_gets_new_ones() -> None:
     assessment = SIZER.size(DRAFT, DAY, offered_only=True)
     new_particulars = Particulars(payment="in advance", warranty="none")

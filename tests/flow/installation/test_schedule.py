@@ -66,6 +66,7 @@ def test_no_schedule_unless_the_migration_is_in_the_total(change):
     assert offer_with(position=MIGRATION | change).schedule is None
 
 
+@pytest.mark.slow
 def test_a_bid_promises_no_dates():
     offer = offer_with()
     assert estimate_schedule(replace(offer, mode="tender"), offer.project) is None

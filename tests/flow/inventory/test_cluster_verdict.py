@@ -88,6 +88,7 @@ def test_unreplicated_local_storage_needs_conversion_despite_free_space(sized):
     assert all(attempt.reasons for attempt in existing.tried)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("plugin", "used"), [("nfs", 3800), ("cifs", 3300), ("nfs", 3000)])
 def test_other_data_on_a_share_takes_up_its_space(sized, plugin, used):
     assessment = sized(node_rows() + guest_rows() + storage_rows(plugin, used, used, used))
@@ -153,6 +154,7 @@ def test_thin_disks_are_sized_by_use_or_both_sizes_are_reported(sized, rows, fil
     assert "full size of 10 TiB; 900 GiB is currently in use" in str(sized(rows, **files).existing.because)
 
 
+@pytest.mark.slow
 def test_use_is_unknown_while_a_node_is_offline(sized):
     rows = [*node_rows(2), {"type": "node", "node": "pve3", "status": "offline"}, *storage_rows("lvmthin", 10, 10)]
     assert sized(rows + guest_rows(), "used").demand.disk_bytes == 500 * GIB

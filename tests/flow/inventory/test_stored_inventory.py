@@ -111,6 +111,7 @@ def test_totals_by_location_and_the_open_question(project):
     assert f"Import: {question}." in [str(item.text) for item in size(choose(project, sites="together")).assumptions]
 
 
+@pytest.mark.slow
 def test_separate_sites_get_their_vms_and_hosts_and_can_be_joined_again(project):
     separate = choose(project, sites="separately")
     assert [(site.name, site.role) for site in separate.sites] == [("Hamburg", "data"), ("Lisbon", "branch")]

@@ -24,6 +24,7 @@ def figures(quotes):
     return [(quote.name, quote.count, quote.unit_net, len(quote.contents)) for quote in quotes]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "headings",
     [

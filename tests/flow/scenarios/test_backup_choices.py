@@ -84,6 +84,7 @@ def test_copies_need_a_backup_and_an_offline_copy_a_local_server():
         assert [str(why_unavailable(row, deal.project, deal.design)) for row in BACKUP_ROWS[1:]] == reasons
 
 
+@pytest.mark.slow
 def test_each_copy_of_the_offers_extras_is_a_kind_of_its_row():
     deal = deal_of(6)
     trials = {trial.remedy.key: trial for trial in find_remedies(deal.project, deal.offer.topology, SIZER.size, DAY)}

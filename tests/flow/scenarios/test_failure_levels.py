@@ -15,6 +15,7 @@ from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.parts.topology import Topology
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("vms", [5, *(pytest.param(vms, marks=pytest.mark.slow) for vms in (30, 80, 150))])
 def test_each_card_is_another_design_that_does_what_its_title_says(vms):
     choices = price_failure_levels(deal_of(vms).pricer)
@@ -45,6 +46,7 @@ def test_replication_across_two_sites_is_offered_outside_the_standard():
     assert price_failure_levels(deal.apply(card.project).pricer).cards["lossless"].total_net == lossless
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pin", ["memory_per_node", pytest.param("drives_per_node", marks=pytest.mark.slow)])
 def test_more_hardware_makes_no_topology_cheaper_or_slower(pin):
     def rows(deal):
@@ -63,12 +65,14 @@ def choose(deal, topology, site=None):
     return deal.apply(deal.editor(site).set("topology", topology).project)
 
 
+@pytest.mark.slow
 def test_a_single_node_is_sized_and_an_assumed_ha_yields():
     deal = choose(deal_of(30), Topology.SINGLE_ZFS)
     assert not deal.design.blockers
     assert deal.total == deal_of(30, availability__ha=False, preferences__topology="single-zfs").total
 
 
+@pytest.mark.slow
 def test_a_stated_answer_stays_and_is_the_only_thing_that_the_sized_servers_miss():
     deal = choose(deal_of(30, availability__ha=True), Topology.SINGLE_ZFS)
     compute = deal.design.compute
@@ -87,6 +91,7 @@ def test_a_topology_at_one_site_is_sized_and_leaves_the_other_site_alone():
     assert machines(deal.hardware.clusters[1]) == machines(shop)
 
 
+@pytest.mark.slow
 def test_the_cards_of_two_rooms_name_all_servers_and_a_missed_requirement():
     deal = deal_of(30, "rooms")
     assert "even if 2 nodes fail at once" in str(describe_failure(deal.design))

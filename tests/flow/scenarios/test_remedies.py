@@ -115,6 +115,7 @@ def test_no_remedy_is_priced_without_a_required_part() -> None:
     assert "failover" not in remedies_by_key(position_edits.change_position(project, subscription, quantity=Decimal(1)))
 
 
+@pytest.mark.slow
 def test_no_offsite_remedy_if_the_connection_is_too_slow() -> None:
     assert "offsite" not in remedies_by_key(example_with_answers(answers={"backup.offsite_mbps": 1}))
 

@@ -2,6 +2,8 @@
 
 from decimal import Decimal
 
+import pytest
+
 from tests.support.deals import SIZER, deal_of
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.part_words import part_words
@@ -21,6 +23,7 @@ def test_a_discount_offers_the_subscription_that_the_budget_took():
     assert "Proposed changes: Subscription: Standard instead of Basic" in str(deal.redesign().details)
 
 
+@pytest.mark.slow
 def test_the_comparison_has_the_design_before_the_edits_in_the_words_of_the_bill():
     deal = deal_of(30)
     unedited = deal.project
@@ -41,6 +44,7 @@ def test_a_typed_price_that_follows_the_parts_says_so():
     assert "20,000 has become 23,000" in str(describe_changed_price(deal.project.offer, deal.design.bill))
 
 
+@pytest.mark.slow
 def test_a_storage_system_that_lost_to_the_standard_says_so():
     shared = price_topology(Topology.CLUSTER_SHARED, SIZER, deal_of(60).pricer.completed())
     assert "is an entry-level model" in str(shared.details)

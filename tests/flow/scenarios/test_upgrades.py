@@ -39,11 +39,13 @@ def send_and_accept(deal):
     return deal.send().apply(with_revision_outcome(deal.project, "A", "accepted"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [5, 12, 30, 60, 100])
 def test_a_recommended_design_has_no_warning(count):
     assert deal_of(count, workload__growth_percent_per_year=10).design.warnings == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("feature", ["rooms", "standby"])
 def test_two_sites_warn_only_of_a_declined_copy(feature):
     deal = deal_of(30, feature, availability__site_rpo_minutes=30)
@@ -52,6 +54,7 @@ def test_two_sites_warn_only_of_a_declined_copy(feature):
     assert [warning.key for warning in warnings] == ["backup.offsite_copies/one-room"]
 
 
+@pytest.mark.slow
 def test_a_small_mesh_can_have_switches_an_equal_node_a_copy_and_a_ups():
     deal = deal_of(workload__groups=vm_groups((12, 2, 8, 100)))
     found = upgrades(deal)
@@ -62,12 +65,14 @@ def test_a_small_mesh_can_have_switches_an_equal_node_a_copy_and_a_ups():
     assert (fourth.design.warnings, fourth.design.deviations) == ((), ())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["automatic", "budget", "by hand", "priced"])
 def test_switches_cost_the_same_as_on_alternatives(state):
     deal = STATES[state](deal_of(30))
     assert upgrades(deal)["switches"].total_net == price_topology(Topology.HCI_CEPH, SIZER, deal.pricer).total_net
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["automatic", pytest.param("budget", marks=pytest.mark.slow)])
 def test_four_smaller_nodes_that_cost_less_than_an_equal_one_are_an_alternative(state):
     deal = STATES[state](deal_of(50))
@@ -101,6 +106,7 @@ def test_switches_also_connect_a_kept_backup_server():
     assert offsite_price(kept) == offsite_price(deal_of(50))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 8))])
 def test_an_upgrade_only_adds_and_costs_the_same_in_every_view(seed):
     dice = random.Random(seed)
@@ -137,6 +143,7 @@ def test_optional_items_of_release_0_6_keep_their_meaning():
     assert switches.positions
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [STATES["by hand"], STATES["priced"], send_and_accept])
 def test_servers_that_stay_get_an_equal_node(change):
     deal = change(deal_of(50))
@@ -145,6 +152,7 @@ def test_servers_that_stay_get_an_equal_node(change):
     assert (after.count, after.cores, after.memory_bytes) == (4, before.cores, before.memory_bytes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["automatic", "by hand"])
 def test_a_second_card_changes_nothing_else_and_stays(state):
     deal = STATES[state](deal_of(60, existing__switch_gbps=10, existing__storage=[FIBRE_CHANNEL]))
@@ -155,6 +163,7 @@ def test_a_second_card_changes_nothing_else_and_stays(state):
     assert not any(finding.key.endswith("/one-card") for finding in deal.design.findings)
 
 
+@pytest.mark.slow
 def test_more_memory_and_then_switches_leave_the_drives_and_the_standard_alone():
     deal = deal_of(workload__groups=vm_groups((18, 4, 12, 150), (3, 8, 48, 600), (2, 4, 16, 1500)))
     assert "10.58 TiB usable instead of 16.43 TiB." in str(next(server_alternatives(deal.pricer)).details)

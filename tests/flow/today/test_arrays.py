@@ -80,6 +80,7 @@ def test_a_datastore_without_vms_is_left_out_and_named():
     assert "without VMs, left out: iso" in str(audit.notes[0].text)
 
 
+@pytest.mark.slow
 def test_an_array_serves_every_cluster_that_mounts_it():
     project = with_proposed_ways(shared_san(60), SIZER.size, DAY)
     assert [cluster.way for cluster in planned_clusters(project)] == ["keep", "keep"]
@@ -89,6 +90,7 @@ def test_an_array_serves_every_cluster_that_mounts_it():
     assert all("its own LUN or export" in str([str(found.text) for found in cluster.findings]) for cluster in clusters)
 
 
+@pytest.mark.slow
 def test_the_data_of_all_clusters_must_fit_together():
     def disks(cluster):
         places = ClusterPlaces(tight)
@@ -107,6 +109,7 @@ def test_the_data_of_all_clusters_must_fit_together():
     assert [cluster.design.storage.existing for cluster in design.clusters] == [True, False]
 
 
+@pytest.mark.slow
 def test_a_full_array_does_not_discard_young_hosts():
     project = project_on(datastore("san", 1, 70, PROD))
     assert propose_ways(project, SIZER.size, DAY)[MAIN_PLACE].way == "keep"
@@ -117,6 +120,7 @@ def test_a_full_array_does_not_discard_young_hosts():
     assert propose_ways(project_on(datastore("san", 1, 70, PROD), year=2020), SIZER.size, DAY)[MAIN_PLACE].way == "new"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("tib", "is_thin"), [(18, True), (40, False)])
 def test_the_offer_says_if_the_array_holds_the_vms_only_with_thin_volumes(tib, is_thin):
     project = with_basis(draft_project(example_estate()), ENGLISH, "measured")
@@ -140,6 +144,7 @@ def growing_on(tib):
     return with_answers(project, answers)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("tib", "way", "choices"), [(14, "keep", 3), (11, "keep", 4), (10.9, "new-storage", 4)])
 def test_an_array_is_preselected_if_it_lasts_a_year(tib, way, choices):
     project = with_proposed_ways(growing_on(tib), SIZER.size, DAY)
@@ -149,6 +154,7 @@ def test_an_array_is_preselected_if_it_lasts_a_year(tib, way, choices):
     assert (design.keeps_servers, design.storage.specified, design.storage.existing) == (True, True, way == "keep")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["keep", "new-servers"])
 def test_the_offer_excludes_what_an_imported_array_lacks_but_a_typed_size_is_a_limit(way):
     project = with_ways(growing_on(12), {MAIN_PLACE: way})

@@ -74,6 +74,7 @@ def test_summed_peaks_give_way_only_to_a_lower_peak_of_the_hosts(statistic, perc
     )
 
 
+@pytest.mark.slow
 def test_typed_hosts_size_the_vms_of_their_own_site():
     group = GuestGroup(count=20, vcpus=4, memory=4 * GIB, disk=GIB)
     answers = {

@@ -61,6 +61,7 @@ def page_one(offer):
     return " ".join(paragraph.text.split())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("server", "way", "sentence"),
     [
@@ -139,6 +140,7 @@ def test_every_cluster_has_storage_or_the_customer_is_told_to_provide_it(seed):
                 assert "Not in the price" in str(facts)
 
 
+@pytest.mark.slow
 def test_an_extension_begins_with_what_runs_out():
     project = with_way(estate(year=2022, memory=128 * GIB), MAIN_PLACE, "keep")
     deal = Deal(with_answers(project, {"workload.growth_percent_per_year": 20}))
@@ -146,6 +148,7 @@ def test_an_extension_begins_with_what_runs_out():
     assert page_one(deal.offer).startswith(f"We keep your 3 servers. Your memory runs out in {until:%B %Y}, so we add")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("drives", [(), (ServerDrives(count=4, size=4 * TB),)])
 def test_unknown_drives_are_named_on_page_one_under_today_and_in_the_review(drives):
     deal = Deal(with_way(estate("vsan", drives=drives), MAIN_PLACE, "keep"))
@@ -171,6 +174,7 @@ def test_nutanix_is_known_by_its_vendor():
     assert locate_datastores([exported], [host], [vm("db")])[0].kind == "hyper-converged"
 
 
+@pytest.mark.slow
 def test_proxmox_nodes_take_the_year_and_every_shortage_is_named():
     project = estate(None, cores=6, memory=64 * GIB)
     nodes_only = project.model_copy(update={"inventory": project.inventory.model_copy(update={"hosts": ()})})

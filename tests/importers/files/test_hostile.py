@@ -56,6 +56,7 @@ def test_line_break_in_file_name_keeps_message_on_one_line(tmp_path: Path) -> No
     assert "does not exist: check the name and the folder" in rejection_message(tmp_path / "two\nlines.xlsx")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("share", [0.1, 0.5, 0.9, 0.99])
 def test_that_a_truncated_workbook_is_refused(tmp_path: Path, share: float) -> None:
     content = books.write_workbook(tmp_path / "whole.xlsx", VALID_SHEETS).read_bytes()
@@ -100,6 +101,7 @@ def test_xls_workbook_is_prescanned_before_reading(tmp_path: Path) -> None:
         assert rejection_message(path)
 
 
+@pytest.mark.slow
 def test_other_archive_types_are_identified(tmp_path: Path) -> None:
     for entry_name, expected in (
         ("a.txt", "zip archive"),
@@ -151,6 +153,7 @@ def test_that_empty_formatted_cells_do_not_count(tmp_path: Path) -> None:
     assert read.import_files([path]).totals.guests == 0
 
 
+@pytest.mark.slow
 def test_memory_limit_stops_worker_if_prescan_misses_sparse_sheet(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -179,6 +182,7 @@ def test_workbook_is_read_on_platforms_without_sigxcpu(tmp_path: Path) -> None:
     assert (result.returncode, result.stderr) == (0, "")
 
 
+@pytest.mark.slow
 @pytest.mark.posix
 def test_a_workbook_is_read_where_limits_cannot_be_set(tmp_path, monkeypatch):
     """macOS refuses a limit on the address space."""
@@ -258,6 +262,7 @@ def test_zip_entry_with_wrong_declared_size_is_reported_as_damaged(tmp_path: Pat
     assert "damaged or incomplete" in rejection_message(path)
 
 
+@pytest.mark.slow
 def test_archive_with_too_many_entries_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "parts.xlsx"
     with zipfile.ZipFile(path, "w") as archive:
@@ -276,6 +281,7 @@ def test_utf16_sheet_xml_is_rejected(tmp_path: Path) -> None:
     assert "UTF-8" in rejection_message(books.write_raw_workbook(tmp_path / "wide.xlsx", wide))
 
 
+@pytest.mark.slow
 def test_worker_output_is_limited_for_repeated_long_strings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = books.write_workbook(tmp_path / "flood.xlsx", {"vInfo": [["x" * 30_000] * 50] * 20})
     monkeypatch.setattr(limits, "RESULT_BYTES", 1_000_000)

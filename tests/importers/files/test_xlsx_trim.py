@@ -147,6 +147,7 @@ def test_fast_reader_falls_back_on_unsupported_cells(tmp_path: Path, cell: str) 
         list(FastXlsxReader(archive).iter_batches("xl/worksheets/sheet1.xml", [1]))
 
 
+@pytest.mark.slow
 def test_extra_columns_do_not_change_the_import(tmp_path: Path) -> None:
     guests = [books.guest_row(f"vm{n}", 1 + n % 4, 2048 * (1 + n % 3), 10_000 + n, 5_000) for n in range(50)]
     plain = [books.VINFO_HEADER, *guests]

@@ -99,6 +99,7 @@ def test_most_confident_format_match_wins(barn: Path) -> None:
     assert [file.format for file in read_inventory([both]).files] == ["RVTools"]
 
 
+@pytest.mark.slow
 def test_workbook_preview_reads_only_the_first_rows(tmp_path: Path) -> None:
     rows = [books.VINFO_HEADER, *(books.guest_row(f"vm {n}") for n in range(2000))]
     path = books.write_workbook(tmp_path / "long.xlsx", {"vInfo": rows, "vDisk": rows})
@@ -109,6 +110,7 @@ def test_workbook_preview_reads_only_the_first_rows(tmp_path: Path) -> None:
     assert tables["vinfo"].rows[0][1][:2] == ["vm 0", "poweredOn"]
 
 
+@pytest.mark.slow
 def test_format_is_unknown_without_its_module(tmp_path: Path) -> None:
     for path in write_sample_files(tmp_path).values():
         assert not preview_drop([path], at_start=True).acceptable

@@ -33,6 +33,7 @@ def audit_contains(inventory: Inventory, fragment: str) -> bool:
 # --- headings and cells ----------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "head",
     [
@@ -87,6 +88,7 @@ def test_that_unknown_is_not_zero(tmp_path: Path) -> None:
     assert audit_contains(inventory, "“Memory”: not a number")
 
 
+@pytest.mark.slow
 def test_audit_uses_the_row_numbers_of_the_file(tmp_path: Path) -> None:
     blank: list[str] = []
     rows = [
@@ -497,6 +499,7 @@ def test_that_exports_of_two_vcenters_in_one_folder_both_count(tmp_path: Path) -
     assert [guest.disk_bytes for guest in inventory.guests] == [GIB, 2 * GIB]
 
 
+@pytest.mark.slow
 def test_that_a_folder_may_hold_workbooks(tmp_path: Path) -> None:
     for name in "ab":
         books.write_workbook(tmp_path / f"{name}.xlsx", {"vInfo": [books.VINFO_HEADER, books.guest_row(name)]})

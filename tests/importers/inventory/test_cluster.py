@@ -23,6 +23,7 @@ from wizard.model.inputs.project import Existing
 from wizard.model.values.units import GIB, TIB
 
 
+@pytest.mark.slow
 def test_any_order_gives_the_same_cluster(tmp_path):
     (cluster,) = {import_existing(paths) for paths in permutations(write_cluster_files(tmp_path))}
     assert (cluster.topology, cluster.version, cluster.subscription, cluster.keep_nodes) == (

@@ -63,6 +63,7 @@ def test_title_rows_above_the_header_are_skipped(tmp_path: Path, above: books.Ro
     assert guest_sizes(import_list(tmp_path, [*above, HEADER, *ROWS])) == [tuple(row) for row in ROWS]
 
 
+@pytest.mark.slow
 def test_header_may_span_two_rows(tmp_path: Path) -> None:
     units: list[list[Any]] = [["Name", "CPU", "RAM", "Disk"], ["", "", "GB", "TB"], ["a", 2, 8, 2]]
     assert guest_sizes(import_list(tmp_path, units)) == [("a", 2, 8, 2048)]
@@ -94,6 +95,7 @@ def test_non_numeric_cell_is_unknown_and_reported(tmp_path: Path) -> None:
     assert audit_contains(inventory, "row 3, Disk (GB)")
 
 
+@pytest.mark.slow
 def test_missing_name_column_produces_a_question(tmp_path: Path) -> None:
     rows: list[list[Any]] = [["Owner", "Team", "CPU", "RAM (GB)"], ["Anna", "A", 2, 8], ["Bert", "B", 4, 16]]
     with pytest.raises(OpenQuestions, match="which column contains the name"):
@@ -127,6 +129,7 @@ def test_several_disks_of_a_machine_are_added(tmp_path: Path) -> None:
     assert import_list(tmp_path, rows).guests[0].disk_bytes == 150 * GIB
 
 
+@pytest.mark.slow
 def test_non_vm_rows_are_skipped_and_reported(tmp_path: Path) -> None:
     rows: list[list[Any]] = [
         HEADER,
@@ -220,6 +223,7 @@ def test_column_order_and_file_format_do_not_affect_the_result(tmp_path: Path, s
     assert guest_sizes(import_files([path])) == [tuple(row) for row in ROWS]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sheet", ["vInfo", "A & B"])
 def test_hidden_rows_are_counted_and_reported(tmp_path: Path, sheet: str) -> None:
     path = tmp_path / "list.xlsx"

@@ -50,6 +50,7 @@ def test_group_names_are_localised() -> None:
     assert draft_project(guests, language=language("de")).workload.groups[0].name == "2 vCPU, 1,5 GiB"
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(st.lists(st.tuples(st.integers(1, 3), st.integers(1, 2), st.integers(0, 10**13)), min_size=1, max_size=300))
 def test_that_no_byte_and_no_guest_is_lost(sizes: list[tuple[int, int, int]]) -> None:

@@ -6,6 +6,8 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.support.importers import books
 from tests.support.importers.imported_projects import draft_project
 from wizard.importers.read_inventory import import_files
@@ -68,6 +70,7 @@ def test_rvtools_utilisation_is_a_point_in_time_sample(tmp_path: Path) -> None:
     assert usage == {("busy",): GIB, ("idle",): 4 * GIB, ("off",): None, ("unseen",): None}
 
 
+@pytest.mark.slow
 def test_azure_provides_percentages_and_the_measurement_period(tmp_path: Path) -> None:
     machines: Any = [
         ["Machine", "Cores", "Memory(MB)", "Storage(GB)", "CPU usage(%)", "Memory usage(%)"],

@@ -126,6 +126,7 @@ def test_unambiguous_list_gives_the_right_totals(tmp_path: Path, files: Files) -
     assert (totals(machines.inventory), machines.open_questions) == (TOTALS, ())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("files", "cause", "results"),
     [

@@ -203,6 +203,7 @@ def test_word_limits(tmp_path, monkeypatch, body, reason):
         read_requirements(write_word(tmp_path / "list.docx", body))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "reason"),
     [

@@ -84,6 +84,7 @@ def test_closing_asks_about_changes(
     person.answers.leaving = UnsavedChoice.DISCARD
 
 
+@pytest.mark.slow
 def test_escape_cancels_the_unsaved_changes_prompt(open_window: OpenWindow) -> None:
     person = open_window()
 
@@ -131,6 +132,7 @@ def test_sizing_errors_are_shown_at_their_step(open_window: OpenWindow) -> None:
     assert "this place cannot be used" in person.words()
 
 
+@pytest.mark.slow
 def test_a_recent_project_opens_from_the_menu(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "earlier.json"
     write_project(sample.project(), path)
@@ -145,6 +147,7 @@ def test_a_recent_project_opens_from_the_menu(open_window: OpenWindow, tmp_path:
     assert "earlier.json" in person.window.top_bar.title.text()
 
 
+@pytest.mark.slow
 def test_unwritable_export_folder_shows_an_error_not_a_bug_report(open_window: OpenWindow, tmp_path: Path) -> None:
     def write_to_full_disk(
         offer: object, directory: Path, language: object, order: object, progress: object
@@ -173,6 +176,7 @@ def test_save_commits_the_open_cell_editor(open_window: OpenWindow, tmp_path: Pa
     assert not person.session.dirty
 
 
+@pytest.mark.slow
 def test_answers_are_saved_separately_from_the_offer(open_window: OpenWindow, tmp_path: Path) -> None:
     """The partner receives the requirements without the offer's pricing."""
     discounted = change_terms(sample.project(), discount_percent=3)

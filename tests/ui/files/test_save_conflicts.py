@@ -110,6 +110,7 @@ def test_deleted_file_marks_the_project_as_unsaved(open_window: OpenWindow, path
     assert read_project(path) == sample.project().with_workload_date(person.session.services.today())
 
 
+@pytest.mark.slow
 def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWindow, path: Path, tmp_path: Path) -> None:
     person = open_window(answers=fakes.Answers(saving=tmp_path / "rescued.json"))
     person.window.files.load_project(path)
@@ -123,6 +124,7 @@ def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWind
     )
 
 
+@pytest.mark.slow
 def test_recovery_file_from_a_newer_version_is_reported(open_window: OpenWindow) -> None:
     recovery_folder().mkdir(parents=True)
     copy = recovery_folder() / "later.json"
@@ -135,6 +137,7 @@ def test_recovery_file_from_a_newer_version_is_reported(open_window: OpenWindow)
     assert copy.exists()
 
 
+@pytest.mark.slow
 def test_missing_catalogue_is_reported(open_window: OpenWindow) -> None:
     write_settings(Settings(catalogue="/gone/own.json"))
     person = open_window()

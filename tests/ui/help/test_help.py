@@ -170,6 +170,7 @@ def test_guide_search_uses_the_ui_language(open_window: OpenWindow) -> None:
     guide.close()
 
 
+@pytest.mark.slow
 def test_guide_lists_all_shortcuts(open_window: OpenWindow) -> None:
     person = open_window()
     person.press("Ctrl+F1")
@@ -200,6 +201,7 @@ def test_shortcut_key_names_are_localised(open_window: OpenWindow) -> None:
     assert person.step(StepId.SITES).toolTip() == "Sites (Ctrl+3)\n1 site"
 
 
+@pytest.mark.slow
 def test_qt_standard_buttons_use_the_ui_language(open_window: OpenWindow) -> None:
     person = open_window()
     for code, label in (("de", "Abbrechen"), ("en", "Cancel")):
@@ -256,6 +258,7 @@ def test_panel_and_recommendation_have_glossary_buttons(open_window: OpenWindow)
         assert {"ceph", "node"} <= {term.id for term in page.terms_button.terms}
 
 
+@pytest.mark.slow
 def test_explanation_popup_shows_glossary_button_if_it_has_terms(open_window: OpenWindow) -> None:
     person = open_window()
     person.session.open(sample.project(), None)
@@ -302,6 +305,7 @@ def test_about_dialog_shows_versions_and_price_age(open_window: OpenWindow) -> N
     assert "31 days old" in text
 
 
+@pytest.mark.slow
 def test_the_start_page_saves_the_sample_files(open_window: OpenWindow, tmp_path) -> None:
     person = open_window()
     person.window.show_start()

@@ -59,6 +59,7 @@ def export(person: Person, document: str | None, *clicks: str) -> None:
     person.wait()
 
 
+@pytest.mark.slow
 def test_export_and_review_keep_their_own_choices(open_window, tmp_path: Path) -> None:
     orders = Orders()
     person = open_window(orders.services(), fakes.Answers(directory=tmp_path))

@@ -181,6 +181,7 @@ def test_a_dropped_inventory_becomes_a_project(open_window: OpenWindow, tmp_path
     assert person.session.project.workload.years == 5
 
 
+@pytest.mark.slow
 def test_a_dropped_project_opens_and_a_broken_one_changes_nothing(open_window: OpenWindow, tmp_path: Path) -> None:
     path = tmp_path / "one.json"
     broken = tmp_path / "broken.json"
@@ -220,6 +221,7 @@ def test_the_start_page_changes_its_language(open_window: OpenWindow) -> None:
     assert "Was möchten Sie planen?" in person.words(person.window.start_page)
 
 
+@pytest.mark.slow
 def test_the_import_starts_at_the_samples_only_for_the_tutorial(open_window, tmp_path, monkeypatch):
     person = open_window()
     files = person.window.files

@@ -112,6 +112,7 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
     assert "Are your 3 servers sufficient?\nYes" in person.words()
 
 
+@pytest.mark.slow
 def test_the_cli_prints_the_verdict_first(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["size", str(EXAMPLE), "--language", "en"]) == 0
     output = capsys.readouterr().out

@@ -357,6 +357,7 @@ def test_the_table_model_passes_the_qt_model_tester(open_window: OpenWindow) -> 
     model.deleteLater()
 
 
+@pytest.mark.slow
 def test_the_panel_is_hidden_in_a_narrow_window(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.resize(900, 600)

@@ -102,6 +102,7 @@ def test_every_figure_opens_its_explanation(open_window: OpenWindow, key: str) -
     assert visible_popup(person) is None
 
 
+@pytest.mark.slow
 def test_each_figure_matches_the_design(open_window: OpenWindow) -> None:
     figures = visible_figures(open_sample_project(open_window))
     texts = {

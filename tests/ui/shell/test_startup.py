@@ -84,6 +84,7 @@ def test_each_action_works_immediately_after_startup(begin: StartWindow, name: s
     assert not window.dialogs.reports
 
 
+@pytest.mark.slow
 def test_preloading_starts_automatically_and_moves_no_tile(begin: StartWindow) -> None:
     window = begin()
     assert wait_while(lambda: window._needs_preload)
@@ -96,6 +97,7 @@ def test_preloading_starts_automatically_and_moves_no_tile(begin: StartWindow) -
     assert not window.at_start
 
 
+@pytest.mark.slow
 def test_crash_recovery_is_offered_immediately(begin: StartWindow) -> None:
     write_recovery(
         RecoveryCopy(saved_at=datetime.now(UTC), project=read_project(EXAMPLE_PATH)), recovery_folder() / "left.json"

@@ -312,6 +312,7 @@ def test_recommendation_shows_calculations_and_excluded_topologies(open_window: 
     assert "Single node, ZFS" in person.words()
 
 
+@pytest.mark.slow
 def test_without_failure_tolerance_the_panel_shows_normal_operation(open_window: OpenWindow) -> None:
     def size_without_failover(project: Project, on: date, **options: bool) -> Assessment:
         design = sample.design()

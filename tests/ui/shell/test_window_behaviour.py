@@ -59,6 +59,7 @@ def test_the_window_restores_its_last_size(open_window: OpenWindow) -> None:
     assert second.width() != 1440
 
 
+@pytest.mark.slow
 def test_enter_presses_a_tile(open_window: OpenWindow) -> None:
     person = open_window()
     person.window.show_start()

@@ -39,6 +39,7 @@ MONEY = MoneyCodec()
 ARRAY = SizeCodec()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", [ENGLISH, GERMAN], ids=["en", "de"])
 @pytest.mark.parametrize(
     ("entry", "text", "value"),
@@ -164,6 +165,7 @@ def test_codes_and_text_are_parsed() -> None:
     assert TextCodec(optional=True).parse(" ", ENGLISH) is None
 
 
+@pytest.mark.slow
 @given(st.integers(min_value=1, max_value=2**62), st.sampled_from([ENGLISH, GERMAN]))
 @example(1_234 * 10**9, ENGLISH)
 @example(10**12, GERMAN)
@@ -172,6 +174,7 @@ def test_sizes_round_trip_exactly(size: int, words: Language) -> None:
         assert codec.parse(codec.to_text(size, words), words) == size
 
 
+@pytest.mark.slow
 @given(st.decimals(min_value=-(10**6), max_value=10**6, places=8), st.sampled_from([ENGLISH, GERMAN]))
 @example(Decimal("1.234"), ENGLISH)
 def test_numbers_round_trip_exactly(number: Decimal, words: Language) -> None:

@@ -231,6 +231,7 @@ def test_tab_moves_to_the_next_editable_cell(bill: EditableRecordsView) -> None:
     assert bill.records_model.columns[bill.currentIndex().column()].key == "selling_discount_percent"
 
 
+@pytest.mark.slow
 def test_an_untouched_editor_shows_and_keeps_the_latest_value(guests: Person) -> None:
     table = guests.table(GROUPS_PATH)
     session = guests.session
@@ -295,6 +296,7 @@ def test_the_wheel_scrolls_a_table_and_then_the_page(qapp: QApplication, theme: 
     assert (page_bar.value(), table_bar.value()) == (0, table_bar.maximum())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("typed", "chosen"), [("Linux", "Linux or other"), ("windows s", "Windows Server")])
 @pytest.mark.parametrize("key", ["Tab", "Down"])
 def test_typing_in_a_list_cell_selects_the_first_match(open_window, typed, chosen, key):

@@ -27,6 +27,7 @@ def typist(open_window, tmp_path) -> Person:
     return person
 
 
+@pytest.mark.slow
 def test_undo_takes_back_a_later_change_before_an_earlier_typo(typist: Person) -> None:
     session = typist.session
     before = session.project

@@ -21,6 +21,7 @@ CLUSTER_SOURCE = 'Proxmox VE Administration Guide, "Cluster Manager", Requiremen
 SOURCE_URL = "https://pve.proxmox.com/pve-docs/chapter-pvecm.html"
 
 
+@pytest.mark.slow
 def test_a_source_with_a_url_is_opened_with_the_keyboard(open_window: OpenWindow, opened_pages: list[str]) -> None:
     person = open_window()
     label = SourceLabel()
@@ -35,6 +36,7 @@ def test_a_source_with_a_url_is_opened_with_the_keyboard(open_window: OpenWindow
     assert label.toolTip() == SOURCE_URL
 
 
+@pytest.mark.slow
 def test_a_source_without_a_url_is_translated_and_escaped(open_window: OpenWindow) -> None:
     open_window()
     i18n.set_language(language("de"))

@@ -296,6 +296,7 @@ def test_delete_after_a_paste_removes_only_the_pasted_rows(open_window):
     assert person.session.project.workload.groups == before
 
 
+@pytest.mark.slow
 def test_keys_that_waited_for_a_busy_window_reach_the_next_cell(person: Person) -> None:
     select_cells(person, 0, 0, 0, 0)
     # Waiting keys arrive one after the other, with no turn of the event loop between them.
