@@ -106,4 +106,4 @@ class Deviation:
     lowered_to: DesignStandard | None = None
     """If there is a cause: the standard whose limit the design keeps instead."""
     is_pinned: Annotated[bool, Field(exclude=True)] = False
-    """Whether a pinned port speed or switch forces it, so that it does not count against the topology."""
+    """Whether a pin or the vendor's range of cards forces it, so that it does not count against the topology."""
