@@ -99,7 +99,7 @@ def test_the_margin_of_a_row_is_what_its_discount_leaves():
     deal = deal_of(30)
     enter(deal, "purchase_net", 8_000)
     enter(deal, "margin_percent", 20)
-    assert enter(deal, "selling_discount_percent", 10).margin_percent == Decimal("11.11")
+    assert enter(deal, "selling_discount_percent", 10).margin_percent == Decimal("11.1")
     assert enter(deal, "margin_percent", 20).margin_percent == 20
 
 

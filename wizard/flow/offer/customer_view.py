@@ -193,6 +193,8 @@ def _fix_server_prices(terms: OfferTerms, lines: Sequence[PricedLine]) -> OfferT
             "unit_net": selling.listed_net if terms.show_discounts else selling.unit_net,
             "selling_discount_percent": price.selling_discount_percent if terms.show_discounts else None,
             "purchase_net": None,
+            "known_cost_net": None,
+            "confirmed_margin_percent": None,
             "markup_percent": None,
             "margin_percent": None,
         }
