@@ -12,8 +12,10 @@ from tests.support.prices.partner_files import WHOLE_QUOTE
 from tests.support.property_runs import example_count
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY, items_in
 from wizard.flow.configurator.hardware_edits import is_hardware_line
-from wizard.flow.offer.grid import enter_in_row, grid_rows
+from wizard.flow.offer.confirmation import confirm_prices, price_question
+from wizard.flow.offer.grid import enter_in_row, grid_rows, server_builds
 from wizard.flow.offer.position_edits import change_position
+from wizard.flow.offer.server_prices import confirm_server_prices
 from wizard.flow.offer.target_price import with_target_price
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import rename_site
@@ -240,6 +242,28 @@ class Walk:
             deal.apply(enter_in_row(deal.project, server, rows, "unit_net", Decimal(23_456), DAY))
             assert next(row.price for row in grid_rows(deal.offer) if row.key == server.key) == 23_456, self.log
 
+    def confirmation(self):
+        deal = self.deal.terms(mode="binding")
+        question = price_question(deal.offer)
+        if question is not None:
+            answer = self.dice.choice(question.answers)
+            before = deal.total
+            deal.apply(confirm_prices(deal.project, deal.offer, DAY, keeps_estimates=answer.keeps_estimates))
+            assert (deal.total - before, price_question(deal.offer)) == (answer.difference_net, None), self.log
+        builds = server_builds(grid_rows(deal.offer))
+        before = deal.total
+        deal.apply(confirm_server_prices(deal.project, builds, [build.key for build in builds], DAY))
+        assert deal.total == before, self.log
+
+    def sale_below_cost(self):
+        deal = self.deal
+        rows = grid_rows(deal.offer)
+        for server in [row for row in rows if row.build is not None][:1]:
+            known = sum((part.cost or 0) * part.line.per_server for part in server.priced_parts)
+            if known:
+                deal.apply(enter_in_row(deal.project, server, rows, "unit_net", known - 1, DAY))
+                assert any("sold at or below" in str(remark.text) for remark in deal.offer.remarks), self.log
+
     def target_price(self):
         deal = self.deal
         target = (deal.total * Decimal("0.9")).quantize(1)
@@ -310,6 +334,8 @@ def test_each_action_changes_only_what_it_is_about(seed, tmp_path):
     walk = Walk(seed, tmp_path)
     for _ in range(STEPS):
         walk.step()
+    walk.confirmation()
+    walk.sale_below_cost()
 
 
 EDITS = {

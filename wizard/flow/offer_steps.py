@@ -180,6 +180,7 @@ def checked_offer(
     offer = replace(offer, costs=calculate_yearly_costs(offer, terms.costs, running_defaults()))
     validity = offer_validity(offer, lines, _requested_valid_until(terms, offer.date))
     valid_until = valid_until or validity.until
+    offer = replace(offer, valid_until=valid_until)
     costing = calculate_costing(lines, offer.total_net, offer.years, terms)
 
     internal_remarks = (
@@ -206,7 +207,6 @@ def checked_offer(
 
     offer = replace(
         offer,
-        valid_until=valid_until,
         validity_limited_by=_limiting_part(validity) if valid_until == validity.until else None,
         remarks=remarks,
         sendable=all(remark.level != "blocker" for remark in remarks),

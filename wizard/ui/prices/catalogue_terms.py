@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.flow.offer.subscription_list import describe_ending_subscriptions
 from wizard.flow.prices.part_edits import (
     confirm_subscription_prices,
     extend_prices,
@@ -18,7 +19,7 @@ from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.exchange_rates import ExchangeRateRows
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import INPUT_ERRORS, DecimalCodec, describe_input_error
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.text_edits import LineEdit
@@ -53,6 +54,8 @@ class CatalogueTerms(QWidget):
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(self.rates)
         column.addLayout(row)
+        self.ending = create_label("", "small", wrap=True)
+        column.addWidget(self.ending)
 
     def refresh(self) -> None:
         """Show the edited catalogue's terms, and only the actions that it needs."""
@@ -62,6 +65,9 @@ class CatalogueTerms(QWidget):
         self.discount.setText(DecimalCodec().to_text(reseller_discount(catalogue), i18n.current_language()))
         self.error.clear()
         self.confirm_button.setVisible(bool(unconfirmed_subscriptions(catalogue, today)))
+        ending = describe_ending_subscriptions(catalogue, today)
+        self.ending.setText(localise(ending))
+        self.ending.setVisible(ending is not None)
         own_prices = (part.price for part in catalogue.parts.values() if part.price.is_own and not catalogue.indicative)
         self.extend_button.setVisible(any(price.valid_until < today for price in own_prices))
 

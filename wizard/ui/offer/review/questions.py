@@ -80,7 +80,7 @@ class MissingFields(QWidget):
         yield from self.missing_names(offer)
         if offer.mode == "indication":
             return
-        if offer.costing is not None and any(line.below_floor and line.cost_net for line in offer.costing.lines):
+        if any(remark.subject == "margin" for remark in offer.remarks):
             yield "offer.margin_reason"
 
     @guard_exceptions

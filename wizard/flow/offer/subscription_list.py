@@ -1,0 +1,63 @@
+"""Tell the seller when the bundled list of Proxmox's prices ends. Confirming such a price does not renew it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import date, timedelta
+
+from wizard.flow.offer.defaults import offer_defaults
+from wizard.model.parts.catalogue import Catalogue, Price
+from wizard.model.results.line_keys import line_keys
+from wizard.model.sales.offer import Offer, Remark
+from wizard.model.sales.selling_price import NO_EDIT, line_edits
+from wizard.model.values.text import Text
+from wizard.persistence.catalogues import bundled_catalogue
+
+
+def _bundled_price(part_id: str, source: str) -> Price | None:
+    """Return the bundled price of a subscription, unless the vendor's own list has replaced it."""
+    bundled = bundled_catalogue().parts.get(part_id)
+    if bundled is None or bundled.price.source != source:
+        return None
+    return bundled.price
+
+
+def bundled_subscription_prices(offer: Offer) -> list[Price]:
+    """Return the bundled prices at which an internal offer sells subscriptions, confirmed or not."""
+    bill = offer.sized.bill
+    edits = line_edits(bill, offer.project.offer)
+    prices = []
+    for key, line in zip(line_keys(bill), bill, strict=True):
+        edit = edits.get(key, NO_EDIT)
+        if line.group != "subscriptions" or edit.removed or edit.unit_net not in (None, line.usual_net):
+            continue
+        if edit.purchase_net is None and (price := _bundled_price(line.part, line.price_source)) is not None:
+            prices.append(price)
+    return prices
+
+
+def _describe_end(prices: Iterable[Price], needed_until: date) -> Text | None:
+    last_day = min((price.valid_until for price in prices), default=needed_until)
+    if last_day >= needed_until:
+        return None
+    return Text(
+        "The last day of the bundled Proxmox prices is {day:date}. Check proxmox.com, and type new prices into the "
+        "offer, or for all offers under Prices and parts (prices --set).",
+        day=last_day,
+    )
+
+
+def check_subscription_list(offer: Offer) -> Iterator[Remark]:
+    """Yield a note if a draft is valid for longer than its bundled subscription prices."""
+    if not offer.draft or offer.self_assessment:
+        return
+    text = _describe_end(bundled_subscription_prices(offer), offer.valid_until)
+    if text is not None:
+        yield Remark("note", text, subject="subscriptions")
+
+
+def describe_ending_subscriptions(catalogue: Catalogue, on: date) -> Text | None:
+    """Say the same of a catalogue, if an offer of this day would outlast its bundled subscription prices."""
+    prices = (_bundled_price(part.id, part.price.source) for part in catalogue.subscriptions)
+    valid_days = int(str(offer_defaults()["valid_days"]))
+    return _describe_end(filter(None, prices), on + timedelta(days=valid_days))
