@@ -28,6 +28,7 @@ from wizard.model.imported.price_list import (
 from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price, ServerAccessory
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.parts.server_options import is_option_for
+from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
 
@@ -74,11 +75,14 @@ def import_price_list(
     FileFault
         If the file cannot be read as a price list.
     """
+    from wizard.flow.prices.request_reading import request_language
     from wizard.importers.price_list import open_price_list  # slow to import and often not needed
     from wizard.importers.server_quote import with_note_on_quote
 
     with progress_stage(0, 0.3):
         table = open_price_list(path, (*catalogue.price_lists, *saved_mappings), mapping)
+    if request_language(table) is not None:
+        raise FileFault(table.file, [Text("this is a returned request. In the window, open it with “Load prices”.")])
     table = with_note_on_quote(table)
     with progress_stage(0.3, 1):
         prices = read_relevant_prices(table, table.proposed, catalogue)
