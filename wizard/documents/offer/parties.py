@@ -55,7 +55,10 @@ def _is_vat_id(number: str) -> bool:
 
 
 def reference_facts(source: DocumentSource) -> Iterator[Fact]:
-    """Yield the customer number, customer reference and customer tax number, where given."""
+    """Yield the replaced revision, and the customer's number, reference and tax number, where given."""
+    if earlier := source.offer.changes_since:
+        render = source.formatter.render
+        yield Fact(render(Text("Replaces")), render(Text("Rev. {revision}", revision=earlier)))
     customer = source.offer.project.customer
     for label, value in (
         (Text("Customer number"), customer.number),

@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.flow.export.answer_changes import describe_customer_changes
+from wizard.flow.export.server_changes import server_changes
 from wizard.flow.offer.item_titles import title_on_bill
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.inputs.project import Project, Revision
@@ -112,6 +113,8 @@ def _solution_changes(sent: Revision, offer: Offer) -> Iterator[OfferChange]:
             before=SOLUTION_LABELS.get(sent.topology, sent.topology),
         )
         yield OfferChange(Text("Topology"), effect, ZERO)
+    if sent.configuration is not None:
+        yield from server_changes(sent.configuration, offer.sized.configuration)
 
 
 def _quantity_changes(before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item]) -> Iterator[OfferChange]:

@@ -1,0 +1,57 @@
+"""What is different inside the servers since the last revision, in the figures that a customer knows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from fractions import Fraction
+
+from wizard.model.labels.names import join_texts
+from wizard.model.labels.part_kinds import drive_type_name
+from wizard.model.labels.pin_table import main_nodes
+from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.node_group import NodeGroup
+from wizard.model.sales.offer import OfferChange
+from wizard.model.values.money import ZERO
+from wizard.model.values.scales import GIB, TB
+from wizard.model.values.text import Text
+
+
+def server_changes(sent: Configuration, offered: Configuration) -> Iterator[OfferChange]:
+    """Yield a row for each kind of server with other cores, memory or drives. Its items have the amounts."""
+    earlier = _new_servers(sent)
+    for title, servers in _new_servers(offered).items():
+        if title in earlier and (differences := list(_differences(earlier[title], servers))):
+            yield OfferChange(title, join_texts(differences, "; "), ZERO)
+
+
+def _new_servers(hardware: Configuration) -> dict[Text, NodeGroup]:
+    servers = {}
+    for cluster in hardware.clusters:
+        title = Text("Each new node") if any(group.owned for group in cluster.groups) else Text("Each node")
+        if len(hardware.clusters) > 1:
+            title = Text("{role} ({cluster})", role=title, cluster=cluster.key or "")
+        servers[title] = main_nodes(cluster)
+    if hardware.backup is not None:
+        servers[Text("Backup server")] = hardware.backup.servers
+    return {title: group for title, group in servers.items() if not group.owned}
+
+
+def _differences(old: NodeGroup, new: NodeGroup) -> Iterator[Text]:
+    if new.cores != old.cores:
+        yield Text("{now} instead of {was:core|cores}", now=new.cores, was=old.cores)
+    if new.memory_bytes != old.memory_bytes:
+        text = Text("{now:number} instead of {was:number} GiB of memory")
+        yield text.filled(now=new.memory_bytes // GIB, was=old.memory_bytes // GIB)
+    if old.pools and new.pools and _drives(new) != _drives(old):
+        yield Text("{now} instead of {was}", now=_drives(new), was=_drives(old))
+
+
+def _drives(servers: NodeGroup) -> Text:
+    texts = []
+    for pool in servers.pools:
+        for drives in pool.drives:
+            text = Text("{n} × {size:number} TB {kind}")
+            texts.append(
+                text.filled(n=drives.count, size=Fraction(drives.part.bytes, TB), kind=drive_type_name(drives.part))
+            )
+    return join_texts(texts, " + ")
