@@ -161,7 +161,9 @@ def with_note_on_quote(table: PriceTable) -> PriceTable:
         "this is a quote for a configured server ({name}). In the window, open it with “Supplier’s quote” in the "
         "Tools menu."
     )
-    for server in _at_one_price(read.rows):
+    has_prices = any(row.price for row in read.rows)
+    servers = _at_one_price(read.rows) if has_prices else _listed_servers(read.rows)
+    for server in servers:
         # A price list may have a column for the stock, and describe a server in several lines.
         if read.terms.quote_net or (server.contents and "quantity" in table.proposed.columns):
             raise FileFault(table.file, [text.filled(name=_build_quote(server, read.terms).name[:80])])
