@@ -13,7 +13,6 @@ from wizard.engine.hardware_changes.backup import set_backup_part
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit, Reasons
 from wizard.engine.hardware_changes.gpus import set_gpu
 from wizard.engine.hardware_changes.network import has_new_network, set_network
-from wizard.engine.hardware_changes.quoted_nodes import is_quoted
 from wizard.engine.hardware_changes.topology import (
     ChosenValues,
     searched_cluster,
@@ -27,7 +26,7 @@ from wizard.model.inputs.pins import BACKUP_PINS, PORT_PINS
 from wizard.model.labels.pin_table import backup_values, data_pools, main_nodes
 from wizard.model.parts.catalogue import Cpu, Drive, Gpu, Part, Platform
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration, storage_family
-from wizard.model.parts.node_group import PoolLayout
+from wizard.model.parts.node_group import PoolLayout, is_quoted
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text

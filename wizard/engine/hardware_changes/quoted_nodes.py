@@ -30,7 +30,7 @@ from wizard.engine.topologies.spec import across_rooms, planned_rooms
 from wizard.engine.upgrade_search.inventory import largest_layout
 from wizard.engine.violations.network import network_violations
 from wizard.model.labels.names import TOPOLOGY_LABELS
-from wizard.model.parts.catalogue import Adapter, ConfiguredPlatform
+from wizard.model.parts.catalogue import Adapter
 from wizard.model.parts.configuration import ClusterConfiguration, StorageArray, allows_node_count, storage_family
 from wizard.model.parts.node_group import NodeGroup, Subscriptions
 from wizard.model.parts.port_types import PortType, lacking_links
@@ -39,11 +39,6 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 
 _STORAGE = (*NODE_STORAGE_NETWORKS, "storage")
-
-
-def is_quoted(nodes: NodeGroup) -> bool:
-    """Return whether servers are bought as a supplier has configured them."""
-    return not nodes.owned and nodes.chassis is not None and isinstance(nodes.chassis.part, ConfiguredPlatform)
 
 
 def possible_topologies(edit: ClusterEdit, servers: NodeGroup) -> list[Topology]:

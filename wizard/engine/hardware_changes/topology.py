@@ -13,7 +13,7 @@ from wizard.engine.cluster.shape import StorageKind
 from wizard.engine.hardware_changes.cluster_edit import ClusterEdit
 from wizard.engine.hardware_changes.machines import first_fault, fit_nodes, is_built_to_order
 from wizard.engine.hardware_changes.network import has_new_network, rewired, with_backup_ports
-from wizard.engine.hardware_changes.quoted_nodes import is_quoted, with_quoted_nodes
+from wizard.engine.hardware_changes.quoted_nodes import with_quoted_nodes
 from wizard.engine.hardware_changes.switches import switched_networks, with_planned_switches
 from wizard.engine.part_search.pin_validation import PART_PINS
 from wizard.engine.search.closest_cluster import closest_cluster
@@ -24,7 +24,7 @@ from wizard.model.inputs.pins import NODE_PINS, PORT_PINS
 from wizard.model.labels.names import TOPOLOGY_LABELS
 from wizard.model.parts.configuration import MAX_NODES, ClusterConfiguration, components_of, storage_family, unowned
 from wizard.model.parts.erasure import Chunks
-from wizard.model.parts.node_group import Drives, NodeGroup
+from wizard.model.parts.node_group import Drives, NodeGroup, is_quoted
 from wizard.model.parts.server_options import options_for
 from wizard.model.parts.topology import Topology
 from wizard.model.values.faults import InputFault

@@ -12,7 +12,6 @@ from typing import Any, Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
 from wizard.engine.hardware_changes.change import ChangedHardware, changeable_pins, set_value, step_value
-from wizard.engine.hardware_changes.quoted_nodes import is_quoted
 from wizard.engine.part_search.pin_validation import pinnable_parts
 from wizard.engine.pipeline.inputs import change_context
 from wizard.engine.requirements.context import Context
@@ -35,6 +34,7 @@ from wizard.model.parts.node_group import (
     Cards,
     Controllers,
     Subscriptions,
+    is_quoted,
 )
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design

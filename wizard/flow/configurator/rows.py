@@ -10,7 +10,6 @@ from typing import Any, Final
 
 from wizard.engine.compute.chassis import free_bays
 from wizard.engine.hardware_changes.change import changeable_pins
-from wizard.engine.hardware_changes.quoted_nodes import is_quoted
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.model.inputs.design_parts import DesignPartKind, part_of_pin
 from wizard.model.inputs.pins import BACKUP_PINS, HARDWARE_PINS, NODE_PINS
@@ -26,7 +25,7 @@ from wizard.model.labels.pin_table import backup_values, hardware_values, main_n
 from wizard.model.parts.catalogue import Cpu, Drive, Gpu, Part, Platform, Switch
 from wizard.model.parts.configuration import ClusterConfiguration
 from wizard.model.parts.erasure import NO_ERASURE
-from wizard.model.parts.node_group import total_count
+from wizard.model.parts.node_group import is_quoted, total_count
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 from wizard.model.values.units import TB

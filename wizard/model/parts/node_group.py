@@ -348,6 +348,8 @@ class NodeGroup(InputModel):
 
     def with_ports_of(self, other: NodeGroup) -> Self:
         """Return the machines with the network cards, connections and cables of others."""
+        if is_quoted(other) and other.chassis_id != self.chassis_id:
+            return self  # quoted cards leave with their server
         return self.changed(cards=other.cards, connections=other.connections, cables=other.cables)
 
     def connections_to(self, network: str) -> tuple[Connection, ...]:
@@ -370,3 +372,8 @@ class NodeGroup(InputModel):
 def existing_servers_of(groups: Iterable[NodeGroup | None]) -> Iterator[Server]:
     """Yield the existing servers among some machines, with their number and without the parts added to them."""
     return (group.server.model_copy(update={"count": group.count}) for group in groups if group and group.server)
+
+
+def is_quoted(nodes: NodeGroup) -> bool:
+    """Return whether servers are bought as a supplier has configured them."""
+    return not nodes.owned and nodes.chassis is not None and isinstance(nodes.chassis.part, ConfiguredPlatform)
