@@ -16,9 +16,11 @@ from wizard.engine.evaluation.backup_requests import items_in
 from wizard.flow.configurator.keeping import after_commercial_edit
 from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.offers import make_offer
+from wizard.flow.results.outcome import main_site_design
 from wizard.flow.scenarios.failure_levels import describe_card, price_failure_levels
 from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.model.inputs.project import Project
+from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.persistence.projects import project_text, read_project
 
 EXAMPLES = ROOT / "templates" / "examples"
@@ -55,6 +57,15 @@ def applied(deal, choice):
     return make_offer(project, deal.sizer.size(project, DAY, offered_only=True), on=DAY, view="internal")
 
 
+def check_side_changes(words, before, after):
+    if main_site_design(before).topology is not main_site_design(after).topology:
+        assert "changes to" in words
+    if before.uses_owned_storage and not after.uses_owned_storage:
+        assert "unused" in words
+    quoted = {name for name, part in before.configuration.parts().items() if isinstance(part, ConfiguredPlatform)}
+    assert ("drops the quoted" in words) == bool(quoted - after.configuration.parts().keys())
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", DEALS)
 def test_every_priced_choice_gives_its_total(name):
@@ -66,6 +77,8 @@ def test_every_priced_choice_gives_its_total(name):
     for choice in choices:
         after = applied(deal, choice)
         assert after.total_net == choice.total, choice[:2]
+        if choice.change is not None:
+            check_side_changes(str(choice.change.describe_side_changes()), deal.design, after.sized)
         totals[choice.name].add(choice.total)
         if choice.view not in ("backup", "budget", "explore", "self-assessment") and deal.project.asks_for_backup:
             design = after.sized

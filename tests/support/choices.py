@@ -20,6 +20,7 @@ from wizard.flow.today.prices import today_prices
 from wizard.flow.today.upgrade_prices import price_upgrade_options
 from wizard.flow.today.way_prices import way_change
 from wizard.model.inputs.project import Project
+from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import ENGLISH
 
 
@@ -29,10 +30,11 @@ class Choice(NamedTuple):
     project: Project
     """The project after the click."""
     total: Decimal | None
+    change: PricedChange | None = None
 
 
 def _listed(view, changes):
-    return [Choice(view, str(change.title), change.project, change.total_net) for change in changes if change]
+    return [Choice(view, str(change.title), change.project, change.total_net, change) for change in changes if change]
 
 
 def availability_choices(deal):

@@ -137,5 +137,5 @@ def test_a_copy_saves_what_it_cost_after_another_was_added():
 def test_a_choice_that_takes_the_standby_sites_backup_server_rebuilds_the_cluster():
     deal = Deal(standby(12))
     changes = {change.key: change for row in BACKUP_ROWS for change in price_row(row, deal.pricer)}
-    assert changes["backup-hosted"].rebuilds_cluster
-    assert not changes["offline-removable"].rebuilds_cluster
+    assert "changes to “Hyper-converged Ceph" in str(changes["backup-hosted"].describe_side_changes())
+    assert not changes["offline-removable"].describe_side_changes()

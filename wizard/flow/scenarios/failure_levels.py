@@ -236,6 +236,7 @@ def describe_card(change: PricedChange) -> Text | None:
     if design is None or not design.has_nodes:
         return change.obstacle
     sentences = [describe_failure(design), *design.missed_requirements[:1], change.details]
+    sentences.append(change.describe_side_changes(shows_topology=True))
     if change.key == "takeover" and unexplained_deviations(design):
         sentences.append(Text("We recommend a more robust design."))
     return join_texts(filter(None, sentences), " ")

@@ -16,7 +16,8 @@ from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.model.results.change_pricing import SizeFunction
 from wizard.model.results.exploration import BasisOption, SizingBasis
 from wizard.model.results.scenario import ScenarioRunner, design_sizer
-from wizard.model.values.text import Language
+from wizard.model.results.side_changes import describe_side_changes
+from wizard.model.values.text import Language, Text
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +26,8 @@ class TodayPrices:
 
     ways: Mapping[HardwareWay, WayPrice] = field(default_factory=dict)
     bases: Mapping[SizingBasis, BasisOption] = field(default_factory=dict)
+    side_changes: Mapping[SizingBasis, Text | None] = field(default_factory=dict)
+    """What else each basis does to the design."""
 
 
 def today_prices(
@@ -42,5 +45,10 @@ def today_prices(
     runner = ScenarioRunner(project, design_sizer(size, on), keeps_budget=True)
     bases: tuple[SizingBasis, ...] = ("allocated", "measured") if can_size_by_usage(project, rules) else ()
     for basis in bases:
-        option = priced_basis(replace(runner, project=with_basis(project, language, basis)), basis, rules)
-        yield (prices := replace(prices, bases={**prices.bases, basis: option}))
+        changed = with_basis(project, language, basis)
+        option = priced_basis(replace(runner, project=changed), basis, rules)
+        prices = replace(prices, bases={**prices.bases, basis: option})
+        if option.figures is not None:
+            effect = describe_side_changes(runner.size(project).chosen, runner.size(changed).chosen)
+            prices = replace(prices, side_changes={**prices.side_changes, basis: effect})
+        yield prices

@@ -17,7 +17,7 @@ from wizard.model.values.judgement import Level
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
-from wizard.ui.widgets.priced_choices import format_difference
+from wizard.ui.widgets.priced_choices import format_difference, format_side_changes
 from wizard.ui.widgets.source_label import format_source_name
 
 _MAX_REMEDIES: Final = 2
@@ -33,6 +33,7 @@ class NoticeRow(QFrame):
         self._session = session
         self.finding: Finding | None = None
         self._changes: list[PricedChange] = []
+        self._sentence = ""
         self._links_to_availability = False
         self.setProperty("role", "notice")
         self.setMinimumHeight(_MIN_HEIGHT)
@@ -56,7 +57,8 @@ class NoticeRow(QFrame):
         """Show a text, with the source of its finding."""
         self.finding = finding
         set_style_property(self, "level", str(level))
-        self.text.setText(f"✕ {text}" if level is Level.BLOCKER else text)
+        self._sentence = f"✕ {text}" if level is Level.BLOCKER else text
+        self.text.setText(self._sentence)
         self.text.setAccessibleName(f"{localise(LEVEL_LABELS[level])}: {text}")
         self.setToolTip(escape_tooltip(format_source_name(finding.source)) if finding else "")
         design = offered_solution(self._session.assessment)
@@ -67,6 +69,7 @@ class NoticeRow(QFrame):
     def show_changes(self, changes: Sequence[PricedChange]) -> None:
         """Show a button for each change, with what it adds to the total; without a design, with the whole total."""
         self._changes = list(changes[:_MAX_REMEDIES])
+        self.text.setText("\n".join((self._sentence, *format_side_changes(self._changes))))
         # Beside a fix, the link would leave the text too little room.
         self.availability_button.setVisible(self._links_to_availability and not changes)
         for number, button in enumerate(self.fix_buttons):

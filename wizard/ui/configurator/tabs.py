@@ -86,6 +86,7 @@ class DesignTabs(QWidget):
                     text = f"{text}: {topology}"
                 text = f"{text} {_format_difference(priced)}"
                 details += [topology, _format_total(priced.assessment), _remark_on(priced.assessment)]
+                details.append(localise(priced.describe_side_changes(shows_topology=bool(topology))))
             # A button keeps its width while its next price is calculated, so that the row does not jump.
             is_pending = priced is None and not tab.is_offered and bool(button.text())
             button.setMinimumWidth(max(button.minimumWidth(), button.sizeHint().width()) if is_pending else 0)

@@ -39,7 +39,7 @@ class UpgradeRow(QWidget):
     def show_change(self, change: PricedChange) -> None:
         self.change = change
         self.title.setText(localise(change.title))
-        self.benefit.setText(localise(change.details))
+        self.benefit.setText(f"{localise(change.details)} {localise(change.describe_side_changes())}".strip())
         self.button.setText(tr("Add, {price}", price=format_difference(change)))
         self.button.setObjectName(f"upgrade-{change.key}")
         self.button.setAccessibleName(f"{self.title.text()}: {self.button.text()}")

@@ -27,7 +27,7 @@ from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, create_label, set_checked_silently
-from wizard.ui.widgets.priced_choices import format_extra
+from wizard.ui.widgets.priced_choices import format_difference, format_side_changes
 
 
 class BackupRowControls:
@@ -57,13 +57,17 @@ class BackupRowControls:
         shown = chosen or (usual.key if usual else row.kinds[0].key)
         set_checked_silently(self.box, chosen is not None)
         self.box.setEnabled(obstacle is None)
-        self.effect.setText(localise(obstacle or self._effect(project)))
+        choices = [prices.get(purchase.key) for purchase in (row.removal, *row.kinds)]
+        lines = [localise(obstacle or self._effect(project))]
+        if obstacle is None:
+            lines += format_side_changes(choices)
+        self.effect.setText("\n".join(lines))
         self._list_kinds(project, design, shown, prices)
         self.kinds.setEnabled(obstacle is None)
         if obstacle is not None or design is None:
             self.price.setText("")
         elif chosen is None:
-            self.price.setText(format_extra(prices.get(shown)))
+            self.price.setText(format_difference(prices.get(shown)))
         else:
             copies = (chosen_kind(other, project, design) for other in BACKUP_ROWS if other is not row)
             has_copies = row.item == "backup" and any(copies)
@@ -84,7 +88,7 @@ class BackupRowControls:
             if kind.key == shown:
                 entries.append((text, kind.key))
             elif design is not None and kind.answers(project, design) is not None:
-                entries.append((f"{text} · {format_extra(prices.get(kind.key))}", kind.key))
+                entries.append((f"{text} · {format_difference(prices.get(kind.key))}", kind.key))
         if [key for _, key in entries] != [self.kinds.itemData(index) for index in range(self.kinds.count())]:
             self.kinds.clear()
             for text, key in entries:
@@ -98,6 +102,8 @@ def _format_included(removal: PricedChange | None, design: Design, *, has_copies
     """Return what a chosen row adds to the total. With a budget, doing without it may change other parts too."""
     if removal is None:
         return "…"
+    if removal.design is not None and (removal.difference_net or 0) > 0 and removal.describe_side_changes():
+        return tr("without it: {price}", price=format_difference(removal))
     is_same_class = removal.design is not None and relaxed_rules(removal.design) == relaxed_rules(design)
     if not is_same_class or removal.difference_net is None or removal.difference_net >= 0:
         return tr("included")

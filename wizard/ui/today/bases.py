@@ -74,14 +74,14 @@ class BasisTile(PricedTile):
         for label in (self._need, *names):
             label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
 
-    def show_option(self, option: BasisOption, price: str, *, is_priced: bool) -> None:
+    def show_option(self, option: BasisOption, price: str, side_changes: Text | None, *, is_priced: bool) -> None:
         """Show the demand, and the design once it is priced."""
         sizes = map(current_language().size, (option.memory_bytes, option.disk_bytes))
         self._need.setText(" · ".join((tr("{n:core|cores}", n=option.cores), *sizes)))
         design = tr("no design") if is_priced else "…"
         if option.figures is not None:
             design = tr("{n:node|nodes}, {cores:core|cores}", n=option.figures.nodes, cores=option.figures.cores)
-        self.set_description(design)
+        self.set_description(design if side_changes is None else f"{design}. {localise(side_changes)}")
         self.show_price(price)
         self.setAccessibleDescription(f"{self._need.text()}; {self.accessibleDescription()}")
 
@@ -217,7 +217,9 @@ class SizingBases(DecisionCard):
                 price = format_against_offer(priced.figures.total_net, session)
             tile = self.tiles[option.basis]
             set_checked_silently(tile, is_chosen)
-            tile.show_option(priced or option, price, is_priced=priced is not None)
+            tile.show_option(
+                priced or option, price, prices.side_changes.get(option.basis), is_priced=priced is not None
+            )
             self._calculations[option.basis].show_option(priced or option, currency)
 
     def _on_toggled(self) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from decimal import Decimal
 
 from PySide6.QtCore import Qt
@@ -11,6 +12,7 @@ from wizard.documents.drawings.scene import Scene
 from wizard.flow.guided.steps import StepId
 from wizard.flow.results.changes import signed_number
 from wizard.model.results.change_pricing import PricedChange
+from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label
@@ -38,11 +40,13 @@ def _format_price(total_net: Decimal | None, difference_net: Decimal | None) -> 
     return localise(signed_number(round(difference_net)))
 
 
-def format_extra(change: PricedChange | None) -> str:
-    """Return the price of a choice that is not about the nodes, and say so if it changes them all the same."""
-    if change is not None and change.rebuilds_cluster:
-        return tr("{price}, rebuilds the cluster", price=format_difference(change))
-    return format_difference(change)
+def format_side_changes(changes: Iterable[PricedChange | None]) -> list[str]:
+    """Return a line for each group of choices that also change the design in the same way."""
+    titles: dict[Text, list[str]] = {}
+    for change in filter(None, changes):
+        if change.design is not None and (effect := change.describe_side_changes()) is not None:
+            titles.setdefault(effect, []).append(localise(change.title))
+    return [f"{' / '.join(names)}: {localise(effect)}" for effect, names in titles.items()]
 
 
 class PricedTile(TileButton):

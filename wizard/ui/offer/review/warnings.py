@@ -12,6 +12,7 @@ from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS
 from wizard.model.results.findings import Finding
+from wizard.model.results.side_changes import describe_side_changes
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.ui.offer.tab import DisplayedOffer
@@ -80,7 +81,8 @@ class RemedyRow(QWidget):
         amounts = ((Text("{amount} one-off"), remedy.once_net), (Text("{amount} per year"), remedy.per_year_net))
         prices = [localise(text.filled(amount=formatter.money(net, signed=True))) for text, net in amounts if net]
         self._price.setText("\n".join(prices) or tr("at no extra cost"))
-        self._effect.setText(localise(remedy.effect))
+        side_changes = describe_side_changes(offer.sized, trial.after.sized)
+        self._effect.setText(f"{localise(remedy.effect)} {localise(side_changes)}".strip())
         self._parts.setText(localise(remedy.parts))
         keys = {line.key for line in remedy_option_lines(offer, remedy.key)}
         blockers = [

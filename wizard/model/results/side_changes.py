@@ -1,0 +1,56 @@
+"""What a choice changes besides its subject: the topology, the use of the customer's array, or a quoted server."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Literal
+
+from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts, join_with_and
+from wizard.model.parts.node_group import NodeGroup, is_quoted
+from wizard.model.results.design import ClusterDesign, Design
+from wizard.model.values.text import Text
+
+SideChange = Literal["topology", "array", "quoted-nodes", "quoted-backup"]
+
+
+def side_changes(before: Design | None, after: Design | None) -> dict[SideChange, Text]:
+    """Return a phrase for each such difference between two designs."""
+    if before is None or after is None:
+        return {}
+    changes: dict[SideChange, Text] = {}
+    pairs = list(_same_clusters(before, after))
+    rebuilt = [TOPOLOGY_LABELS[new.topology] for old, new in pairs if new.topology is not old.topology]
+    if rebuilt:
+        changes["topology"] = Text("changes to “{topology}”", topology=join_texts(dict.fromkeys(rebuilt), "; "))
+    if any(old.design.storage.existing and not new.design.storage.existing for old, new in pairs):
+        changes["array"] = Text("leaves the existing storage system unused")
+    elif any(new.design.storage.existing and not old.design.storage.existing for old, new in pairs):
+        changes["array"] = Text("uses the existing storage system")
+    nodes = [group for cluster in before.configuration.clusters for group in cluster.groups]
+    if _drops_quote(nodes, after):
+        changes["quoted-nodes"] = Text("drops the quoted nodes")
+    backup = before.configuration.backup
+    if backup is not None and _drops_quote([backup.servers], after):
+        changes["quoted-backup"] = Text("drops the quoted backup server")
+    return changes
+
+
+def _same_clusters(before: Design, after: Design) -> Iterator[tuple[ClusterDesign, ClusterDesign]]:
+    """Pair the clusters that stay. The main one has no key while it is the only one."""
+    earlier = {"" if cluster.role == "main" else cluster.key: cluster for cluster in before.clusters}
+    for cluster in after.clusters:
+        key = "" if cluster.role == "main" else cluster.key
+        if key in earlier:
+            yield earlier[key], cluster
+
+
+def _drops_quote(servers: Iterable[NodeGroup], after: Design) -> bool:
+    return any(is_quoted(group) and group.chassis_id not in after.configuration.parts() for group in servers)
+
+
+def describe_side_changes(before: Design | None, after: Design | None, *, shows_topology: bool = False) -> Text | None:
+    """Return those differences as one sentence. ``shows_topology`` says that a title or picture has that already."""
+    changes = side_changes(before, after)
+    if shows_topology:
+        changes.pop("topology", None)
+    return Text("This {changes}.", changes=join_with_and(list(changes.values()))) if changes else None
