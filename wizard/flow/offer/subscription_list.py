@@ -41,8 +41,7 @@ def _describe_end(prices: Iterable[Price], needed_until: date) -> Text | None:
     if last_day >= needed_until:
         return None
     return Text(
-        "The last day of the bundled Proxmox prices is {day:date}. Check proxmox.com, and type new prices into the "
-        "offer, or for all offers under Prices and parts (prices --set).",
+        "Last day of the bundled Proxmox prices: {day:date}. Type new ones under Prices, or in Prices and parts.",
         day=last_day,
     )
 
@@ -61,3 +60,13 @@ def describe_ending_subscriptions(catalogue: Catalogue, on: date) -> Text | None
     prices = (_bundled_price(part.id, part.price.source) for part in catalogue.subscriptions)
     valid_days = int(str(offer_defaults()["valid_days"]))
     return _describe_end(filter(None, prices), on + timedelta(days=valid_days))
+
+
+def with_terminal_hint(ending: Text) -> Text:
+    """Add how to enter a new price without the window."""
+    return Text("{text} In the terminal: rackwright prices --set pve-basic-1.net=AMOUNT --out FILE --use", text=ending)
+
+
+def subscription_warnings(offer: Offer) -> list[Text]:
+    """Return an offer's note on the end of its subscription prices, for the terminal."""
+    return [with_terminal_hint(remark.text) for remark in offer.remarks if remark.subject == "subscriptions"]
