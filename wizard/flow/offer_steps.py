@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -32,6 +32,7 @@ from wizard.flow.offer.send_checks import (
     check_costs,
     check_customer_prices,
     check_edits_against_sizing,
+    check_unknown_costs,
     check_vendor_and_terms,
     redact_cost_blockers,
 )
@@ -60,6 +61,7 @@ from wizard.model.sales.offer import (
     Offer,
     OfferView,
     Remark,
+    RemarkSubject,
     Solution,
     default_solution,
     sizing_result_for,
@@ -184,21 +186,22 @@ def checked_offer(
     costing = calculate_costing(lines, offer.total_net, offer.years, terms)
 
     internal_remarks = (
-        *check_costs(terms, lines, costing, validity),
-        *check_omitted_comparisons(assessment, offer.sized),
+        *_about("costs", check_costs(terms, lines, costing, validity)),
+        *check_unknown_costs(costing),
+        *_about("costs", check_omitted_comparisons(assessment, offer.sized)),
     )
     at_cost = any(priced.at_cost and priced.line.priced for priced in lines)
     missing_prices = assessment.missing_prices if offer.indicative else None
     notes = (note, describe_damaged_result(project), missing_prices)
     public_remarks = (
-        *(Remark("blocker", finding.text) for finding in offer.sized.blockers),
-        *check_vendor_and_terms(terms, lines, request.words),
+        *(Remark("blocker", finding.text, subject="design") for finding in offer.sized.blockers),
+        *_about("terms", check_vendor_and_terms(terms, lines, request.words)),
         *check_seller_terms(offer),
-        *check_customer_prices(offer, lines, validity),
+        *_about("prices", check_customer_prices(offer, lines, validity)),
         *check_edits_against_sizing(terms, offer.sized.bill, lines),
-        *check_tax(offer),
+        *_about("tax", check_tax(offer)),
         *check_open_questions(offer),
-        *check_remedy_options(offer),
+        *_about("upgrades", check_remedy_options(offer)),
         *check_glyphs(offer),
         *(Remark("note", text) for text in notes if text),
         *check_survey_answers(project, offer.licensable_cores, lines),
@@ -214,8 +217,14 @@ def checked_offer(
     )
     if request.view == "internal":
         return replace(offer, view=request.view, costing=costing)
-    customer_remarks = (*public_remarks, *redact_cost_blockers(internal_remarks, at_cost=at_cost))
+    customer_remarks = (*public_remarks, *_about("costs", redact_cost_blockers(internal_remarks, at_cost=at_cost)))
     return to_customer_view(replace(offer, remarks=customer_remarks), lines)
+
+
+def _about(subject: RemarkSubject, remarks: Iterable[Remark]) -> Iterator[Remark]:
+    """Give a subject to the remarks that have none of their own."""
+    for remark in remarks:
+        yield replace(remark, subject=subject) if remark.subject == "other" else remark
 
 
 def to_customer_view(offer: Offer, lines: Sequence[PricedLine]) -> Offer:

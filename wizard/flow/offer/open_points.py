@@ -1,0 +1,102 @@
+"""What keeps an offer from being finalised, sorted into the rows in which it is settled. No text names a cost."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Final, Literal, NamedTuple, get_args
+
+from wizard.documents.offer.editions import DocumentKind
+from wizard.flow.offer.bid_terms import check_binding_date
+from wizard.flow.offer.order_checks import WARRANTY_MISSING
+from wizard.flow.offer.send_checks import VENDOR_MISSING, group_remarks_by_reason
+from wizard.flow.offer.tax_question import TAX_QUESTION
+from wizard.model.sales.offer import Offer, Remark, RemarkSubject
+from wizard.model.values.text import Text
+
+PointSubject = Literal[
+    "customer", "seller", "terms", "warranty", "prices", "tax", "design", "inputs", "tender", "upgrades", "files"
+]
+"""In the order of the rows."""
+CHECK_PRICES: Final = Text("Check the prices")
+_ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
+    "design": ("design", Text("Fix the design")),
+    "seller": ("seller", Text("Enter your company")),
+    "terms": ("terms", Text("Check the terms")),
+    "warranty": ("warranty", Text("Enter the warranty")),
+    "prices": ("prices", Text("Complete the items")),
+    "tax": ("tax", Text("Choose the tax")),
+    "upgrades": ("upgrades", Text("Reprice an option")),
+    "other": ("inputs", Text("Check your answers")),
+}
+_SHOWN_AS_FIELD: Final = (VENDOR_MISSING.template, WARRANTY_MISSING.template, TAX_QUESTION.template)
+
+
+class OpenPoint(NamedTuple):
+    """Something to do before finalising."""
+
+    subject: PointSubject
+    action: Text
+    reasons: tuple[Text, ...] = ()
+    """Empty if the row's own field or question says it all."""
+
+
+def is_about_costs(remark: Remark) -> bool:
+    """Return whether a customer must not see a remark."""
+    return remark.subject in ("costs", "margin")
+
+
+def is_cost_blocker(remark: Remark) -> bool:
+    """Return whether such a remark blocks."""
+    return remark.level == "blocker" and is_about_costs(remark)
+
+
+def open_points(offer: Offer) -> Iterator[OpenPoint]:
+    """Yield the open points of a draft, in either view."""
+    if not offer.draft:
+        return
+    if not offer.project.customer.name.strip():
+        yield OpenPoint("customer", Text("Enter the customer"))
+    for reason in check_binding_date(offer):
+        yield OpenPoint("terms", Text("Enter the bid’s date"), (reason,))
+    blockers = [remark for remark in offer.remarks if remark.level == "blocker"]
+    for subject, (row, action) in _ACTIONS.items():
+        remarks = [remark for remark in blockers if remark.subject == subject and not remark.asks_confirmation]
+        if remarks:
+            worded = (remark for remark in remarks if remark.text.template not in _SHOWN_AS_FIELD)
+            yield OpenPoint(row, action, group_remarks_by_reason(worded))
+    if any(map(is_cost_blocker, blockers)):
+        yield OpenPoint("prices", CHECK_PRICES)
+    if any(remark.asks_confirmation for remark in blockers):
+        yield OpenPoint("prices", Text("Confirm the prices"))
+
+
+def in_row_order(points: Iterable[OpenPoint]) -> tuple[OpenPoint, ...]:
+    """Sort points from the top row down."""
+    return tuple(sorted(points, key=lambda point: get_args(PointSubject).index(point.subject)))
+
+
+def advice_notes(customer_offer: Offer) -> tuple[Text, ...]:
+    """Return what the seller should know, although it blocks nothing and has no row of its own."""
+    remarks = [
+        remark
+        for remark in customer_offer.remarks
+        if remark.level == "note" and not remark.asks_confirmation and remark.subject not in ("subscriptions", "tax")
+    ]
+    notes = list(group_remarks_by_reason(remarks))
+    if customer_offer.mode != "tender":
+        for deviation in customer_offer.sized.deviations:
+            notes.append(Text("The offer tells the customer: {text}", text=deviation.text))
+    return tuple(notes)
+
+
+def usual_document(offer: Offer | None) -> DocumentKind:
+    """Return the document that Next leads to: the offer for a seller, and the bill for anybody else."""
+    if offer is None:
+        return "bill"
+    has_own_price = any(
+        line.quoted and not line.is_estimate and not offer.has_example_price(line) for line in offer.lines
+    )
+    terms = offer.project.offer
+    has_cost = any(edit.has_price for edit in terms.edits)
+    is_selling = bool(offer.vendor.strip()) or has_own_price or has_cost or offer.mode != "indication"
+    return "offer" if is_selling or offer.check_only else "bill"
