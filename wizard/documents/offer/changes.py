@@ -40,7 +40,7 @@ def _changes_table(source: DocumentSource) -> Table:
     rows.append(Row((render(total.filled(label=offer.revision)), "", money(offer.total_net)), "total"))
     columns = (
         Column(render(Text("Description")), weight=2),
-        Column(render(Text("Change"))),
+        Column(render(Text("What changed"))),
         Column(render(Text("Full-term price, net")), "money"),
     )
     return Table(columns, tuple(rows))
