@@ -104,6 +104,18 @@ def create_label(text: str = "", role: str = "", *, wrap: bool = False, widget: 
     return widget
 
 
+def show_text(label: QLabel, text: str) -> None:
+    """Set a label's text; without one, it takes no room."""
+    label.setText(text)
+    label.setVisible(bool(text))
+
+
+def set_button_text(button: QAbstractButton, text: str) -> None:
+    """Change what a button shows and what screen readers call it."""
+    button.setText(text)
+    button.setAccessibleName(text)
+
+
 def create_button(text: str, role: str = "", *, name: str = "", hint: str = "") -> QPushButton:
     """Create a push button that accepts keyboard focus."""
     button = QPushButton(text)

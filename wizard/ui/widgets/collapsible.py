@@ -51,6 +51,21 @@ class CollapsibleSection(QWidget):
         self.toggled.emit(expanded)
 
 
+class LinkedSection(CollapsibleSection):
+    """A section whose link stands elsewhere: its owner adds ``button`` to another layout."""
+
+    def __init__(self, title: str, *, name: str, has_arrow: bool = False) -> None:
+        self._has_arrow = has_arrow
+        super().__init__(title, name=name)
+        self.title_row.removeWidget(self.button)
+        self.column.setSpacing(0)
+
+    def set_title(self, title: str) -> None:
+        super().set_title(title)
+        if not self._has_arrow:
+            self.button.setText(title)
+
+
 def closed_sections_around(widget: QWidget) -> list[CollapsibleSection] | None:
     """Return the sections to open so that a widget shows, outermost first; None if it is hidden for another reason."""
     sections: list[CollapsibleSection] = []

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
@@ -14,6 +15,11 @@ from wizard.ui.widgets.notice import Notice
 
 _DOCUMENT_SUFFIXES: Final = (".pdf", ".docx", ".xlsx", ".csv")
 """The files that “Open” applies to, in order of preference."""
+
+
+def main_document(paths: Sequence[Path]) -> Path | None:
+    """Return the file that “Open” applies to."""
+    return next((path for suffix in _DOCUMENT_SUFFIXES for path in paths if path.suffix == suffix), None)
 
 
 class SavedFilesNotice(QWidget):
@@ -60,7 +66,7 @@ class SavedFilesNotice(QWidget):
         self.setVisible(bool(paths))
         if not paths:
             return
-        self._document = next((path for suffix in _DOCUMENT_SUFFIXES for path in paths if path.suffix == suffix), None)
+        self._document = main_document(paths)
         self._document_button.setVisible(self._document is not None)
         if self._document is not None:
             self._document_button.setAccessibleDescription(self._document.name)

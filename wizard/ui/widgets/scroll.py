@@ -5,11 +5,12 @@ from __future__ import annotations
 from time import monotonic
 from typing import TYPE_CHECKING, Final
 
-from PySide6.QtCore import QEvent, Qt
+from PySide6.QtCore import QEvent, QSize, Qt
 from PySide6.QtGui import QAccessible, QWheelEvent
 from PySide6.QtWidgets import QApplication, QFrame, QScrollArea, QWidget
 
 from wizard.ui.text.screen_reader import set_accessible_role
+from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import not_none
 
 _WHEEL_TIMEOUT_SECONDS: Final = 0.4
@@ -84,6 +85,24 @@ class ScrollPage(ScrollArea):
     def _on_range_changed(self, minimum: int, maximum: int) -> None:
         # A disabled scroll bar is not drawn.
         self.verticalScrollBar().setEnabled(maximum > minimum)
+
+
+class ScrollColumn(ScrollPage):
+    """A scrolling column beside other content. It widens instead of cutting off a long label."""
+
+    def __init__(self, width: int) -> None:
+        self._width = width
+        super().__init__()
+        self.setMinimumWidth(width)
+
+    def sizeHint(self) -> QSize:
+        return QSize(self.minimumWidth(), 0)
+
+    def event(self, event: QEvent) -> bool:
+        if event.type() is QEvent.Type.LayoutRequest and (content := self.widget()) is not None:
+            needed = content.minimumSizeHint().width() + SCROLL_BAR_WIDTH
+            self.setMinimumWidth(max(self._width, min(needed, self._width * 4 // 3)))
+        return super().event(event)
 
 
 def lay_out_now(widget: QWidget) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Self
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import (
@@ -70,6 +70,7 @@ class FormField(QWidget):
         self.session = session
         self.path = path
         self.name = name
+        self._heading: list[QWidget] = []
         self._hint_text = hint
         self._hint = localise(hint)
         self._column = QVBoxLayout(self)
@@ -93,12 +94,13 @@ class FormField(QWidget):
         heading = QHBoxLayout()
         heading.setSpacing(4)
         # Same height with or without a glossary button, so that adjacent fields line up.
-        heading.addStrut(GLOSSARY_BUTTON_SIZE)
+        name_label.setMinimumHeight(GLOSSARY_BUTTON_SIZE)
         heading.addWidget(name_label)
         glossary_button = create_glossary_button(self.name, self._hint_text)
         if glossary_button is not None:
             heading.addWidget(glossary_button)
         heading.addStretch(1)
+        self._heading = [widget for widget in (name_label, glossary_button) if widget is not None]
         row = self._control_row = QHBoxLayout()
         row.setSpacing(8)
         row.addWidget(control, 1)
@@ -112,6 +114,14 @@ class FormField(QWidget):
         if glossary_button is not None:
             # Tab reaches the control before the glossary button.
             QWidget.setTabOrder(control, glossary_button)
+
+    def without_label(self) -> Self:
+        """Leave the label and the hint to the row around the field. An error still appears below it."""
+        for widget in (*self._heading, self._message):
+            widget.hide()
+        self.setToolTip(escape_tooltip(self._hint or localise(self.name)))
+        self._hint = ""
+        return self
 
     def set_unit(self, unit: str) -> None:
         """Change the unit shown after the control."""
@@ -366,6 +376,10 @@ class FieldGrid(QWidget):
     def add(self, widget: QWidget, span: int = 1) -> None:
         """Add a field in the next free cell."""
         self._columns.add(widget, span)
+
+    def close_gaps(self) -> None:
+        """Arrange the fields again after some were shown or hidden."""
+        self._columns.arrange_widgets()
 
 
 def unknown_placeholder() -> str:
