@@ -215,8 +215,8 @@ def measure_offer_page(timer: ActionTimer) -> None:
     for visit in ("first time", "again"):
         for key in (*OFFER_TABS, "review"):
             timer.do(f"offer, {key}: {visit}", lambda key=key: page.show_tab(key))
-    timer.do("offer, items: back again", lambda: page.show_tab("items"))
-    timer.do("offer, items: one more", page.tabs["items"].add_menu.actions()[2].trigger)
+    timer.do("offer, items: back again", lambda: page.show_tab("prices"))
+    timer.do("offer, items: one more", page.tabs["prices"].add_menu.actions()[2].trigger)
     timer.do("offer, items: undo", timer.window.session.undo)
     timer.do("offer: show the costs", page.costs_switch.click)
 

@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.days import DAY
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator, open_detail
-from tests.support.ui.at_offer import open_review
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.inventory_file import inventory  # noqa: F401 - a fixture
 from tests.support.ui.offer_page import item_cells
 from tests.support.ui.person import Person
@@ -45,7 +45,7 @@ def complete_wizard(person: Person) -> None:
     person.fill("title", "VMware replacement")
     person.fill("customer.name", "Müller & Söhne <GmbH>")
     person.fill("customer.country", "AT")
-    person.click(person.found(QPushButton, "tab-items"))
+    person.click(person.found(QPushButton, "tab-prices"))
     person.go(StepId.WORKLOAD)
     person.click(person.found(QPushButton, "import"))
     person.wait()
@@ -94,7 +94,7 @@ def test_inventory_to_pdf_and_workbook_matches_the_cli(
     person.click(person.window.view.next_button)
     person.wait()
     check_bill(person, design)
-    open_review(person)
+    open_documents(person)
     person.click(person.found(QPushButton, "export"))
     person.wait()
     assert not person.answers.reports, person.answers.reports

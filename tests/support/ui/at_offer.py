@@ -6,8 +6,8 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.paths import DEALS
 from tests.support.ui.person import Person
-from wizard.ui.offer.review.tab import ReviewTab
-from wizard.ui.pages.offer import REVIEW, OfferPage
+from wizard.ui.offer.documents.tab import DocumentsTab
+from wizard.ui.pages.offer import OfferPage
 
 EXAMPLE = DEALS / "branch-shop.json"
 
@@ -23,9 +23,17 @@ def click_tab(person: Person, key: str) -> None:
     person.wait()
 
 
-def open_review(person: Person) -> ReviewTab:
-    """Open Review and send, and wait for its search for a cheaper design."""
-    if person.session.offer_tab != REVIEW:
-        person.click(person.found(QPushButton, "review"))
+def open_documents(person: Person, document: str = "offer") -> DocumentsTab:
+    """Select a document, and wait for the offer's search for a cheaper design."""
+    person.open_document(document)
+    return current_offer_page(person).documents
+
+
+def finalise(person: Person) -> None:
+    person.click(open_documents(person).footer.main_button)
     person.wait()
-    return current_offer_page(person).tabs[REVIEW]
+
+
+def open_actions(person: Person) -> list[str]:
+    """Return what is still to do before finalising."""
+    return [str(point.action) for point in open_documents(person).points]

@@ -40,7 +40,6 @@ from wizard.persistence.sent_files import restore_sent_files
 from wizard.process import run_in_process
 from wizard.tender.service import TenderService
 from wizard.ui.files.dialogs import ConflictChoice, Dialogs, UnsavedChoice
-from wizard.ui.files.export_dialog import ExportDialog
 from wizard.ui.state.services import Services
 
 
@@ -223,19 +222,6 @@ class Answers(Dialogs):
     told: tuple[str, ...] = ()
     listing: Path | None = None
     colouring: str | None = None
-    document: str | None = None
-    """The document to export; by default the selected one."""
-    selected_documents: list[str] = field(default_factory=list)
-    in_export: Callable[[ExportDialog], object] = lambda dialog: None
-    """What the user does in the Export dialog after choosing the document."""
-
-    def ask_export(self, parent: Any, order: Order, mode: Any) -> Order:
-        self.selected_documents.append(order.edition)
-        dialog = ExportDialog(parent, order, mode, self.ask_order_file)
-        dialog.buttons[self.document or order.edition].click()
-        self.in_export(dialog)
-        dialog.deleteLater()
-        return dialog.order
 
     def ask_copy_choice(self, parent: Any) -> CopyChoice | None:
         return CopyChoice()

@@ -7,21 +7,22 @@ from PySide6.QtWidgets import QLabel, QLineEdit
 from tests.support.ui.at_offer import click_tab, current_offer_page
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.grid import GridRow
 from wizard.model.inputs.project import Project
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
-from wizard.ui.offer.items.tab import ItemsTab
+from wizard.ui.offer.items.tab import PricesTab
 
 
 def show_offer_page(person: Person, project: Project) -> None:
     person.session.open(project, None)
     person.wait()
     person.go(StepId.OFFER)
-    click_tab(person, "items")
+    click_tab(person, "prices")
     person.wait()
 
 
-def items_tab(person: Person) -> ItemsTab:
-    return current_offer_page(person).tabs["items"]
+def items_tab(person: Person) -> PricesTab:
+    return current_offer_page(person).tabs["prices"]
 
 
 def item_cells(person: Person, key: str) -> list[QModelIndex]:
@@ -31,7 +32,11 @@ def item_cells(person: Person, key: str) -> list[QModelIndex]:
         if server.parts and server.key not in tab.model.open_keys:
             tab.grid.reveal(server.parts[0].key)
     rows = enumerate(tab.model.shown_rows())
-    return [tab.model.index(number, COLUMN_NUMBERS[key]) for number, row in rows if not row.parts]
+    return [
+        tab.model.index(number, COLUMN_NUMBERS[key])
+        for number, row in rows
+        if isinstance(row, GridRow) and not row.parts
+    ]
 
 
 def cell_text(person: Person, row: int, key: str) -> str:
@@ -73,4 +78,5 @@ def add_item(person: Person, choice: str) -> None:
 
 
 def total_text(person: Person) -> str:
-    return person.found(QLabel, "offer-chief").text()
+    """Return the net total of the Prices tab."""
+    return items_tab(person).totals.findChild(QLabel, "offer-total-net").text()

@@ -8,23 +8,25 @@ from typing import Any
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QLabel, QLineEdit, QPushButton, QTableView
+from PySide6.QtWidgets import QLabel, QLineEdit, QTableView
 
 from tests.support.days import DAY
 from tests.support.ui.at_offer import click_tab
+from tests.support.ui.offer_page import items_tab
 from tests.support.ui.person import Person
 from wizard.flow.export.preparing import build_full_offer
+from wizard.flow.offer.grid_headings import HeadingRow
 from wizard.flow.quoting import file_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import OfferView
 from wizard.persistence.languages import language
+from wizard.ui.offer.items.grid_model import SUM_COLUMNS
 
 
 def open_totals(person: Person) -> None:
-    click_tab(person, "items")
-    if not (button := person.found(QPushButton, "offer-totals")).isChecked():
-        person.click(button)
+    click_tab(person, "prices")
+    items_tab(person).close_panels()
 
 
 def label_text(person: Person, name: str) -> str:
@@ -58,9 +60,18 @@ def assert_totals_match_json(person: Person) -> dict[str, Any]:
     """Assert that the totals below the bill match the JSON export to the cent, and return the JSON."""
     open_totals(person)
     document = offer_json(person.session.project)
-    totals = {"0": "once_net", "1": "per_year_net", "2": "total_net"}
+    totals = {"net": "total_net"}
+    steps = [label_text(person, f"offer-total-{key}") or "0" for key in ("once", "years", "discount")]
+    assert sum(map(parse_amount, steps)) == Decimal(document["total_net"])
+    rows = [row for row in items_tab(person).model.shown_rows() if _has_block_sum(row)]
+    for key in SUM_COLUMNS:
+        assert sum(getattr(row, key) or 0 for row in rows) == parse_amount(label_text(person, f"items-{key}"))
     if person.session.make_offer().states_tax:
-        totals["4"] = "total_gross"
+        totals["gross"] = "total_gross"
     for key, name in totals.items():
         assert parse_amount(label_text(person, f"offer-total-{key}")) == Decimal(document[name]), name
     return document
+
+
+def _has_block_sum(row) -> bool:
+    return row.kind != "location" if isinstance(row, HeadingRow) else bool(row.parts)

@@ -15,7 +15,7 @@ from tests.support.ui.fakes import Answers
 from tests.support.ui.waiting import wait_while
 from wizard.flow.guided.steps import StepId, shown_step
 from wizard.ui.branding.tool import BrandingTool
-from wizard.ui.offer.review.sending import SendCard
+from wizard.ui.offer.documents.prices import PricesRow
 from wizard.ui.prices.tool import PricesTool
 from wizard.ui.rules.standard import RuleWaivers
 from wizard.ui.rules.table import RulesCard
@@ -25,9 +25,10 @@ from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.today.bases import SizingBases
 from wizard.ui.today.equipment import EquipmentQuestion
-from wizard.ui.widgets.collapsible import closed_sections_around
+from wizard.ui.widgets.collapsible import LinkedSection, closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection
+from wizard.ui.widgets.fields.segments import SegmentField
 from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
@@ -108,7 +109,10 @@ class Person:
         self.write(text)
 
     def choose(self, path: str, words: str) -> None:
-        """Select a drop-down entry with the keyboard."""
+        """Select a drop-down entry with the keyboard, or click a segment."""
+        if isinstance(field := self.field(path), SegmentField):
+            self.click(next(button for button in field.buttons.values() if words.startswith(button.text())))
+            return
         combo = self.field(path).findChild(QComboBox)
         assert combo is not None
         combo.setFocus()
@@ -176,9 +180,9 @@ class Person:
         """Wait until sizing has finished and no file is being read or written."""
         assert wait_while(lambda: self.session.busy or self.window.files.busy)
         self.rest()
-        for card in self.window.findChildren(SendCard):
-            if isValid(card) and card.isVisible() and card.gap_notice.pricer.busy:  # Sending waits for it.
-                assert wait_while(lambda card=card: card.gap_notice.pricer.busy)
+        for row in self.window.findChildren(PricesRow):
+            if isValid(row) and row.isVisible() and row.gap_notice.pricer.busy:  # Finalising waits for it.
+                assert wait_while(lambda row=row: row.gap_notice.pricer.busy)
                 self.wait()
 
     def open_tool(self, kind: type[_Tool], keys: str) -> _Tool:
@@ -213,22 +217,33 @@ class Person:
             for section in (section for widget in widgets for section in closed_sections_around(widget) or ()):
                 if isinstance(section, FoldedSection):
                     self.click(section.button)
+                elif isinstance(section, LinkedSection):
+                    section.button.setChecked(True)
+                    self.rest()
                 elif isinstance(section, EquipmentQuestion):
                     self.click(self.found(QAbstractButton, "equipment-yes"))
         visible = [widget for widget in widgets if widget.isVisible()]
         assert len(visible) == 1, (name, visible)
         return visible[0]
 
-    def open_customer(self) -> None:
-        """Go to the customer's details in the Offer step."""
+    def open_document(self, document: str = "offer") -> None:
+        """Go to Documents, and select a document."""
         self.go(StepId.OFFER)
-        self.click(self.found(QAbstractButton, "tab-terms"))
+        self.click(self.found(QAbstractButton, "tab-documents"))
+        self.click(self.found(QAbstractButton, f"document-{document}"))
+        self.wait()
+
+    def save_document(self, document: str = "offer") -> None:
+        """Save a document without finalising it."""
+        self.open_document(document)
+        self.press("Ctrl+E")
+        self.wait()
 
     def field(self, path: str) -> FormField:
         """Return the form field for a project path; for the customer's details, first go to where they are."""
         is_shown = any(field.isVisible() for field in self.window.findChildren(FormField, path))
         if path.split(".")[0] in ("title", "customer") and not is_shown and not self.session.plain:
-            self.open_customer()
+            self.open_document()
         return self.found(FormField, path)
 
     def line(self, path: str) -> QLineEdit:

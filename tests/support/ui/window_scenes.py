@@ -69,7 +69,7 @@ def show_step_views(window: MainWindow) -> Iterator[str]:
                 if section.isVisible():
                     section.button.setChecked(True)
             yield f"{key} {'internal' if shows_costs else 'customer'}"
-    page.show_tab("items")
+    page.show_tab("prices")
     page.scheduler.run_remaining()
     for name in ("position-details", "offer-totals"):
         if (button := page.findChild(QPushButton, name)).isVisible():
@@ -134,7 +134,7 @@ def show_import_review(window: MainWindow) -> Iterator[tuple[str, ImportReviewDi
     lines = [line.split("\t") for line in SERVER_LISTS[i18n.current_language().code[:2]].splitlines()]
     machine_list = PastedTable(lines, {"vcpus": ()}).as_machine_list(i18n.current_language())
     assert machine_list is not None
-    dialog = window.files.inventories.open_review_dialog(machine_list, 3)
+    dialog = window.files.inventories.open_documents_dialog(machine_list, 3)
     QApplication.processEvents()
     yield "list-open", dialog
     dialog.show_machines(

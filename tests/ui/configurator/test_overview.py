@@ -124,7 +124,7 @@ def test_the_price_opens_the_items(person):  # noqa: F811
     page = show(person, plain_project(12))
     person.session.offer_tab = "review"
     person.click(page.price)
-    assert (person.window.view.step, person.session.offer_tab) == (StepId.OFFER, "items")
+    assert (person.window.view.step, person.session.offer_tab) == (StepId.OFFER, "prices")
 
 
 def test_a_notice_shows_no_empty_buttons_before_its_first_result(person):  # noqa: F811

@@ -293,7 +293,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
     for step in WIZARD_STEPS:
         person.go(step.id)
         reachable |= person.paths()
-    person.open_customer()
+    person.open_document()
     reachable |= person.paths()
     person.open_rules()
     reachable |= person.paths()

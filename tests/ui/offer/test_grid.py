@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QPushButton, QWidget
 
 from tests.support.flow.secrets import extract_all_texts
 from tests.support.prices.partner_files import partner_project
-from tests.support.ui.at_offer import click_tab, open_review
+from tests.support.ui.at_offer import click_tab, open_documents
 from tests.support.ui.offer_page import add_item, edit_cell, items_tab, select_item, show_offer_page, total_text
 from tests.support.ui.offer_totals import open_totals
 from wizard.flow.sizing import own_sizer
@@ -117,17 +117,17 @@ def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person
     assert "Cost, net" in person.words()
     person.session.set_order(kinds=("xlsx",))
     for button, is_internal in (("export", False), ("export-costing", True)):
-        open_review(person)
+        open_documents(person)
         person.click(person.found(QPushButton, button))
         person.wait()
         (path,) = person.window.exports.written_files
         assert ("777.77" in " ".join(extract_all_texts(path.name, path.read_bytes()))) == is_internal
     person.click(person.found(QCheckBox, "show-costs"))
-    for key in ("terms", "items"):
+    for key in ("terms", "prices"):
         click_tab(person, key)
         assert not {"cost,", "margin", "markup", "purchase"} & set(person.words(person.window).casefold().split())
     assert [tab.grid.isColumnHidden(COLUMN_NUMBERS[key]) for key in ("purchase_net", "margin_percent")] == [True, True]
-    assert not open_review(person).files.costing_button.isVisible()
+    assert not open_documents(person).files.costing_button.isVisible()
     assert person.session.services.preferences.get("costs") == "hidden"
 
 
@@ -152,7 +152,7 @@ def test_typed_prices_are_kept_for_later_offers_without_changing_this_one(person
 def test_sending_needs_both_names_and_the_tax_for_a_customer_abroad(person):
     answers = {"customer.name": "", "customer.country": "AT", "offer.vendor": "", "offer.tax_number": "DE123456789"}
     show_offer_page(person, with_answers(partner_project(), answers))
-    send = open_review(person).sending.send_button
+    send = open_documents(person).sending.send_button
     assert person.focus() is not send
     for path in ("customer.name", "offer.vendor"):
         assert not send.isEnabled()

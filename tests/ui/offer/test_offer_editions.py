@@ -6,10 +6,11 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtWidgets import QPushButton
+from wizard.ui.files.export_dialog import ExportDialog
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import open_review
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
@@ -17,7 +18,6 @@ from wizard.flow.export_options import DEFAULT_ORDER, Order
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.position_edits import change_terms
 from wizard.persistence.settings import settings_path
-from wizard.ui.files.export_dialog import ExportDialog
 
 
 @dataclass
@@ -43,7 +43,7 @@ def open_at_review(person: Person, **terms):
     person.session.open(change_terms(sample.project(), **terms), None)
     person.go(StepId.OFFER)
     person.wait()
-    return open_review(person)
+    return open_documents(person)
 
 
 def export(person: Person, document: str | None, *clicks: str) -> None:
@@ -101,7 +101,7 @@ def test_finalising_after_an_export_of_the_annex_records_the_offer(person: Perso
     export(person, "annex", "xlsx")
     (annex,) = person.window.exports.written_files
     assert annex.name.endswith("Anhang.pdf")
-    open_review(person)
+    open_documents(person)
     person.click(person.found(QPushButton, "send"))
     person.wait()
     names = [path.name for path in person.window.exports.written_files]
@@ -111,7 +111,7 @@ def test_finalising_after_an_export_of_the_annex_records_the_offer(person: Perso
 
 @pytest.mark.slow
 def test_finalising_needs_a_format_that_contains_the_offer(person: Person) -> None:
-    review = open_review(person)
+    review = open_documents(person)
     for kind, can_send in (("pdf", True), ("xlsx", False), ("png", False), ("docx", True)):
         review.files.options.kind_checkboxes[kind].click()
         person.wait()

@@ -13,12 +13,13 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel, QProgressBar, QPushButton, QWidget
+from wizard.ui.offer.documents.remarks import RemarkList
 
 from tests.support.days import DAY
 from tests.support.documents import sample
 from tests.support.features import SIZER, project_with
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import click_tab, current_offer_page, open_review
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_documents
 from tests.support.ui.offer_page import (
     add_item,
     cell_text,
@@ -41,7 +42,6 @@ from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import ENGLISH, Language, Text
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, GRID_COLUMNS
-from wizard.ui.offer.review.remarks import RemarkList
 
 OpenWindow = Callable[..., Person]
 
@@ -179,7 +179,7 @@ def wait_for_preview_pages(person: Person) -> list[QLabel]:
 
 @pytest.mark.slow
 def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
-    open_review(person)
+    open_documents(person)
     pages = wait_for_preview_pages(person)
     person.click(person.found(QPushButton, "export"))
     person.wait()
@@ -188,7 +188,7 @@ def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     document.close()
     assert len(pages) == count
     # The export stored the offer number, so the pages are drawn again.
-    preview = open_review(person).preview
+    preview = open_documents(person).preview
     person.qtbot.waitUntil(lambda: preview.status.text() == f"{count} pages", timeout=30_000)
     pages = wait_for_preview_pages(person)
     before = pages[0].pixmap().toImage()
@@ -196,7 +196,7 @@ def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     # An edit renders the preview again.
     click_tab(person, "terms")
     person.fill("offer.vendor", "Muster Systemhaus GmbH")
-    open_review(person)
+    open_documents(person)
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].pixmap().toImage() != before, timeout=30_000)
     person.click(person.found(QPushButton, "preview-larger"))
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].width() > width, timeout=30_000)
@@ -221,7 +221,7 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(open_window: OpenWind
     person.session.open(fakes.sample.project(), None)
     person.go(StepId.OFFER)
     person.wait()
-    open_review(person)
+    open_documents(person)
     person.click(person.found(QPushButton, "export"))
     progress = person.found(QProgressBar, "export-progress")
     person.qtbot.waitUntil(lambda: progress.value() >= 4, timeout=10_000)

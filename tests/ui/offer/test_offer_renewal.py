@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.flow.sent_examples import dearer_memory, sent_project
-from tests.support.ui.at_offer import EXAMPLE, open_review
+from tests.support.ui.at_offer import EXAMPLE, open_documents
 from tests.support.ui.fakes import Answers, write_pdf
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
@@ -37,7 +37,7 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     person.session.set_order(kinds=("json",))
     person.go(StepId.OFFER)
     person.wait()
-    open_review(person)
+    open_documents(person)
     assert "Revision A was valid until" in person.words()
     person.qtbot.waitUntil(lambda: bool(previewed), timeout=30_000)
     assert previewed[-1] == ("B", TODAY), "the preview shows what the button sends"
@@ -64,7 +64,7 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.session.open(project, None)
     person.go(StepId.OFFER)
     person.wait()
-    open_review(person)
+    open_documents(person)
     assert "Revision A has been sent; nothing has changed since." in person.words()
     assert person.session.make_offer().total_net == sent.total_net
 

@@ -7,7 +7,7 @@ from tests.support.ui.at_offer import EXAMPLE, current_offer_page
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.persistence.projects import read_project
-from wizard.ui.offer.review.tab import ReviewTab
+from wizard.ui.offer.documents.tab import DocumentsTab
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +20,7 @@ def test_two_overlapping_refreshes_leave_one_tab(open_window):
     page = current_offer_page(person)
     person.session.offer_tab = "review"
     slower = page.refresh_in_steps()
-    while not page.findChildren(ReviewTab):
+    while not page.findChildren(DocumentsTab):
         next(slower)
     list(page.refresh_in_steps())
     list(slower)

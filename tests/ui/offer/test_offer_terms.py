@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButt
 
 from tests.support.documents.certificates import PASSPHRASE, certificate  # noqa: F401 - a fixture
 from tests.support.ui import offer_page
-from tests.support.ui.at_offer import click_tab, current_offer_page, open_review
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_documents
 from tests.support.ui.offer_totals import (
     assert_totals_match_json,
     edit_cell,
@@ -151,7 +151,7 @@ def test_a_cost_is_sold_with_the_markup_or_the_margin(person: Person) -> None:
     assert [offer_page.cell_text(person, 0, key) for key in ("margin_percent", "unit_net")] == ["50\xa0%", "200.00"]
     click_tab(person, "terms")
     person.fill("offer.margin_floor_percent", "60")
-    click_tab(person, "items")
+    click_tab(person, "prices")
     assert "below minimum" in offer_page.item_cells(person, "margin_percent")[0].data(Qt.ItemDataRole.ToolTipRole)
 
 
@@ -188,7 +188,7 @@ def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) ->
 
 
 def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person) -> None:
-    open_review(person)
+    open_documents(person)
     assert label_text(person, "revision-state") == "Revision A is a draft."
     person.click(person.found(QPushButton, "send"))
     person.wait()
@@ -218,10 +218,10 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     # Changing an input starts the next revision, which lists its changes.
     workload = validated_copy(person.session.project.workload, growth_percent_per_year=60)
     person.session.apply_change(validated_copy(person.session.project, workload=workload), Text("Growth"))
-    click_tab(person, "items")
+    click_tab(person, "prices")
     person.fill("offer.discount_percent", "5")
     person.wait()
-    open_review(person)
+    open_documents(person)
     person.wait()
     assert label_text(person, "revision-state") == "Revision B is a draft."
     assert "The files have been created." not in person.words(), "they are those of revision A"
@@ -249,7 +249,7 @@ def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
     click_tab(person, "terms")
     person.choose("offer.mode", "Binding offer")
     person.wait()
-    open_review(person)
+    open_documents(person)
     text = person.words()
     assert "Before you can send:" in text
     assert "the price is an example" in text
@@ -265,7 +265,7 @@ def test_the_window_exports_the_same_formats_as_the_quote_command(
     certificate_path.write_bytes(certificate.content)
     person.answers.picking = certificate_path
     person.answers.phrase = PASSPHRASE
-    open_review(person)
+    open_documents(person)
     for kind in ("csv", "json"):
         person.click(person.found(QCheckBox, f"kind-{kind}"))
     person.click(person.found(QPushButton, "files-more"))
@@ -351,7 +351,7 @@ def test_the_terms_open_with_three_fields_and_name_what_is_folded(person: Person
 def test_the_review_marks_a_missing_company_name(person: Person) -> None:
     person.session.open(change_terms(person.session.project, vendor=""), None)
     person.wait()
-    sending = open_review(person).sending
+    sending = open_documents(person).sending
     assert "Needed for the offer." in person.words(person.field("offer.vendor"))
     assert not sending.send_button.isEnabled()
     person.fill("offer.vendor", "Example Ltd")

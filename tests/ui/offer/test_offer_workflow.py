@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.deals import deal_of
-from tests.support.ui.at_offer import click_tab, open_review
+from tests.support.ui.at_offer import click_tab, open_documents
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.flow.export.revisions import freeze_revision
@@ -29,7 +29,7 @@ def click_button(person: Person, name: str) -> None:
 
 def test_a_remedy_is_offered_as_an_option_or_applied_in_one_click(person: Person) -> None:
     session = person.session
-    open_review(person)
+    open_documents(person)
     click_button(person, "offer-warnings")
     total = session.offer_total()
     click_button(person, "option-offsite")
@@ -52,7 +52,7 @@ def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(pers
     session.open(deal.send().project, None)
     person.go(StepId.OFFER)
     person.wait()
-    open_review(person)
+    open_documents(person)
     click_button(person, "offer-warnings")
     assert "4 nodes instead of 3" in person.words()
 
@@ -69,7 +69,7 @@ def test_a_fix_has_the_title_of_its_price_and_can_be_included_after_sending(pers
 
 def test_a_reason_dismisses_a_warning_until_it_is_undone(person: Person) -> None:
     person.session.apply_change(with_answer(person.session.project, "backup.wanted", False), Text("Backup"))
-    open_review(person)
+    open_documents(person)
     click_button(person, "offer-warnings")
     (key,) = [finding.key for finding in person.session.make_offer().findings if finding.level == "warning"]
     click_button(person, "aside-recovery.backup_interval_minutes")
@@ -120,12 +120,12 @@ def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) 
 def test_a_declined_offer_is_copied_as_a_new_offer(person: Person) -> None:
     session = person.session
     session.freeze_revision(freeze_revision(session.project, session.make_offer(), ENGLISH))
-    open_review(person)
-    status = open_review(person).revisions.revisions.model().index(0, 2)
+    open_documents(person)
+    status = open_documents(person).revisions.revisions.model().index(0, 2)
     assert status.data().startswith("sent")
     person.choose("revisions.outcome", "declined")
     person.wait()
-    assert open_review(person).revisions.revisions.model().index(0, 2).data().startswith("declined")
+    assert open_documents(person).revisions.revisions.model().index(0, 2).data().startswith("declined")
     person.press("Ctrl+S")
     number = session.project.offer.number
     person.window.actions_["copy_new"].trigger()

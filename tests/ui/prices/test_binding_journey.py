@@ -13,7 +13,7 @@ from tests.support.days import DAY
 from tests.support.prices.distributor_list import part_number, write_distributor_list
 from tests.support.prices.makers import mixed_rows, write_list
 from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project, write_own_parts, write_whole_quote
-from tests.support.ui.at_offer import open_review
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.fakes import Answers
 from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows
@@ -177,7 +177,7 @@ def test_a_cheaper_design_is_named_before_sending_and_can_be_taken(person, tmp_p
     person.click(tool.close_button)
     show_offer_page(person, partner_project())
     total = person.session.offer_total()
-    saving = open_review(person).sending.gap_notice.gap.saving_net
+    saving = open_documents(person).sending.gap_notice.gap.saving_net
     assert f"lacks parts that would save about {round(saving):,} EUR" in person.words()
     assert not person.found(QPushButton, "send").isEnabled()
     CountingUser(person).click("use-cheaper-parts")

@@ -26,7 +26,7 @@ from pytestqt.qtbot import QtBot
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator
-from tests.support.ui.at_offer import click_tab, current_offer_page, open_review
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_documents
 from tests.support.ui.contrast import contrast_ratio
 from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.person import Person
@@ -215,14 +215,14 @@ def test_the_grid_has_room_for_twelve_rows_and_the_preview_is_readable(open_wind
     widths = {}
     for width in (1366, 1920):
         person.window.resize(width, 768 - 32)  # less a title bar
-        click_tab(person, "items")
+        click_tab(person, "prices")
         grid = items_tab(person).grid
         assert grid.viewport().height() >= 12 * grid.rowHeight(grid.model().rowCount() - 1)
         assert (grid.horizontalScrollBar().maximum(), current_offer_page(person).verticalScrollBar().maximum()) == (
             0,
             0,
         )
-        widths[width] = open_review(person).preview.width()
+        widths[width] = open_documents(person).preview.width()
     assert 560 <= widths[1366] < widths[1920]
 
 

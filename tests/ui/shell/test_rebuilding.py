@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtCore import QEvent, QMetaMethod, QObject
 from PySide6.QtWidgets import QAbstractButton, QApplication
 
-from tests.support.ui.at_offer import click_tab, open_review
+from tests.support.ui.at_offer import click_tab, open_documents
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import WIZARD_STEPS
 
@@ -48,7 +48,7 @@ def test_no_lasting_signal_stays_connected_to_a_deleted_page_or_tool(person: Per
         person.go(step.id)
     for tab in ("terms", "running"):
         click_tab(person, tab)
-    open_review(person)
+    open_documents(person)
     for tool in TOOLS:
         getattr(person.window.tools, f"open_{tool}")()
         opened = person.window.tools.current

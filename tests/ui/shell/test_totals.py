@@ -6,15 +6,15 @@ from decimal import Decimal
 
 import pytest
 from PySide6.QtWidgets import QLabel, QPushButton
+from wizard.ui.offer.documents.remarks import RemarkList
 
-from tests.support.ui.at_offer import open_review
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer import position_edits
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.text import Text
-from wizard.ui.offer.review.remarks import RemarkList
 from wizard.ui.shell.rail import StepButton
 
 pytestmark = pytest.mark.slow
@@ -55,7 +55,7 @@ def test_services_and_discounts_are_in_every_total(person: Person) -> None:
 
 
 def test_invalid_input_blocks_sending(person: Person) -> None:
-    open_review(person)
+    open_documents(person)
     send = person.found(QPushButton, "send")
     assert send.isEnabled()
     person.go(StepId.BUDGET)

@@ -18,7 +18,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import open_detail
-from tests.support.ui.at_offer import open_review
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.inputs.project import Project
@@ -289,7 +289,7 @@ def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow
     person.press("Ctrl+Y")
     person.wait()
     person.go(StepId.OFFER)
-    open_review(person)
+    open_documents(person)
     person.click(person.found(QPushButton, "export"))
     person.wait()
     assert json.loads((tmp_path / "offer.pdf").read_text(encoding="utf-8")) == ["customer", "en", "Muster"]

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QLabel, QVBoxLayout, QWidget
 from pytestqt.qtbot import QtBot
 
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import open_review
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import new_project
 from wizard.ui.state.session import Session
@@ -143,7 +143,7 @@ def test_late_pages_of_a_previous_offer_are_discarded(qtbot: QtBot) -> None:
 @pytest.mark.slow
 def test_opening_a_project_clears_the_state_of_the_previous_one(person: Person, tmp_path: Path) -> None:
     """Its pages, chosen topology, filter, export folder and tender are cleared immediately."""
-    review = open_review(person)
+    review = open_documents(person)
     person.qtbot.waitUntil(lambda: bool(_visible_pages(review.preview)), timeout=60_000)
     person.session.requirements_path = tmp_path / "tender.csv"
     person.window.exports._send_folder = tmp_path

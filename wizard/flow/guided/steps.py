@@ -268,12 +268,8 @@ def _budget_problems(project: Project, assessment: Assessment | None) -> list[St
 
 
 def _offer_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
-    problems = []
-    if not project.customer.name.strip():
-        problems.append(StepProblem("customer.name", Text("Customer name: missing")))
-    if not project.offer.vendor.strip():
-        problems.append(StepProblem("offer.vendor", Text("Your company: missing")))
-    return problems
+    """A bill needs no names, and an offer lists its own open points."""
+    return []
 
 
 # --- the steps ------------------------------------------------------------------------------------------------------

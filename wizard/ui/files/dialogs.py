@@ -23,8 +23,6 @@ from wizard.ui.theme import apply_style_sheet
 if TYPE_CHECKING:
     from wizard.flow.export.conflicts import SaveConflict
     from wizard.flow.export.copies import CopyChoice
-    from wizard.flow.export_options import Order
-    from wizard.model.inputs.offer_terms import OfferMode
     from wizard.ui.state.services import UserPreferences
 
 PDF_SUFFIX = ".pdf"
@@ -182,13 +180,6 @@ class Dialogs:
 
         box = CopyDialog(parent)
         return box.choice if box.exec() else None
-
-    def ask_export(self, parent: QWidget, order: Order, mode: OfferMode) -> Order | None:
-        """Ask which document to export and in which files, starting with ``order``; None if cancelled."""
-        from wizard.ui.files.export_dialog import ExportDialog
-
-        box = ExportDialog(parent, order, mode, self.ask_order_file)
-        return box.order if box.exec() else None
 
     def ask_order_file(self, parent: QWidget, option: str) -> dict[str, Any]:
         """Ask for an order's certificate, template or columns; return the changed field, or none if cancelled."""

@@ -44,6 +44,9 @@ class OfferTab(QWidget):
         self.column.setContentsMargins(0, 0, 0, 0)
         self.column.setSpacing(CARD_GAP)
 
+    def fit_to_window(self, *, is_narrow: bool) -> None:
+        """Put the right column below the left one if the window is narrow."""
+
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the tab's cards from top to bottom."""
         raise NotImplementedError

@@ -86,7 +86,8 @@ class WindowBehaviour(QObject):
             self._actions.update_icons()
         if isinstance(event, QKeyEvent) and event.type() is QEvent.Type.KeyPress:
             if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
-                return self._handle_enter()
+                # A held key must not press each button that gets the focus in turn.
+                return event.isAutoRepeat() or self._handle_enter()
             if event.key() == Qt.Key.Key_Escape:
                 return self._handle_escape()
         return super().eventFilter(watched, event)

@@ -25,8 +25,6 @@ def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
         if _is_shown_at(session, path, step)
     ]
     from_step = step.problems(session.project, session.assessment)
-    if session.services.vendor_details(session.project.customer.language).vendor:
-        from_step = [problem for problem in from_step if problem.field != "offer.vendor"]
     result += from_step if session.plain else from_step + open_question_problems(session.project, step.id)
     if not any(problem.blocking for problem in from_step):
         result += [

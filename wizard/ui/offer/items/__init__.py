@@ -1,1 +1,1 @@
-"""The Items tab: the grid in which the offer is priced."""
+"""The Prices tab: the grid in which the offer is priced, and the cards with its total and margin."""

@@ -40,7 +40,8 @@ class PdfPreview(QWidget):
 
     def __init__(self, session: Session, worker: Worker | None = None, width: int = _DEFAULT_PAGE_WIDTH) -> None:
         super().__init__()
-        self._set_page_width(width)
+        self._width = width
+        self.setFixedWidth(width + _FRAME_WIDTH)
         self.setObjectName("preview")
         self._generate_pdf: PdfGenerator | None = None
         self._pdf_bytes: bytes | None = None
@@ -56,7 +57,8 @@ class PdfPreview(QWidget):
         self._timer.timeout.connect(self._start_rendering)
         column = QVBoxLayout(self)
         column.setContentsMargins(8, 8, 8, 0)
-        column.addLayout(self._build_header())
+        self.header = self._build_header()
+        column.addLayout(self.header)
         self.scroll_area = ScrollArea()
         self.scroll_area.setWidgetResizable(True)
         self.scroll_area.setFrameShape(QFrame.Shape.NoFrame)
@@ -72,17 +74,12 @@ class PdfPreview(QWidget):
         self.scroll_area.setWidget(inner)
         column.addWidget(self.scroll_area, 1)
 
-    def _set_page_width(self, width: int) -> None:
-        self._width = width
-        self.setFixedWidth(width + _FRAME_WIDTH)
-
-    def fit_to_width(self, available: int) -> None:
-        """Make the pages as wide as possible; without room for the smallest, hide the preview."""
-        width = min((available - _FRAME_WIDTH) // _WIDTH_STEP * _WIDTH_STEP, _MAX_PAGE_WIDTH)
-        self.setVisible(width >= _MIN_PAGE_WIDTH)
-        width = max(width, _MIN_PAGE_WIDTH)
+    def fit_pages(self) -> None:
+        """Make the pages as wide as the preview allows."""
+        width = (self.width() - _FRAME_WIDTH) // _WIDTH_STEP * _WIDTH_STEP
+        width = min(max(width, _MIN_PAGE_WIDTH), _MAX_PAGE_WIDTH)
         if width != self._width:
-            self._set_page_width(width)
+            self._width = width
             if self._pdf_bytes is not None and not self._timer.isActive():
                 self._start_rendering(reuse_pdf=True)
 
@@ -162,7 +159,7 @@ class PdfPreview(QWidget):
             for number, image in enumerate(images, start=1):
                 page = self._create_page_label(image)
                 page.setAccessibleName(tr("Page {n} of {count}", n=number, count=len(images)))
-                self._pages.addWidget(page)
+                self._pages.addWidget(page, 0, Qt.AlignmentFlag.AlignHCenter)
                 if number % _PAGES_PER_STEP == 0:
                     yield
             self._pages.addStretch(1)

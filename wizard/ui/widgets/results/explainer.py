@@ -39,7 +39,7 @@ class FigureExplainer(QObject):
         figure = self.sender()
         assert isinstance(figure, FigureButton)
         if figure.key == "price":  # the items explain it, by their names
-            self._session.offer_tab = "items"
+            self._session.offer_tab = "prices"
             self._session.order_changed.emit()
             self._session.step_requested.emit(StepId.OFFER)
             return

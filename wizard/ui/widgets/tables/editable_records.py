@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any, Final
 
 from PySide6.QtCore import QItemSelectionModel, QModelIndex, Qt
-from PySide6.QtGui import QFontMetrics, QPaintEvent, QResizeEvent
+from PySide6.QtGui import QFontMetrics, QResizeEvent
 from PySide6.QtWidgets import (
     QApplication,
     QHBoxLayout,
@@ -26,7 +26,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.notice import Notice
 from wizard.ui.widgets.tables.cells import CellEditDelegate
-from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, ROWS_MEASURED_PER_STEP, RowHeading, TableView
+from wizard.ui.widgets.tables.table_view import ROW_HEIGHT, ROWS_MEASURED_PER_STEP, TableView
 
 _MAX_MESSAGES: Final = 4
 _MAX_MEASURED_ROWS: Final = 400
@@ -73,11 +73,8 @@ class EditableRecordsView(TableView):
             self.setColumnWidth(number, column.width)
         header.setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
 
-    def show_records(self, records: Sequence[Any], headings: Mapping[int, Sequence[RowHeading]] | None = None) -> None:
-        """Replace the records and the headings above some rows, and keep the current cell."""
-        if (headings := headings or {}) != self.row_headings:
-            self._delegate.row_headings = headings
-            self.viewport().update()
+    def show_records(self, records: Sequence[Any]) -> None:
+        """Replace the records, and keep the current cell."""
         current = self.currentIndex()
         self.records_model.set_records(records)
         if not self.currentIndex().isValid() and records:
@@ -86,19 +83,6 @@ class EditableRecordsView(TableView):
         self._min_widths = [self._required_width(number) for number in range(len(self._min_widths))]
         self._fit_columns()
         self._schedule_fit()
-
-    @property
-    def row_headings(self) -> Mapping[int, Sequence[RowHeading]]:
-        """The headings above each row that has any."""
-        return self._delegate.row_headings
-
-    @guard_exceptions
-    def paintEvent(self, event: QPaintEvent) -> None:
-        """Paint the cells, then the headings."""
-        super().paintEvent(event)
-        for row, headings in self.row_headings.items():
-            if -self.rowHeight(row) < self.rowViewportPosition(row) - event.rect().top() < event.rect().height():
-                self.paint_row_headings(row, headings)
 
     def focus_row(self, row: int) -> None:
         """Focus a row for editing and scroll the page to it, unless the user is typing elsewhere."""
@@ -113,6 +97,10 @@ class EditableRecordsView(TableView):
     def current_record(self) -> Any:
         """Return the record of the current cell, or None."""
         return self.records_model.record(self.currentIndex().row())
+
+    def rows_to_measure(self) -> Sequence[int]:
+        """Return the rows of a very long list that need their own height."""
+        return ()
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -157,7 +145,7 @@ class EditableRecordsView(TableView):
         if len(rows) > _MAX_MEASURED_ROWS:
             # Measuring every row of a long list would take too long.
             self.verticalHeader().setDefaultSectionSize((2 if self.wordWrap() else 1) * ROW_HEIGHT)
-            rows = tuple(self.row_headings)
+            rows = self.rows_to_measure()
         if len(rows) > ROWS_MEASURED_PER_STEP:
             self._fit_table_height()
             # Let other pending updates run first.

@@ -24,17 +24,15 @@ class TotalLine:
 class TotalsList(QWidget):
     """Displays total lines. Each amount's object name combines the list's name and the line's key."""
 
-    def __init__(self, name: str, *, align_left: bool = False) -> None:
-        """Place the names next to the amounts, or at the left edge with ``align_left``."""
+    def __init__(self, name: str) -> None:
         super().__init__()
         self._name = name
-        self._align_left = align_left
         self._line_keys: list[tuple[str, bool]] = []
         self._labels: list[tuple[QLabel, QLabel]] = []
         self._grid = QGridLayout(self)
-        self._grid.setContentsMargins(0, 4, 0, 0)
-        self._grid.setVerticalSpacing(4)
-        self._grid.setHorizontalSpacing(20)
+        self._grid.setContentsMargins(0, 2, 0, 2)
+        self._grid.setVerticalSpacing(9)
+        self._grid.setHorizontalSpacing(8)
         self._grid.setColumnStretch(0, 1)
 
     def show_totals(self, totals: Iterable[TotalLine]) -> None:
@@ -50,11 +48,9 @@ class TotalsList(QWidget):
             amount_label.setAccessibleName(f"{line.name}: {line.amount}")
 
     def _add_line(self, row: int, line: TotalLine) -> tuple[QLabel, QLabel]:
-        amount_label = create_label("", "figure" if line.emphasised else "amount")
+        amount_label = create_label("", "figure" if line.emphasised else "")
         amount_label.setObjectName(f"{self._name}-{line.key}")
-        # Align the text, not the label: a layout gives an aligned widget the height of only one line.
-        name_label = create_label("", "quiet", wrap=True)
-        name_label.setAlignment(Qt.AlignmentFlag.AlignLeft if self._align_left else Qt.AlignmentFlag.AlignRight)
+        name_label = create_label("", "heading" if line.emphasised else "", wrap=True)
         self._grid.addWidget(name_label, row, 0)
         self._grid.addWidget(amount_label, row, 1, Qt.AlignmentFlag.AlignRight)
         return name_label, amount_label

@@ -6,9 +6,9 @@ the shaped text.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from math import ceil
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QPoint, QPointF, QRect, QSize, Qt, QTimer
 from PySide6.QtGui import (
@@ -37,7 +37,6 @@ from PySide6.QtWidgets import (
     QStyledItemDelegate,
     QStyleOptionViewItem,
     QTableView,
-    QWidget,
 )
 from shiboken6 import isValid
 
@@ -50,7 +49,6 @@ from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.widgets.scroll import ScrollPage
 
 ROW_HEIGHT: Final = 32
-HEADING_HEIGHT: Final = 28
 ROWS_MEASURED_PER_STEP: Final = 30
 """Number of rows whose height is measured per event-loop step."""
 _HORIZONTAL_PADDING: Final = 9
@@ -69,15 +67,6 @@ _FOREGROUND_ROLE = Qt.ItemDataRole.ForegroundRole
 _DISPLAY_ROLE = Qt.ItemDataRole.DisplayRole
 
 
-class RowHeading(NamedTuple):
-    """A band across all columns at the top of a row, which titles the rows from there on."""
-
-    title: str
-    detail: str = ""
-    """Shown on the right."""
-    is_major: bool = False
-
-
 class CellPainter(QStyledItemDelegate):
     """Paints cells with numbers right-aligned and text left-aligned, elided or wrapped as the table specifies.
 
@@ -88,7 +77,6 @@ class CellPainter(QStyledItemDelegate):
         super().__init__(view)
         self._view = view
         self.numeric = [column.numeric for column in columns]
-        self.row_headings: Mapping[int, Sequence[RowHeading]] = {}
         self._font: QFont | None = None
         self._fonts: tuple[QFont, QFont]
         self._text_cache: dict[tuple[str, int, bool], QStaticText] = {}
@@ -101,7 +89,7 @@ class CellPainter(QStyledItemDelegate):
         # Query the model directly: going through the index costs a round trip through Qt per role.
         model: Any = index.model()
         style_option: Any = option  # the type stubs lack its attributes
-        rect = self._below_headings(style_option.rect, index.row())
+        rect = style_option.rect
         state = style_option.state.value
         if background := model.data(index, _BACKGROUND_ROLE):
             painter.fillRect(rect, background)
@@ -147,18 +135,6 @@ class CellPainter(QStyledItemDelegate):
         column = index.column()
         shaped = self.shaped_text(text, self._view.columnWidth(column), numeric=self.numeric[column])
         return round(shaped.size().height())
-
-    def updateEditorGeometry(
-        self, editor: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
-    ) -> None:
-        """Keep an editor below the headings of its row."""
-        cell: Any = QStyleOptionViewItem(option)
-        cell.rect = self._below_headings(cell.rect, index.row())
-        super().updateEditorGeometry(editor, cell, index)
-
-    def _below_headings(self, rect: QRect, row: int) -> QRect:
-        headings = self.row_headings.get(row)
-        return rect.adjusted(0, HEADING_HEIGHT * len(headings), 0, 0) if headings else rect
 
     def shaped_text(self, text: str, width: int, *, numeric: bool) -> QStaticText:
         """Return a cell's text shaped for ``width``, from the cache if possible."""
@@ -232,6 +208,7 @@ class TableView(QTableView):
     with the value fully selected.
     """
 
+    min_row_height = ROW_HEIGHT
     handled_shortcuts: tuple[QKeySequence.StandardKey, ...] = (QKeySequence.StandardKey.Copy,)
 
     def __init__(self, *, numbered: bool = False) -> None:
@@ -392,31 +369,13 @@ class TableView(QTableView):
             if isValid(self):
                 self.viewport().setUpdatesEnabled(True)
 
-    def paint_row_headings(self, row: int, headings: Sequence[RowHeading]) -> None:
-        """Paint the bands at the top of a row; call this in a paint event."""
-        font = QFont(self.font())
-        font.setWeight(QFont.Weight.DemiBold)
-        metrics = QFontMetrics(font)
-        centre = Qt.AlignmentFlag.AlignVCenter
-        with QPainter(self.viewport()) as painter:
-            painter.setFont(font)
-            painter.setPen(theme.colour("ink"))
-            for number, heading in enumerate(headings):
-                top = self.rowViewportPosition(row) + number * HEADING_HEIGHT
-                band = QRect(self.columnViewportPosition(0), top, self.horizontalHeader().length(), HEADING_HEIGHT)
-                painter.fillRect(band, theme.colour("hairline" if heading.is_major else "surface"))
-                band.adjust(_HORIZONTAL_PADDING, 0, -_HORIZONTAL_PADDING, 0)
-                width = band.width() - metrics.horizontalAdvance(heading.detail) - _PADDING
-                painter.drawText(band, centre, metrics.elidedText(heading.title, Qt.TextElideMode.ElideRight, width))
-                painter.drawText(band, centre | Qt.AlignmentFlag.AlignRight, heading.detail)
-
     def _wrapped_height(self, row: int) -> int:
         """Return the height a row needs for its wrapped text."""
         painter = self.itemDelegate()
         model = self.model()
         assert isinstance(painter, CellPainter)
-        height = ROW_HEIGHT
+        height = self.min_row_height
         for column in range(model.columnCount()):
             if not self.isColumnHidden(column):
                 height = max(height, painter.content_height(model.index(row, column)) + _PADDING)
-        return height + HEADING_HEIGHT * len(painter.row_headings.get(row, ()))
+        return height

@@ -6,7 +6,7 @@ from itertools import pairwise
 from typing import Any, Final, NamedTuple
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.flow.offer.currency import change_currency, count_amounts, with_currency
 from wizard.flow.offer.defaults import vat_countries
@@ -48,7 +48,7 @@ class _Conversion(NamedTuple):
 
 
 class CurrencyField(FormField):
-    """Currency code, exchange rate and rate date in one row. Incomplete input is kept, with an error message.
+    """Currency code, exchange rate and rate date. Incomplete input is kept, with an error message.
 
     Entered amounts are converted. Every keystroke is applied, so each converts the project as it was before the first:
     rounding at a half-typed rate leaves no trace.
@@ -61,9 +61,9 @@ class CurrencyField(FormField):
         )
         super().__init__(session, "offer.currency", Text("Other currency"), hint)
         container = QWidget()
-        row = QHBoxLayout(container)
+        row = QVBoxLayout(container)
         row.setContentsMargins(0, 0, 0, 0)
-        row.setSpacing(12)
+        row.setSpacing(6)
         self.edits: dict[str, LineEdit] = {}
         self._controls: dict[str, QWidget] = {}
         for name, title, _, width in _SUBFIELDS:

@@ -20,23 +20,24 @@ from wizard.ui.models.records import RecordColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card, create_button, create_label, not_none
+from wizard.ui.widgets.base import create_button, create_label, not_none
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import ChoiceField, ValueAccessor
 from wizard.ui.widgets.tables.records import RecordsTable
 
 
-class RevisionsCard(Card):
-    """Hidden until a revision has been sent."""
+class RevisionHistory(QWidget):
+    """The table of revisions, and the details of the selected one."""
 
     reexport_requested = Signal(object)
     """Emitted with the revision whose files the user wants written again."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(
-            tr("Revisions"),
-            tr("A sent revision keeps its number, date, figures and files. Any change starts the next one."),
-        )
+        super().__init__()
+        self._column = QVBoxLayout(self)
+        self._column.setContentsMargins(0, 0, 0, 0)
+        hint = tr("A sent revision keeps its number, date, figures and files. Any change starts the next one.")
+        self._column.addWidget(create_label(hint, "caption", wrap=True))
         self._session = session
         self._add_revision_history()
 
@@ -47,12 +48,12 @@ class RevisionsCard(Card):
         )
         self.revisions.setObjectName("revisions")
         self.revisions.selectionModel().currentChanged.connect(self._show_selected_revision)
-        self.add(self.revisions)
+        self._column.addWidget(self.revisions)
         name = Text("Customer’s response to the selected revision")
         accessor = ValueAccessor(self._get_outcome, self._with_outcome)
         self.outcome = ChoiceField(self._session, "revisions.outcome", name, _OUTCOME_OPTIONS, accessor=accessor)
-        self.add(self.outcome)
-        self.add(self._build_files_row())
+        self._column.addWidget(self.outcome)
+        self._column.addWidget(self._build_files_row())
         self.sent_section = CollapsibleSection("", name="sent-figures")
         self.sent_section.toggled.connect(self._show_selected_revision)
         self.positions: RecordsTable[SentPosition] = RecordsTable(
@@ -63,7 +64,7 @@ class RevisionsCard(Card):
         self.totals_label.setObjectName("sent-sums")
         self.sent_section.body.addWidget(self.positions)
         self.sent_section.body.addWidget(self.totals_label)
-        self.add(self.sent_section)
+        self._column.addWidget(self.sent_section)
 
     def _build_files_row(self) -> QWidget:
         """Build the row with a revision's file names and the button to write them again."""
@@ -144,7 +145,7 @@ def _revision_columns(today: Callable[[], date]) -> tuple[RecordColumn[Revision]
     return (
         RecordColumn(Text("Revision"), lambda revision: revision.label, 72),
         RecordColumn(Text("Date"), lambda revision: i18n.current_language().day_in_figures(revision.date), 92),
-        RecordColumn(Text("Status"), format_state, 150),
+        RecordColumn(Text("Status"), format_state, 130),
         RecordColumn(
             Text("Total, net"),
             lambda revision: f"{i18n.current_language().money(revision.total_net)} {revision.currency}",

@@ -12,23 +12,33 @@ from wizard.documents.line_layouts import bundled_layouts
 from wizard.documents.offer.editions import DEFAULT_CHAPTERS, OPTIONAL_CHAPTERS, has_chapter_choice
 from wizard.documents.signing import can_sign
 from wizard.flow.document_defaults import resolve_column_layout, resolve_edition
-from wizard.flow.export_options import DEFAULT_ORDER, FILE_KINDS, FileKind, Order, has_priced_files, kinds_of_document
+from wizard.flow.export_options import (
+    BID_KINDS,
+    DEFAULT_ORDER,
+    FILE_KINDS,
+    FileKind,
+    has_priced_files,
+    kinds_of_document,
+)
 from wizard.model.inputs.offer_terms import OfferMode
 from wizard.model.values.text import Text
+from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import ComboBox, clear_layout, create_button, create_label, set_checked_silently
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import FieldGrid
 from wizard.ui.widgets.fields.labelled import LabelledControl
+from wizard.ui.widgets.fields.project_fields import create_field
 
 _ATTACH_OPTIONS: Final[tuple[tuple[bool, Text], ...]] = (
     (True, Text("With embedded project (PDF/A-3)")),
     (False, Text("Without project, for portals (PDF/A-2)")),
 )
 _KINDS_PER_ROW: Final = 3
-_FILE_KIND_LABELS: Final[dict[FileKind, Text]] = {
+MAIN_KINDS: Final[tuple[FileKind, ...]] = ("pdf", "xlsx")
+FILE_KIND_LABELS: Final[dict[FileKind, Text]] = {
     "pdf": Text("PDF"),
-    "xlsx": Text("Workbook"),
+    "xlsx": Text("Excel"),
     "docx": Text("Word"),
     "csv": Text("CSV"),
     "json": Text("JSON"),
@@ -38,15 +48,15 @@ _FILE_KIND_LABELS: Final[dict[FileKind, Text]] = {
 
 
 class FileOptions(QWidget):
-    """Shows an order and reports the user's changes. Its owner keeps the order."""
+    """Edits the files of the selected document. Its owner places the check boxes of the main formats."""
 
-    changed = Signal(object)
-    """Carries the changed fields of the order, by name."""
     file_requested = Signal(str)
     """Carries the field of the order for which the user wants to choose a file."""
 
-    def __init__(self) -> None:
+    def __init__(self, session: Session) -> None:
         super().__init__()
+        self._session = session
+        self._shown: object = None
         self._order = DEFAULT_ORDER
         self._mode: OfferMode = "indication"
         column = QVBoxLayout(self)
@@ -55,6 +65,10 @@ class FileOptions(QWidget):
         column.addLayout(self._build_kind_checkboxes())
         self.note = create_label("", "caption", wrap=True)
         column.addWidget(self.note)
+        names = ("paper_size", "package_price", "show_discounts", "show_budget", "attach_vm_list")
+        self._contents = {name: create_field(session, f"offer.{name}") for name in names}
+        for field in self._contents.values():
+            column.addWidget(field)
         column.addWidget(self._build_chapters_section())
         column.addWidget(self._build_advanced_section())
 
@@ -64,12 +78,13 @@ class FileOptions(QWidget):
         grid = QGridLayout()
         grid.setSpacing(6)
         self.kind_checkboxes: dict[FileKind, QCheckBox] = {}
-        for number, (kind, text) in enumerate(_FILE_KIND_LABELS.items()):
+        for kind, text in FILE_KIND_LABELS.items():
             checkbox = self.kind_checkboxes[kind] = QCheckBox(localise(text))
             checkbox.setObjectName(f"kind-{kind}")
             checkbox.setAccessibleName(tr("Create {kind}", kind=text))
             checkbox.toggled.connect(self._on_kind_toggled)
-            grid.addWidget(checkbox, *divmod(number, _KINDS_PER_ROW), Qt.AlignmentFlag.AlignLeft)
+            if kind not in MAIN_KINDS:
+                grid.addWidget(checkbox, *divmod(grid.count(), _KINDS_PER_ROW), Qt.AlignmentFlag.AlignLeft)
         return grid
 
     def _build_chapters_section(self) -> CollapsibleSection:
@@ -119,7 +134,7 @@ class FileOptions(QWidget):
     # --- changes ------------------------------------------------------------------------------------------------------
 
     def _change(self, **changes: Any) -> None:
-        self.changed.emit(changes)
+        self._session.change_selected_order(**changes)
 
     def _on_kind_toggled(self) -> None:
         self._change(kinds=tuple(kind for kind in FILE_KINDS if self.kind_checkboxes[kind].isChecked()))
@@ -141,15 +156,23 @@ class FileOptions(QWidget):
 
     # --- display ------------------------------------------------------------------------------------------------------
 
-    def show_order(self, order: Order, mode: OfferMode, *, why_only_formats: str = "") -> None:
-        """Show an order; with ``why_only_formats``, that sentence takes the place of chapters and further options."""
+    def show_order(self, why_only_formats: str = "") -> None:
+        """Show the order; with ``why_only_formats``, that sentence replaces chapters and further options."""
+        order = self._session.selected_order
+        mode = self._session.project.offer.mode
+        for name, field in self._contents.items():
+            field.refresh()
+            field.setVisible(name == "paper_size" or order.edition != "request")
+        if (order, mode, why_only_formats) == self._shown:
+            return
+        self._shown = (order, mode, why_only_formats)
         self._order = order
         self._mode = mode
         edition, chapters = resolve_edition(order, mode)
         is_request = edition == "request"
         for kind, checkbox in self.kind_checkboxes.items():
             set_checked_silently(checkbox, kind in order.kinds)
-            checkbox.setEnabled(kind in kinds_of_document(edition))
+            checkbox.setEnabled(kind in kinds_of_document(edition) and not (why_only_formats and kind in BID_KINDS))
         self.note.setText(why_only_formats)
         self.note.setVisible(bool(why_only_formats))
         self.chapters_section.setVisible(has_chapter_choice(edition) and not why_only_formats)

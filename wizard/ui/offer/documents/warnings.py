@@ -7,12 +7,14 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.accepted_warnings import accept_warning, acceptance_reason, warning_keys
+from wizard.flow.offer.open_points import is_cost_blocker
 from wizard.flow.offer.remedy_options import RemedyTrial, remedy_option_lines, with_remedy_option, without_remedy_option
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import LEVEL_LABELS
 from wizard.model.results.findings import Finding
 from wizard.model.results.side_changes import describe_side_changes
+from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 from wizard.ui.offer.tab import DisplayedOffer
@@ -23,7 +25,7 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import TextCodec
-from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
+from wizard.ui.widgets.base import clear_layout, create_button, create_label, create_separator
 from wizard.ui.widgets.collapsible import CollapsibleSection
 from wizard.ui.widgets.fields.form import LineField, ValueAccessor
 from wizard.ui.widgets.notice import Notice
@@ -86,7 +88,9 @@ class RemedyRow(QWidget):
         self._parts.setText(localise(remedy.parts))
         keys = {line.key for line in remedy_option_lines(offer, remedy.key)}
         blockers = [
-            localise(remark.text) for remark in offer.remarks if remark.key in keys and remark.level == "blocker"
+            localise(remark.text)
+            for remark in offer.remarks
+            if remark.key in keys and remark.level == "blocker" and not is_cost_blocker(remark)
         ]
         option_note = tr("The customer can select it: item {n}.", n=", ".join(remedy.positions))
         self._state.setText(f"✕ {blockers[0]}" if blockers else option_note)
@@ -155,7 +159,13 @@ class WarningRow(Notice):
         self.set_message(level, heading, localise(self.finding.text), terms=[self.finding.text])
 
 
-class WarningsCard(Card):
+def listed_warnings(offer: Offer) -> list[Finding]:
+    """Return an offer's warnings, accepted or not."""
+    accepted = [acceptance.finding for acceptance in offer.accepted]
+    return [found for found in offer.sized.findings if found.level is Level.WARNING or found in accepted]
+
+
+class WarningsList(QWidget):
     """Lists warnings and their remedies, which are priced on a worker thread because each needs a sizing run."""
 
     def __init__(self, session: Session) -> None:
@@ -167,24 +177,17 @@ class WarningsCard(Card):
         self._warnings: list[WarningRow] = []
         self._remedy_rows = QVBoxLayout()
         self._warning_rows = QVBoxLayout()
-        self.section = CollapsibleSection("", name="offer-warnings")
         self._status = create_label("", "caption", wrap=True)
-        self.section.body.addLayout(self._warning_rows)
-        self.section.body.addWidget(create_label(tr("Fixes"), "heading"))
-        self.section.body.addWidget(self._status)
-        self.section.body.addLayout(self._remedy_rows)
-        self.add(self.section)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.addLayout(self._warning_rows)
+        column.addWidget(self._status)
+        column.addLayout(self._remedy_rows)
         self.session.remedies_worker.result_ready.connect(self._on_worker_result)
 
     def refresh_in_steps(self, displayed: DisplayedOffer) -> WorkSteps:
-        """Count the warnings. If the card is open, show one per event-loop step, and request their remedies."""
-        offer = displayed.offer
-        accepted = [acceptance.finding for acceptance in offer.accepted]
-        warnings = [found for found in offer.sized.findings if found.level is Level.WARNING or found in accepted]
-        # The fixes are priced only once the card is open, so the title cannot count them.
-        self.section.set_title(tr("Warnings ({n}) and fixes", n=len(warnings)))
-        if not self.section.is_open:
-            return
+        """Show one warning per event-loop step, and request the remedies."""
+        warnings = listed_warnings(displayed.internal)
         self._request_remedies(displayed)
         if warnings != [row.finding for row in self._warnings]:
             clear_layout(self._warning_rows)

@@ -13,7 +13,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.base import create_button, create_label, set_button_text
 
 _ACTION: Final = Text("Confirm what the prices include")
 
@@ -53,10 +53,10 @@ class PriceConfirmation(QWidget):
         column.addLayout(answers)
         self.hide()
 
-    def show_offer(self, internal: Offer) -> None:
+    def show_offer(self, internal: Offer | None) -> None:
         """Ask for the confirmation, if the offer needs one."""
         self._offer = internal
-        question = price_question(internal)
+        question = None if internal is None else price_question(internal)
         self.setVisible(question is not None)
         if question is None:
             return
@@ -67,9 +67,7 @@ class PriceConfirmation(QWidget):
         self._details_button.setVisible(bool(question.details))
         self._buttons[True].setVisible(len(question.answers) > 1)
         for answer in question.answers:
-            button = self._buttons[answer.keeps_estimates]
-            button.setText(localise(answer.title))
-            button.setAccessibleName(button.text())
+            set_button_text(self._buttons[answer.keeps_estimates], localise(answer.title))
 
     def _confirm(self, keeps_estimates: bool) -> None:
         session = self._session

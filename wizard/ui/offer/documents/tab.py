@@ -1,0 +1,304 @@
+"""The Documents tab: the choice of a document and its rows, beside the pages that the customer gets."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import TYPE_CHECKING, Final
+
+from PySide6.QtGui import QHideEvent
+from PySide6.QtWidgets import QBoxLayout, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.export_options import FileKind, describe_missing_offer
+from wizard.flow.offer.open_points import CHECK_PRICES, OpenPoint, in_row_order, open_points
+from wizard.flow.offer.revision_labels import is_renewable
+from wizard.model.inputs.project import Project
+from wizard.model.labels.names import join_with_and
+from wizard.model.sales.offer import Offer
+from wizard.model.values.text import Text
+from wizard.ui.offer.documents.file_options import FILE_KIND_LABELS, MAIN_KINDS
+from wizard.ui.offer.documents.files import FilesCard
+from wizard.ui.offer.documents.footer import DocumentsFooter
+from wizard.ui.offer.documents.preview import DocumentPreview
+from wizard.ui.offer.documents.row import RowState
+from wizard.ui.offer.documents.rows_card import RowsCard
+from wizard.ui.offer.documents.tiles import DocumentTiles
+from wizard.ui.offer.tab import DisplayedOffer, OfferTab
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.ui.state import step_status
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.theme import SCROLL_BAR_WIDTH
+from wizard.ui.widgets.base import set_button_text
+from wizard.ui.widgets.scroll import ScrollColumn, lay_out_now
+
+if TYPE_CHECKING:
+    from wizard.tender.bid_files import BidBundle
+    from wizard.ui.files.exports import ExportController
+
+_LEFT_WIDTH: Final = 540
+_STACKED_HEIGHT: Final = 520
+_MAX_TENDER_REASONS: Final = 3
+
+
+class DocumentsTab(OfferTab):
+    """Finalises only while the offer is selected, and then what its preview shows."""
+
+    title = Text("Documents")
+    fills_page = True
+    usable_without_offer = True
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self._offer: Offer | None = None
+        self._internal: Offer | None = None
+        self._bid: tuple[Project, BidBundle] | None = None
+        self.points: Sequence[OpenPoint] = ()
+        self._is_writing = False
+        self._is_finalise_waiting = False
+
+    def create_cards(self) -> Iterator[QWidget]:
+        """Yield the two columns."""
+        session = self.session
+        self.tiles = DocumentTiles(session)
+        self.files = FilesCard(session)
+        self.card = RowsCard(session)
+        self.preview = DocumentPreview(session)
+        self.footer = DocumentsFooter()
+        """Placed by the project view, below the page."""
+        self.footer.setParent(self)
+        self.footer.hide()
+        content = QWidget()
+        cards = QVBoxLayout(content)
+        cards.setContentsMargins(0, 0, 0, 0)
+        cards.setSpacing(12)
+        cards.addWidget(self.files)
+        cards.addWidget(self.card)
+        cards.addStretch(1)
+        self.cards = ScrollColumn(_LEFT_WIDTH)
+        self.cards.setAccessibleName(localise(self.title))
+        self.cards.setWidget(content)
+        self._left = QWidget()
+        left = QVBoxLayout(self._left)
+        left.setContentsMargins(0, 0, 0, 0)
+        left.setSpacing(12)
+        left.addWidget(self.tiles)
+        left.addWidget(self.cards, 1)
+        body = QWidget()
+        self._columns = QHBoxLayout(body)
+        self._columns.setContentsMargins(0, 0, SCROLL_BAR_WIDTH, 0)
+        self._columns.setSpacing(2)
+        self._columns.addWidget(self._left, 2)
+        self._columns.addWidget(self.preview, 3)
+        yield body
+
+    def build_in_steps(self) -> WorkSteps:
+        """Build the rows too."""
+        yield from super().build_in_steps()
+        yield from self.card.build_in_steps()
+        self.footer.point_chosen.connect(self._go_to_point)
+        self.footer.main_button.clicked.connect(self._on_main_action)
+        self.preview.bid_built.connect(self._on_bid_built)
+        self.card.prices.gap_notice.checked.connect(self._on_gap_checked)
+        self.session.order_changed.connect(self.stop_waiting)
+        self.session.state_changed.connect(self._on_state_changed)
+        self.session.project_changed.connect(self._on_project_changed)
+
+    def connect_exports(self, exports: ExportController) -> None:
+        """Let the buttons write files, and show how that goes."""
+        self._exports = exports
+        self.footer.draft_button.clicked.connect(exports.export)
+        self.footer.open_requested.connect(exports.show_folder)
+        self.files.options.file_requested.connect(exports.pick_order_file)
+        self.card.files.options.file_requested.connect(exports.pick_order_file)
+        self.card.files.folder_button.clicked.connect(exports.choose_send_folder)
+        self.card.revisions.history.reexport_requested.connect(exports.export_revision)
+        exports.progress_changed.connect(self.footer.busy_bar.progress_changed)
+        exports.exported.connect(self.footer.show_saved_files)
+        exports.folder_changed.connect(self.card.files.show_folder)
+        self.footer.show_saved_files(exports.written_files)
+        self.card.files.show_folder(exports.send_folder)
+
+    def fit_to_window(self, *, is_narrow: bool) -> None:
+        """Put the preview below the rows if the window is narrow."""
+        self._columns.setDirection(QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight)
+        for widget in (self._left, self.preview):
+            widget.setMinimumHeight(_STACKED_HEIGHT if is_narrow else 0)
+
+    def figures_widget(self) -> QWidget:
+        """Return the question with an amount; the fields do not depend on the sizing."""
+        return self.card.prices.confirmation
+
+    @property
+    def initial_focus(self) -> QWidget:
+        """The name that an offer lacks, or else the selected tile. Never the main button."""
+        if self._is_offer and not self.session.project.customer.name.strip():
+            return self.card.customer.name
+        return self.tiles.buttons[self.session.documents.current]
+
+    @property
+    def _is_offer(self) -> bool:
+        return self.session.documents.current == "offer"
+
+    @property
+    def _is_renewal(self) -> bool:
+        return self._is_offer and is_renewable(self.session.project, self.session.services.today())
+
+    # --- display ------------------------------------------------------------------------------------------------------
+
+    def refresh_in_steps(self, displayed: DisplayedOffer | None) -> WorkSteps:
+        """Show the rows, then request the preview."""
+        session = self.session
+        was_draft = self._offer is not None and self._offer.draft
+        self._offer = None
+        self._internal = None
+        if displayed is not None:
+            with suppress(*session.services.faults):
+                self._internal = session.make_offer("internal", renew=self._is_renewal)
+                self._offer = session.make_offer(renew=self._is_renewal)
+        self.tiles.show_offer(self._offer)
+        self.files.refresh()
+        self._show_rows()
+        if was_draft and self._offer is not None and not self._offer.draft:
+            self.cards.verticalScrollBar().setValue(0)
+        self.preview.setVisible(displayed is not None)
+        self.preview.refresh()
+        yield
+        if displayed is not None and self._is_offer and self.card.advice.warnings_fold.is_open:
+            yield from self.card.advice.warnings.refresh_in_steps(displayed)
+
+    def _show_rows(self) -> None:
+        self.points = in_row_order(self._find_points())
+        self.card.show_state(RowState(self._offer, self._internal, self.points, self._is_offer))
+        self.card.files.show_uploads([] if self._bid is None else [file.name for file in self._bid[1].files])
+        self._show_footer()
+
+    def _find_points(self) -> Iterator[OpenPoint]:
+        session = self.session
+        offer = self._internal
+        if offer is None or not (self._is_offer and offer.draft):
+            return
+        yield from open_points(offer)
+        if self.card.prices.gap_notice.gap is not None:
+            yield OpenPoint("prices", Text("Decide on cheaper parts"))
+        if problems := step_status.blocking_problems(session):
+            yield OpenPoint("inputs", Text("Check your answers"), problems)
+        if reasons := self._tender_blockers():
+            yield OpenPoint("tender", Text("Answer the requirements"), reasons)
+        if (missing := describe_missing_offer(session.offer_order)) is not None:
+            yield OpenPoint("files", Text("Choose a format"), (missing,))
+
+    def _tender_blockers(self) -> tuple[Text, ...]:
+        project = self.session.project
+        if project.offer.mode == "tender" and project.tender and self.session.bid is None:
+            return (Text("Open the buyer’s list in the tender tool and continue there, to send your answers too."),)
+        if self._bid is None or self._bid[0] != project:
+            return ()
+        reasons = [remark.text for remark in self._bid[1].offer.remarks if remark.subject == "tender"]
+        if len(reasons) > _MAX_TENDER_REASONS:
+            reasons[_MAX_TENDER_REASONS:] = [Text("and {n} more", n=len(reasons) - _MAX_TENDER_REASONS)]
+        return tuple(reasons)
+
+    def _show_footer(self) -> None:
+        offer = self._offer
+        kinds = self.session.selected_order.kinds
+        is_sent = self._is_offer and offer is not None and not offer.draft
+        hint = ""
+        if not self._is_offer:
+            action = _save_title(kinds)
+        elif is_sent:
+            action = tr("Open folder")
+        elif offer is not None and self._is_renewal:
+            action = tr("Renew as revision {label}", label=offer.revision)
+        elif self.session.project.offer.mode == "tender":
+            action = tr("Finalise bid …")
+            hint = tr(
+                "Finalising fixes content, number and date, and marks the bid as sent. You then submit its files."
+            )
+        else:
+            action = tr("Finalise offer …")
+            hint = tr("Finalising fixes content, number and date, and marks the offer as sent. You then email the PDF.")
+        if self._is_finalise_waiting:
+            hint = tr("Checking for a cheaper design …")
+        can_write = offer is not None and bool(kinds) and not self._is_writing
+        set_button_text(self.footer.main_button, action)
+        self.footer.main_button.setEnabled(can_write and not self.points)
+        set_button_text(self.footer.draft_button, tr("Save a copy …") if is_sent else tr("Save a draft …"))
+        self.footer.draft_button.setVisible(self._is_offer and not self._is_renewal)
+        self.footer.draft_button.setEnabled(can_write)
+        self.footer.show_points(self.points, hint)
+
+    def show_task(self, status: str) -> None:
+        """Follow a file operation; an empty status means that it has ended."""
+        self._is_writing = bool(status)
+        self.footer.show_task(status)
+        self.card.revisions.history.show_busy(busy=self._is_writing)
+        self._show_footer()
+
+    def _on_state_changed(self) -> None:
+        # Invalid input changes no project, but blocks.
+        if self.isVisible() and in_row_order(self._find_points()) != self.points:
+            self._show_rows()
+
+    def _on_bid_built(self, project: Project, bundle: BidBundle) -> None:
+        self._bid = (project, bundle)
+        self._show_rows()
+
+    # --- actions ------------------------------------------------------------------------------------------------------
+
+    def _go_to_point(self, point: OpenPoint) -> None:
+        if point.action == CHECK_PRICES:
+            self.card.prices.prices_requested.emit(())
+            return
+        row = next(row for row in self.card.rows if row.subject == point.subject)
+        row.go_to_point()
+        lay_out_now(row)
+        self.cards.ensureWidgetVisible(row, 0, 0)
+
+    def _on_main_action(self) -> None:
+        gap_notice = self.card.prices.gap_notice
+        if not self._is_offer:
+            self._exports.export()
+        elif self._offer is not None and not self._offer.draft:
+            if (folder := self._exports.send_folder) is not None:
+                self._exports.show_folder(folder)
+        elif gap_notice.is_pending:
+            gap_notice.refresh()
+            self._is_finalise_waiting = True
+            self._show_footer()
+        else:
+            self._exports.send()
+
+    def _on_gap_checked(self) -> None:
+        """Go on with finalising, unless the user has yet to see a saving or another open point."""
+        was_waiting = self._is_finalise_waiting
+        self._is_finalise_waiting = False
+        self._show_rows()
+        if was_waiting and self._is_offer and self.isVisible() and self.footer.main_button.isEnabled():
+            self._exports.send()
+
+    def stop_waiting(self) -> None:
+        """Do not finalise what the user has changed or left since the click."""
+        self._is_finalise_waiting = False
+
+    def _on_project_changed(self) -> None:
+        self.stop_waiting()
+        if self.isVisible() and self.session.undo_name is not None:
+            self.session.documents.is_chosen = True
+
+    @guard_exceptions
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self.stop_waiting()
+        if self._offer is not None:
+            self.card.warranty.stop_asking()
+            self._show_footer()
+
+
+def _save_title(kinds: Sequence[FileKind]) -> str:
+    if len(kinds) > len(MAIN_KINDS):
+        return tr("Save {n} formats …", n=len(kinds))
+    if not kinds:
+        return tr("Choose a format")
+    return tr("Save {formats} …", formats=join_with_and([FILE_KIND_LABELS[kind] for kind in kinds]))

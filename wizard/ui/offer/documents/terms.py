@@ -1,0 +1,117 @@
+"""The rows for delivery, payment, validity and warranty."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt
+
+from wizard.flow.offer.defaults import offer_defaults
+from wizard.flow.offer.usual_terms import lacking_details
+from wizard.model.inputs.brand import COMMERCIAL_TERM_KINDS
+from wizard.model.labels.field_table import FIELDS
+from wizard.model.sales.offer import Offer
+from wizard.ui.offer.documents.parties import UsualDetailsRow
+from wizard.ui.offer.documents.remember import RememberDetails
+from wizard.ui.offer.documents.row import RowState, SubjectRow
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.fields.project_fields import create_field, create_line_field
+
+
+class WarrantyRow(SubjectRow):
+    """Asks for a missing warranty. It stays until the user leaves; then the warranty is one of the terms."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__(session, tr("Warranty"), "warranty")
+        self.is_asked = False
+        self._field = create_line_field(session, "offer.warranty").without_label()
+        self._remember = RememberDetails(session, "remember-warranty")
+        self.body.setContentsMargins(0, 3, 0, 3)
+        self.body.addWidget(self._field)
+        self.body.addWidget(self._remember)
+        session.replaced.connect(self.stop_asking)
+
+    def stop_asking(self) -> None:
+        """Let a stated warranty join the terms."""
+        self.is_asked = False
+
+    def show_state(self, state: RowState) -> None:
+        super().show_state(state)
+        offer = state.offer
+        is_draft = state.is_offer and offer is not None and offer.draft
+        is_remarked = offer is not None and any(remark.subject == "warranty" for remark in offer.remarks)
+        stated = "" if offer is None else offer.particulars.warranty
+        self.is_asked = is_draft and (self.is_asked or bool(self.points) or (is_remarked and not stated))
+        self.setVisible(self.is_asked)
+        self._field.set_placeholder(stated or localise(FIELDS["offer.warranty"].hint))
+        self._field.refresh()
+        self._remember.offer_details(set(COMMERCIAL_TERM_KINDS) if stated else set())
+
+    def is_settled(self, state: RowState) -> bool:
+        return state.offer is not None and bool(state.offer.particulars.warranty)
+
+
+class TermsRow(UsualDetailsRow):
+    """The commercial terms in one line. A bid has the buyer's date and term instead of a validity."""
+
+    def __init__(self, session: Session, warranty: WarrantyRow) -> None:
+        """``warranty`` must be given each state first."""
+        super().__init__(session, tr("Terms"), "terms")
+        self._warranty = warranty
+        usual = [create_line_field(session, f"offer.{name}") for name in COMMERCIAL_TERM_KINDS]
+        valid_days = create_line_field(session, "offer.valid_days")
+        valid_days.set_placeholder(str(offer_defaults()["valid_days"]))
+        paths = ("offer.binding_until", "budget.subscription_years", "offer.validity_reason")
+        others = [valid_days, *(create_field(session, path) for path in paths)]
+        self._by_path = {field.path: field for field in (*usual, *others)}
+        self.add_fields(usual, *others)
+
+    def show_state(self, state: RowState) -> None:
+        super().show_state(state)
+        self.setVisible(state.is_offer)
+        terms = self.session.project.offer
+        details = self.details(state)
+        is_bid = terms.mode == "tender"
+        is_shortened = state.internal is not None and state.internal.validity_limited_by is not None
+        shown = {
+            "offer.warranty": not self._warranty.is_asked,
+            "offer.valid_days": not is_bid,
+            "offer.binding_until": is_bid or terms.binding_until is not None,
+            "budget.subscription_years": is_bid,
+            "offer.validity_reason": is_shortened or bool(terms.validity_reason),
+        }
+        for path, is_shown in shown.items():
+            field = self._by_path[path]
+            field.setVisible(is_shown or field.hasFocus() or path in self.session.drafts)
+        self.fields.close_gaps()
+        self.show_details(state, self._missing(state) | {point.action.template for point in self.points})
+        parts = [details.delivery, details.payment, "" if self._warranty.is_asked else details.warranty]
+        if state.internal is not None:
+            parts.append(_describe_validity(state.internal))
+        self.show_summary(" · ".join(filter(None, parts)), tr("Delivery, payment and validity"))
+        self.remember.offer_details(set(COMMERCIAL_TERM_KINDS))
+
+    def _missing(self, state: RowState) -> set[str]:
+        if self.session.project.offer.mode != "binding":
+            return set()
+        return {"delivery", "payment"} & lacking_details(self.details(state))
+
+    def is_settled(self, state: RowState) -> bool:
+        return not self._missing(state)
+
+    def go_to_point(self) -> None:
+        super().go_to_point()
+        for path in ("offer.binding_until", "offer.validity_reason"):
+            if self._by_path[path].isVisible():
+                self._by_path[path].setFocus(Qt.FocusReason.TabFocusReason)
+
+
+def _describe_validity(offer: Offer) -> str:
+    if offer.stated_validity is None:
+        return ""
+    limit = offer.validity_limited_by
+    for line in offer.lines:
+        if limit is not None and limit in (line.part, line.key):
+            return tr("valid until {day}, when the price of {part} expires", day=offer.valid_until, part=line.text)
+    if offer.draft and offer.mode != "tender":
+        return tr("valid {n:day|days}", n=(offer.valid_until - offer.date).days)
+    return tr("valid until {day}", day=offer.valid_until)

@@ -1,1 +1,0 @@
-"""The tab that reviews and sends the offer."""

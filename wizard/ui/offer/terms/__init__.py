@@ -1,1 +1,0 @@
-"""The tab for the customer and the terms of the offer."""
