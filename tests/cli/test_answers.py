@@ -20,6 +20,7 @@ from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.project_changes import change_project
 from wizard.persistence.projects import write_project
 
@@ -168,3 +169,20 @@ def test_the_flags_of_a_hint_save_its_amount(has_branch):
 def test_a_stated_figure_of_a_link_is_not_called_assumed(run):
     output = run("size --brief --sites 2 --set site_links.0.gbps=25")
     assert "Assumed: link from Site 2 to Site 1: round trip below 5 ms Witness: at a separate site (Site 3)" in output
+
+
+def test_a_retention_without_daily_backups_warns(capsys):
+    with_flags(PROJECT, "--set backup.keep.yearly=3 --set backup.keep.daily=7")
+    assert not capsys.readouterr().err
+    with_flags(PROJECT, "--set backup.keep.yearly=3")
+    assert "backup.keep.daily" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("typed", ["1200", "1,200", "1.200,00"])
+def test_a_price_is_set_without_a_list(tmp_path, capsys, typed):
+    path = tmp_path / "prices.json"
+    command = ["prices", "--out", str(path), "--on", str(DAY), "--set"]
+    assert main([*command, "pve-basic-1.net=soon"]) == 2
+    assert "“soon” is not an amount" in capsys.readouterr().err
+    assert main([*command, f"pve-basic-1.net={typed}"]) == 0
+    assert read_catalogue(path).parts["pve-basic-1"].price.net == 1200
