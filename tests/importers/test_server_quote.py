@@ -48,9 +48,11 @@ def test_further_priced_rows_are_blocks_of_their_own(tmp_path):
     assert (support.name, support.count, support.unit_net) == ("Premier support", 2, 900)
 
 
-def test_price_import_says_where_a_quote_belongs(tmp_path):
+@pytest.mark.parametrize("price", [9000, ""])
+def test_price_import_says_where_a_quote_belongs(tmp_path, price):
+    path = write_csv(tmp_path / "quote.csv", [*quote_rows(price)[:-1], ["", "", "", "Total", 18_000]])
     with pytest.raises(FileFault, match="quote for a configured server"):
-        import_price_list(write_csv(tmp_path / "quote.csv", quote_rows()), bundled_catalogue(), date(2026, 11, 22))
+        import_price_list(path, bundled_catalogue(), date(2026, 11, 22))
 
 
 def test_price_list_is_no_quote(tmp_path):

@@ -106,3 +106,12 @@ def test_services_and_freight_follow_their_servers_and_the_margin(tmp_path, deal
     use(deal, blocks_of(tmp_path, deal, WHOLE_QUOTE[:2]))
     assert quoted_amounts(deal) == {37_500: 3, 12_500: 1}
     assert not deal.project.offer.positions
+
+
+def test_a_larger_backup_server_has_no_part_of_the_quoted_one(tmp_path, deal):
+    use(deal, blocks_of(tmp_path, deal, WHOLE_QUOTE[1:2]))
+    quoted = deal.hardware.backup.servers
+    assert quoted.cards
+    designed = Deal(partner_project()).hardware.backup.servers
+    assert designed.with_ports_of(quoted).cards == designed.cards
+    assert quoted.changed(cards=()).with_ports_of(quoted).cards == quoted.cards
