@@ -54,7 +54,7 @@ class CatalogueTerms(QWidget):
         column.setContentsMargins(0, 0, 0, 0)
         column.addWidget(self.rates)
         column.addLayout(row)
-        self.ending = create_label("", "small", wrap=True)
+        self.ending = create_label("", "caption", wrap=True)
         column.addWidget(self.ending)
 
     def refresh(self) -> None:

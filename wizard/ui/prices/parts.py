@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from heapq import nlargest
 from typing import Any, Final
 
 from PySide6.QtCore import QModelIndex, Qt, Signal
@@ -21,6 +23,7 @@ from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.catalogue_terms import CatalogueTerms
 from wizard.ui.prices.part_includes import IncludedItemsBox
 from wizard.ui.prices.parts_model import PartsModel
+from wizard.ui.prices.server_prices import ServerPriceList
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -31,7 +34,7 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 _MAX_MESSAGES: Final = 3
 _NAME_PADDING: Final = 24
-_MAX_NAME_WIDTH: Final = 440
+_MAX_NAME_WIDTH: Final = 620
 _ALL_KINDS: Final = ""
 _FILTERS: Final = (
     Text("All parts"),
@@ -40,8 +43,11 @@ _FILTERS: Final = (
     Text("expired"),
     Text("not available"),
     Text("custom part"),
+    Text("Your parts"),
 )
-"""The table's filters: all parts, or those with a given remark."""
+"""The table's filters: all parts, those with a given remark, or those with the seller's price."""
+_OWN_PARTS: Final = len(_FILTERS) - 1
+_FIRST_COLUMNS: Final = ("name", "purchase_net", "net", "valid_until")
 
 
 class PartsView(TableView):
@@ -79,6 +85,8 @@ class PartsPage(QWidget):
         yield
         self.terms = CatalogueTerms(self._session, self._editor)
         self._column.addWidget(self.terms)
+        self.server_prices = ServerPriceList(self._editor)
+        self._column.addWidget(self.server_prices)
         self._column.addLayout(self._build_header())
         yield
         self._column.addWidget(self._build_table(), 1)
@@ -101,6 +109,10 @@ class PartsPage(QWidget):
         self.view.setItemDelegate(CellEditDelegate(self._session, self.view, self.model.columns))
         for number, column in enumerate(self.model.columns):
             self.view.setColumnWidth(number, column.width)
+        keys = [column.key for column in self.model.columns]
+        header = self.view.horizontalHeader()
+        for place, key in enumerate(_FIRST_COLUMNS):
+            header.moveSection(header.visualIndex(keys.index(key)), place)
         return self.view
 
     def _build_kind_list(self) -> QListWidget:
@@ -175,23 +187,35 @@ class PartsPage(QWidget):
             )
             item.setText(tr("{name} ({n})", name=name, n=count))
         self.terms.refresh()
-        self._fit_name_column()
+        self.server_prices.refresh()
         self._show_parts()
 
-    def _fit_name_column(self) -> None:
+    def show_own_parts(self) -> None:
+        """Filter the list to the seller's own parts, if there are any."""
+        has_own_parts = any(map(self._is_own, self._editor.catalogue.parts.values()))
+        self.filter_combo.setCurrentIndex(_OWN_PARTS if has_own_parts else 0)
+
+    def _fit_name_column(self, parts: Sequence[Part]) -> None:
         """Widen the name column to the longest name, up to a limit."""
         column = next(number for number, column in enumerate(self.model.columns) if column.key == "name")
-        longest = max((part.name for part in self._editor.catalogue.parts.values()), key=len, default="")
-        width = self.view.fontMetrics().horizontalAdvance(longest) + _NAME_PADDING
+        longest = nlargest(20, (part.sold_as or part.name for part in parts), key=len)
+        width = max(map(self.view.fontMetrics().horizontalAdvance, longest), default=0) + _NAME_PADDING
         self.view.setColumnWidth(column, min(max(width, self.model.columns[column].width), _MAX_NAME_WIDTH))
 
     def _part_count(self) -> int:
         return len(self._editor.catalogue.parts)
 
+    def _is_own(self, part: Part) -> bool:
+        return (part.price.is_own and not self._editor.catalogue.indicative) or self._editor.is_user_part(part.id)
+
     def _show_parts(self) -> None:
         current = self.view.currentIndex()
         part: Part | None = current.data(RECORD_ROLE) if current.isValid() else None
         parts = self._filtered_parts()
+        if not parts and self.filter_combo.currentIndex() == _OWN_PARTS:
+            self.filter_combo.setCurrentIndex(0)  # search the examples too
+            return
+        self._fit_name_column(parts)
         self.model.show(parts)
         if (
             part is not None
@@ -214,6 +238,9 @@ class PartsPage(QWidget):
         parts = groups[kind] if kind else tuple(self._editor.catalogue.parts.values())
         words = self.search.text().casefold().split()
         state = self.filter_combo.currentText() if self.filter_combo.currentIndex() > 0 else ""
+        if self.filter_combo.currentIndex() == _OWN_PARTS:
+            parts = tuple(filter(self._is_own, parts))
+            state = ""
         return [
             part
             for part in parts

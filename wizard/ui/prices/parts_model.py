@@ -184,6 +184,8 @@ class PartsModel(BaseTableModel[Part, EditableColumn]):
             return False
         part = self._records[index.row()]
         column = self.columns[index.column()]
+        if column.key == "name" and part.sold_as:  # the cell shows the actual product
+            column = next(other for other in self.columns if other.key == "sold_as")
         if column.options is None and value == self.data(index, role):
             return True
 
@@ -219,6 +221,8 @@ def _describe_missing_data(part: Part) -> str:
 
 
 def _field_value(part: Part, key: str) -> Any:
+    if key == "name":
+        return part.sold_as or part.name
     if key == _MISSING_KEY:
         return _describe_missing_data(part)
     return getattr(part.price if key in Price.model_fields else part, key, None)
