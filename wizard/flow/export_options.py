@@ -123,7 +123,7 @@ def order_for_bid(order: Order) -> Order:
 
 
 def describe_missing_offer(order: Order) -> Text | None:
-    """Return why the review cannot finalise these formats; None if one of them contains the offer."""
+    """Return why these formats cannot be finalised; None if one of them contains the offer."""
     if _PICTURE_KINDS.issuperset(order.kinds):
         return Text("Choose a format that contains the offer, such as PDF.")
     return None

@@ -11,16 +11,6 @@ from wizard.model.values.text import Text
 BID_TERMS: Final = ("offer.binding_until", "budget.subscription_years", "offer.warranty")
 
 
-def asked_bid_terms(offer: Offer) -> Iterator[str]:
-    """Yield the paths of the fields that the review shows for a bid."""
-    if offer.mode != "tender" or not offer.draft:
-        return
-    yield from BID_TERMS
-    day = offer.project.offer.binding_until
-    if day is not None and offer.valid_until < day:  # A price expires earlier.
-        yield "offer.validity_reason"
-
-
 def check_binding_date(offer: Offer) -> Iterator[Text]:
     """Yield why the window does not send a bid whose date is missing or past."""
     day = offer.project.offer.binding_until
