@@ -50,7 +50,9 @@ def test_further_priced_rows_are_blocks_of_their_own(tmp_path):
 
 @pytest.mark.parametrize("price", [9000, ""])
 def test_price_import_says_where_a_quote_belongs(tmp_path, price):
-    path = write_csv(tmp_path / "quote.csv", [*quote_rows(price)[:-1], ["", "", "", "Total", 18_000]])
+    rows = quote_rows(price)
+    rows[4][1] = "Example X1 rack server"
+    path = write_csv(tmp_path / "quote.csv", rows)
     with pytest.raises(FileFault, match="quote for a configured server"):
         import_price_list(path, bundled_catalogue(), date(2026, 11, 22))
 

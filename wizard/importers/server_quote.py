@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import takewhile
@@ -140,7 +140,7 @@ def is_quote(table: PriceTable) -> bool:
     if terms.quote_net is not None:
         return True
     has_amounts = any(row.amount for row in rows)
-    return len(table.cells) <= _MAX_ROWS_WITHOUT_TOTAL and (has_amounts or any(_at_one_price(rows)))
+    return len(table.cells) <= _MAX_ROWS_WITHOUT_TOTAL and (has_amounts or any(_whole_servers(rows)))
 
 
 def with_note_on_quote(table: PriceTable) -> PriceTable:
@@ -161,14 +161,19 @@ def with_note_on_quote(table: PriceTable) -> PriceTable:
         "this is a quote for a configured server ({name}). In the window, open it with “Supplier’s quote” in the "
         "Tools menu."
     )
-    has_prices = any(row.price for row in read.rows)
-    servers = _at_one_price(read.rows) if has_prices else _listed_servers(read.rows)
-    for server in servers:
+    for server in _whole_servers(read.rows):
         # A price list may have a column for the stock, and describe a server in several lines.
         if read.terms.quote_net or (server.contents and "quantity" in table.proposed.columns):
             raise FileFault(table.file, [text.filled(name=_build_quote(server, read.terms).name[:80])])
     notes = [text.filled(name=server.head.text[:80]) for server in _find_servers(read) if server.contents]
     return replace(table, notes=(*table.notes, *notes[:1]))
+
+
+def _whole_servers(rows: Sequence[QuoteRow]) -> Iterable[_Block]:
+    """Return the servers at one price or, in a table without prices, all servers with their contents."""
+    if any(row.price for row in rows):
+        return _at_one_price(rows)
+    return _listed_servers(rows)
 
 
 def _find_servers(read: QuoteRows) -> list[_Block]:
