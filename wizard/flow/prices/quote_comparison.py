@@ -12,7 +12,6 @@ from wizard.model.labels.names import join_texts
 from wizard.model.labels.part_kinds import summarise_machine, summarise_ports
 from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.catalogue import Cable, Switch
-from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup
 from wizard.model.parts.server_quote import adds_up
 from wizard.model.results.design import Design
@@ -71,7 +70,7 @@ def compare_block(block: QuoteBlock, design: Design | None) -> BlockComparison:
     with suppress(InputFault):
         if block.role in ("nodes", "backup"):
             quoted = node_group(block.server)
-            if design is None or (asked := _asked_machines(block, design.configuration)) is None:
+            if design is None or (asked := _asked_machines(block, design)) is None:
                 return BlockComparison(_NOTHING, _describe(quoted))
             less = tuple(name for name, figure in _FIGURES.items() if figure(quoted) < figure(asked))
             return BlockComparison(_describe(asked), _describe(quoted), less)
@@ -80,12 +79,13 @@ def compare_block(block: QuoteBlock, design: Design | None) -> BlockComparison:
     return BlockComparison(None, None)
 
 
-def _asked_machines(block: QuoteBlock, hardware: Configuration) -> NodeGroup | None:
+def _asked_machines(block: QuoteBlock, design: Design) -> NodeGroup | None:
+    hardware = design.configuration
     if block.role == "backup":
         return None if hardware.backup is None else hardware.backup.servers
     if not hardware.clusters:
         return None
-    cluster = hardware.clusters[0]
+    cluster = hardware.clusters[design.main_index]
     return main_nodes(cluster).changed(
         count=sum(group.count for group in cluster.groups if not group.owned) or cluster.nodes
     )

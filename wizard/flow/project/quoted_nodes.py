@@ -66,5 +66,4 @@ def _main_cluster(design: Design | None, servers: NodeGroup, context: Context) -
     if design is None or not hardware.clusters:
         placeholder = ClusterConfiguration.model_construct(topology=Topology.SINGLE_DISK, groups=(servers,))
         return ClusterEdit.of(hardware.changed(clusters=(placeholder,)), 0, context)
-    roles = [cluster.role for cluster in design.clusters]
-    return ClusterEdit.of(hardware, roles.index("main") if "main" in roles else 0, context)
+    return ClusterEdit.of(hardware, design.main_index, context)
