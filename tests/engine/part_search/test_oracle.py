@@ -10,7 +10,7 @@ from tests.support.solver.choices import SEARCH_CASES, prepare_search, search_pr
 from wizard.engine.network.planning import with_planned_networks
 from wizard.engine.part_search.cheapest import find_cheapest_design
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.requirements.design_standard import enforced_limits
+from wizard.engine.requirements.design_standard import NodeSaving, enforced_limits, node_weight
 from wizard.engine.topologies.node_counts import missed_node_limits
 
 
@@ -54,8 +54,8 @@ def test_the_solver_finds_nothing_cheaper_within_a_standard(name, standard):
         assert (searched.candidate and searched.candidate.cents) == cents, nodes
         if cents is not None:
             solved[nodes] = cents
-    saving = Fraction(0 if standard == "economy" else "0.03")
-    best = min(solved, key=lambda nodes: solved[nodes] / (1 - saving) ** nodes)
+    saving = NodeSaving(Fraction(0 if standard == "economy" else "0.03"), 5)
+    best = min(solved, key=lambda nodes: solved[nodes] * node_weight(saving, nodes))
     found = find_cheapest_design(allowed, cache, fixed_cents).candidate
     assert (found.shape.nodes, found.cents) == (best, solved[best])
 

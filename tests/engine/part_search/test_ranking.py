@@ -134,6 +134,12 @@ def test_a_further_node_must_save_three_percent(total, expected):
     assert rank_offers(*offers)[1] is expected
 
 
+@pytest.mark.parametrize(("total", "expected"), [(98_400, CEPH), (98_600, MESH)])
+def test_a_tenth_node_must_save_half_as_much(total, expected):
+    offers = (with_nodes(make_offer(MESH, 100_000), 9), with_nodes(make_offer(CEPH, total), 10))
+    assert rank_offers(*offers)[1] is expected
+
+
 def test_ranking_names_drawbacks_and_never_a_price():
     offers = (make_offer(MESH, 200), make_offer(CEPH, 100), with_nodes(make_offer(SAN, 99), 9))
     judged, _, _ = rank_offers(*offers, make_offer(Topology.TWO_NODE_SHARED, 80, cause=None))

@@ -10,12 +10,13 @@ import pytest
 from tests.support.engine.equal_vms import plain_project, size, size_every_topology
 from tests.support.engine.projects import make_project
 from tests.support.property_runs import EXAMPLES_OVERRIDE
+from wizard.engine.requirements.design_standard import NodeSaving, node_weight
 from wizard.model.inputs.standard import DESIGN_STANDARDS
 from wizard.model.values.units import GIB, TB
 
 pytestmark = pytest.mark.slow
 
-NODE_SAVING = Decimal("0.03")
+NODE_SAVING = NodeSaving(Fraction("0.03"), 5)
 FIRST_DAY = Fraction("0.85")
 
 
@@ -66,7 +67,7 @@ def test_the_recommendation_meets_its_standard_and_a_further_node_saves_too_litt
     for standard in DESIGN_STANDARDS:
         assessment = size_every_topology(project := random_project(seed, standard=standard))
         design = assessment.chosen
-        saving = 0 if standard == "economy" else NODE_SAVING
+        saving = NodeSaving() if standard == "economy" else NODE_SAVING
         assert design.deviations == (), standard
         assert design.compute.failures_tolerated == 1
         if standard != "economy":
@@ -77,8 +78,8 @@ def test_the_recommendation_meets_its_standard_and_a_further_node_saves_too_litt
         others = [judged.design for judged in (*assessment.topologies, *one_more.topologies) if judged.design]
         within_standard = [other for other in others if not other.deviations]
         for other in within_standard:
-            further = other.configuration.clusters[0].nodes - nodes
-            assert other.ranking_net >= price * (1 - Decimal(saving)) ** further, (standard, other.topology)
+            weighted = Fraction(other.ranking_net) * node_weight(saving, other.configuration.clusters[0].nodes)
+            assert weighted >= Fraction(price) * node_weight(saving, nodes), (standard, other.topology)
         prices.append(design.price.total_net)
     assert prices[0] <= prices[1] < prices[2]
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from wizard.engine.cluster.backup_plan import BackupPlan
 from wizard.engine.part_search.search_cache import SearchCache
-from wizard.engine.requirements.design_standard import enforced_limits
+from wizard.engine.requirements.design_standard import enforced_limits, node_weight
 from wizard.engine.search.new_cluster import search_new_cluster
 from wizard.engine.search.ranking import rank_designs
 from wizard.engine.search.topology_reasons import with_assumption_named
@@ -44,7 +44,8 @@ def _loses_to_replication(design: Design, cache: SearchCache, backup: BackupPlan
     lossy = SearchCache(replace(context, answers=answers), cache.placements)
 
     def nodes_below_price(topology: Topology, further_nodes: int) -> int | None:
-        cents = floor_exact(integer_cents(design.ranking_net) * (1 - limits.node_saving) ** further_nodes) - 1
+        weighted = integer_cents(design.ranking_net) * node_weight(limits.node_saving, design.node_count)
+        cents = floor_exact(weighted / node_weight(limits.node_saving, design.node_count + further_nodes)) - 1
         found = search_new_cluster(SPEC_BY_TOPOLOGY[topology], lossy, backup, cents - (backup.cents if backup else 0))
         return None if found.cluster is None else found.cluster.nodes
 
