@@ -93,6 +93,8 @@ class Location:
     ups: LocationUps | None = None
     towers: int = 0
     """The purchased servers that stand on the floor or a shelf, and so take no rack units."""
+    line_ports: tuple[FreePorts, ...] = ()
+    """On the customer's equipment for the line to the cluster's other site."""
 
 
 def describe_free_ports(ports: Iterable[FreePorts]) -> Text:
