@@ -12,7 +12,7 @@ from wizard.engine.drill.figures import FailureFigures
 from wizard.engine.drill.guests import DownReason
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import placeable_copies, pool_states
-from wizard.model.labels.names import abbreviate_vm_names, join_texts, unchecked_backup_notice
+from wizard.model.labels.names import abbreviate_vm_names, join_texts, lost_time, unchecked_backup_notice
 from wizard.model.parts.erasure import chunks_of
 from wizard.model.results.failures import Answer, Device, DeviceKind, Failure, GuestCounts
 from wizard.model.values.text import Text
@@ -275,7 +275,7 @@ class FailureExplainer:
             summary = Text("Yes, but replicas fall behind")
             details = [Text("Replication has stopped: a VM that restarts elsewhere loses all changes since then.")]
         elif design.storage.kind == "zfs" and (outcome.failover.moved or copies_left < design.storage.copies):
-            summary = Text("All but the last {time:minutes}", time=design.recovery.rpo_minutes)
+            summary = Text("All but the last {time}", time=lost_time(design.recovery.rpo_minutes or 0))
             details = [Text("A VM that starts from its replica loses the changes since the last replication.")]
         elif self.backups_unreachable:
             summary = Text("Yes, but backups are affected")

@@ -16,7 +16,7 @@ from wizard.engine.drill.guests import GuestPlacement
 from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.sites import takeover_sites
-from wizard.model.labels.names import abbreviate_vm_names
+from wizard.model.labels.names import abbreviate_vm_names, lost_time
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE, Standby
 from wizard.model.results.design import Design
 from wizard.model.results.failures import Answer, Failure, GuestCounts, NodeGuests
@@ -144,7 +144,7 @@ class StandbyFailover:
                 Text("Only partly") if down else Text("Yes, after manual intervention"), join_sentences(details)
             ),
             pause=Answer(Text("Up to {time:minutes}", time=recovery.site_rto_minutes), MANUAL_FAILOVER_NOTICE),
-            data=Answer(Text("All but the last {time:minutes}", time=recovery.site_rpo_minutes), loss),
+            data=Answer(Text("All but the last {time}", time=lost_time(recovery.site_rpo_minutes or 0)), loss),
             further=Answer(Text("No"), Text("No further site stands by, and a failed node may stop VMs.")),
             remedy=Text("Keep the lost site switched off, then start its VMs at {site}", site=site),
             text=join_sentences([*details, MANUAL_FAILOVER_NOTICE]),
