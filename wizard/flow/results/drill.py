@@ -7,6 +7,7 @@ from dataclasses import replace
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
+from wizard.flow.results.spare_growth import with_spare_growth
 from wizard.model.inputs.project import Project
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
@@ -82,11 +83,11 @@ def with_drill_results(project: Project, assessment: Assessment, only: Design | 
 
 
 def offer_with_drill_results(offer: Offer) -> Offer:
-    """Return the offer with failure scenarios and downtime added to its design."""
+    """Return the offer with failure scenarios and downtime added to its design, and with its spare growth."""
     design = sizing_result_for(offer.assessment, offer.topology)
     if design is None or offer.sized.failures or not can_drill(offer.sized):
         return offer
     assessment = with_drill_results(offer.project, offer.assessment, design)
     design = sizing_result_for(assessment, offer.topology) or design
     sized = replace(offer.sized, failures=design.failures, downtime=design.downtime)
-    return replace(offer, assessment=assessment, sized=sized)
+    return with_spare_growth(replace(offer, assessment=assessment, sized=sized))
