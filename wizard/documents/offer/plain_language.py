@@ -7,11 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from fractions import Fraction
-from math import ceil
 from typing import Final
 
 from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
-from wizard.model.labels.names import unchecked_backup_notice
+from wizard.model.labels.names import lost_time, unchecked_backup_notice
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.backup import OffsiteCopy, ProviderLine
@@ -23,7 +22,6 @@ from wizard.model.results.site_loss import describe_either_room, survives_loss_o
 from wizard.model.sales.offer import blocker_notice
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
-from wizard.model.values.units import MINUTES_PER_HOUR
 
 ESTIMATE_NOTICE: Final = Text(
     "This is an estimate from example prices and from answers that nobody has checked yet. A partner’s offer can be "
@@ -82,13 +80,6 @@ def describe_design_plainly(design: Design) -> Text:
     if design.rooms and design.topology is not Topology.STRETCH_CEPH:
         return Text("{description} They are in {n:room|rooms}.", description=description, n=len(design.rooms))
     return description
-
-
-def lost_time(minutes: Fraction | int) -> Text:
-    """Return the time whose work a failure loses. It is an upper limit, so it is rounded up."""
-    if minutes > 2 * MINUTES_PER_HOUR:
-        return Text("{n:hour|hours}", n=ceil(minutes / MINUTES_PER_HOUR))
-    return Text("{n:minute|minutes}", n=ceil(minutes))
 
 
 def describe_lost_work(minutes: Fraction | int) -> Text:

@@ -67,7 +67,9 @@ def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: boo
     for branches in groups:
         sites = sum(lines[0].location_count for lines in branches.values())
         names = abbreviate_names([location_name(name, formatter) for name in branches])
-        title = formatter.render(Text("{n:site|sites}: {sites}", n=sites, sites=names))
+        if sites > _MIN_ROOMS_TO_MERGE:
+            names = Text("{name}, {n:site|sites}", name=names, n=sites)
+        title = formatter.render(names)
         rows += ((lines, title, sites) for lines in zip(*branches.values(), strict=True))
     return _with_rows_merged(offer, rows) if rows else offer
 

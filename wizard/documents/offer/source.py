@@ -122,10 +122,13 @@ class DocumentSource:
     @property
     def assumptions(self) -> tuple[Assumption, ...]:
         """The assumptions that the document may show. Import notes are for the vendor, unless they are included."""
-        assumptions = self.offer.assessment.assumptions
-        if self.is_internal or self.has_chapter("imports"):
-            return assumptions
-        return tuple(assumption for assumption in assumptions if assumption.key != "inventory")
+        # The assumption on sizing by usage has each resource's own reserve.
+        omitted = {"workload.reserve_percent"}
+        if not (self.is_internal or self.has_chapter("imports")):
+            omitted.add("inventory")
+        if self.offer.design.recovery.site_rpo_minutes is None:  # No backup is known to survive the site.
+            omitted.add("availability.survive_site_loss")
+        return tuple(assumption for assumption in self.offer.assessment.assumptions if assumption.key not in omitted)
 
     @cached_property
     def parts(self) -> Mapping[str, Part]:

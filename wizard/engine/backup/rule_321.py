@@ -141,8 +141,7 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
         yield context.advice("limit", "backup.copies/too-few", text)
     if len(rule.media) < rule.media_wanted:
         text = Text(
-            "The backups are on {n:kind|kinds} of medium. With {wanted}, such as disks and tape, a fault of one "
-            "kind could not reach all copies.",
+            "The backups are on only {n:type|types} of media. Common practice is {wanted}, such as disk and tape.",
             n=len(rule.media),
             wanted=rule.media_wanted,
         )
@@ -155,7 +154,9 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
         )
         if "tape" in rule.media or "removable" in rule.media:
             key = "backup.offsite_copies/media-on-site"
-            text = Text("Take the ejected media off site, and decide who is responsible for that.")
+            text = Text("Take the removable disks off site, and decide who is responsible for that.")
+            if "tape" in rule.media:
+                text = Text("Take the tapes off site, and decide who is responsible for that.")
         yield context.advice("limit", key, text.filled(wanted=rule.offsite_wanted))
     if rule.offline < rule.offline_wanted:
         text = Text(

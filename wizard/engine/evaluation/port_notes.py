@@ -14,6 +14,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Traffic
+from wizard.model.results.ports import RESTORE_NOTE
 from wizard.model.values.text import Text
 
 
@@ -43,7 +44,7 @@ def port_notes(
     if backup is None or network.name != restores_over:
         return
     if _restore_minutes_at(slower_gbps, cluster, context) > backup.restore_all_minutes:
-        yield Text("Restoring all VMs takes {time:minutes}.", time=backup.restore_all_minutes)
+        yield RESTORE_NOTE.filled(time=backup.restore_all_minutes)
 
 
 def _restore_minutes_at(gbps: int, cluster: ResolvedCluster, context: Context) -> int:
