@@ -55,8 +55,6 @@ def _write_network_sheet(book: WorkbookWriter) -> None:
     for network, sites in _networks_with_sites(source):
         _write_network(sheet, book, row, network, sites)
         row += 1
-    if row > _HEADER_ROW + 1:
-        sheet.autofilter(_HEADER_ROW, 0, row - 1, len(titles) - 1)
     book.write_text(
         sheet, row + 1, 0, book.render(Text("Ports per node")), book.cell_format(bold=True, indent=1, align="left")
     )

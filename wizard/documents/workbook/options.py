@@ -8,7 +8,6 @@ from decimal import Decimal
 from wizard.documents.drawings.scene import PALETTE
 from wizard.documents.offer.bill import describe_line, line_kind_label
 from wizard.documents.workbook.bill import (
-    PROTECTION_OPTIONS,
     BillReferences,
     SummedRows,
     amount_column,
@@ -65,7 +64,7 @@ def write_options_sheet(sheet: Worksheet, book: WorkbookWriter, bill_refs: BillR
     _write_option_sums(sheet, book, bill_refs, excluded, row + 1)
     book.set_print_area(sheet, row + 4, _OPTION_CHANGE)
     sheet.set_column(BillColumn.HEADING, BillColumn.HEADING, options={"hidden": True})
-    sheet.protect("", PROTECTION_OPTIONS)
+    book.protect_sheet(sheet)
 
 
 def _write_line(sheet: Worksheet, book: WorkbookWriter, line: OfferLine, row: int, bill_refs: BillReferences) -> None:

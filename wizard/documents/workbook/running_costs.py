@@ -29,7 +29,6 @@ _LABEL_COLUMN = 0
 _FIRST_YEAR_COLUMN = 1
 _FIRST_INPUT_ROW = 1
 _CHART_ROWS = 18
-_PROTECTION_OPTIONS = {"format_columns": True, "format_rows": True}
 
 
 @dataclass(frozen=True)
@@ -93,7 +92,7 @@ def write_running_costs_sheet(book: WorkbookWriter, bill_refs: BillReferences) -
         write_business_case_sheet(book, costs, staying, moving)
     book.set_print_area(sheet, end - 1, costs.years + 5)
     sheet.freeze_panes(header + 1, 1)
-    sheet.protect("", _PROTECTION_OPTIONS)
+    book.protect_sheet(sheet)
 
 
 def _inputs(costs: YearlyCosts) -> Mapping[str, CostInput]:
