@@ -228,7 +228,7 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "note",
-        f"{ITEM}: sold at or below its purchase price. In a tender this can look like cost shifting.",
+        f"{ITEM}: sold at or below its purchase price.",
         case_with_terms(edits=({"key": KEY, "unit_net": "100.00"},), margin_reason="agreed"),
         case_with_terms(edits=({"key": KEY, "unit_net": "100.01"},), margin_reason="agreed"),
     ),
@@ -303,8 +303,16 @@ def test_remark_appears_only_where_it_applies(level, sentence, concerned, other)
 def test_every_remark_has_a_test_case() -> None:
     modules = (send_checks, customer_view, survey_remarks)
     templates = [text.replace("'", "’") for module in modules for text in sentence_templates(module)]
-    # These need a server with its parts: see test_server_prices.py.
-    of_servers = ("the server has", "of this server", "and {n} more", "another server model")
+    # These need a server with its parts: see test_server_prices.py and test_server_costs.py.
+    of_servers = (
+        "the server has",
+        "of this server",
+        "and {n} more",
+        "another server model",
+        "only some servers",
+        "estimated cost",
+        "cost shifting",
+    )
     templates = [text for text in templates if not any(words in text for words in of_servers)]
     templates = [text for text in templates if "binds you" not in text]  # a cable: see test_confirmation.py
     assert uncovered_templates(templates, [sentence for _, sentence, *_ in REMARK_CASES]) == []
