@@ -336,6 +336,7 @@ def _build_position(source: DocumentSource, line: OfferLine) -> BillPosition:
         ean=line.article.ean or None,
         includes=line.article.includes,
         contents=line.article.contents,
+        ocp_quantity=int(line.ocp_quantity),
         warranty=line.article.warranty or None,
         response=line.article.response or None,
         **_placement_fields(source, line),

@@ -1,11 +1,41 @@
 """What a bill must say, so that it can be ordered and installed as listed."""
 
+import io
+import math
+import re
+from pathlib import Path
+
+import openpyxl
 import pytest
 
-from tests.support.deals import Deal
+from tests.support.days import DAY
+from tests.support.deals import Deal, deal_of
+from tests.support.documents.reading import pdf_pages
+from tests.support.examples import assess_example
+from wizard.flow.export_options import Order
+from wizard.flow.offers import make_offer
+from wizard.flow.quoting import order_contents
 from wizard.flow.results.outcome import main_site_design
 from wizard.model.inputs.project import Project
 from wizard.model.results.design_names import design_headline
+from wizard.model.values.text import ENGLISH
+from wizard.persistence.projects import read_project
+
+pytestmark = pytest.mark.slow
+
+
+def file_of(deal, kind, edition="bill"):
+    offer = make_offer(deal.project, deal.assessment, on=DAY)
+    (content,) = order_contents(offer, ENGLISH, Order(kinds=(kind,), edition=edition)).values()
+    return content
+
+
+def pages_of(deal, edition="bill"):
+    return [" ".join(page.split()) for page in pdf_pages(file_of(deal, "pdf", edition))]
+
+
+def workbook_of(deal, edition="bill"):
+    return openpyxl.load_workbook(io.BytesIO(file_of(deal, "xlsx", edition)))
 
 
 def office_and_shop(order):
@@ -16,9 +46,64 @@ def office_and_shop(order):
     return Deal(Project.model_validate(data | {"availability": {"ha": True}}))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("order", [1, -1])
 def test_the_main_cluster_need_not_be_the_first(order):
     design = office_and_shop(order).design
     assert str(design_headline(design)) == "3 nodes with Ceph, plus 1 more site"
     assert main_site_design(design).node_count == design.configuration.clusters[design.main_index].nodes == 3
+
+
+def test_a_third_card_in_two_pcie_slots_says_ocp_in_every_file_of_an_earlier_draft():
+    deal = Deal(read_project(Path("tests/data/releases/baed8b10/ocp-cards.rackwright")))
+    nodes = deal.design.node_count
+    for edition in ("bill", "offer", "request"):
+        assert "1 per server in OCP 3.0 form" in " ".join(pages_of(deal, edition))
+        assert b"1 per server in OCP 3.0 form" in file_of(deal, "csv", edition)
+    assert f'"ocp_quantity": {nodes}'.encode() in file_of(deal, "json")
+    (row,) = (row for row in workbook_of(deal)["Order list"].values if "of these in OCP" in str(row[4]))
+    assert f"{nodes} of these" in row[4]
+    assert not row[10]
+    assert b"OCP 3.0 form" not in file_of(deal_of(5), "csv")
+
+
+@pytest.mark.parametrize("guests", [8, 30, 150])
+def test_sizing_is_page_two_and_no_page_has_a_single_item(guests):
+    pages = pages_of(deal_of(guests, backup__offsite="one-way"))
+    for words in ("Sizing", "From raw to usable storage", "Network ports of each node", "manage the node remotely"):
+        assert words in pages[1]
+    assert "Parts and services" in pages[2]
+    assert "What you provide" in pages[-1]
+    assert "3 × 1 Gbit/s RJ45 (1 of them" in pages[-1]
+    assert 1 not in [len(re.findall(r"\b\d\d\.\d{4}\b", page)) for page in pages]
+
+
+@pytest.mark.parametrize("guests", [3, 12, 40, 150])
+def test_the_stated_spare_growth_is_the_most_without_a_blocker(guests):
+    deal = deal_of(guests, workload__growth_percent_per_year=0)
+    percent = int(re.search(r"takes (\d+) % more", pages_of(deal)[1])[1])
+    deal.answer({"configuration": deal.hardware, "workload.years": 1})
+    assert not deal.answer({"workload.growth_percent_per_year": percent}).design.blockers
+    assert deal.answer({"workload.growth_percent_per_year": percent + 2}).design.blockers
+
+
+def test_the_cores_last_as_their_exact_need_grows():
+    design = deal_of(7, workload__growth_percent_per_year=20, workload__groups__0__vcpus=2).design
+    cores = max((row for row in design.runway if row.resource == "cores"), key=lambda row: row.failures)
+    assert cores.months == int(12 * math.log(cores.available / 3.5, 1.2))
+
+
+def test_a_stretch_clusters_bill_has_the_risk_of_a_cut_and_the_ports_of_the_line():
+    last_page = pages_of(Deal(assess_example("two-sites")[0]))[-1]
+    assert "If all routes between the sites are cut" in last_page
+    assert re.search(r"Ports of your line .*?: \d × \d+ Gbit/s", last_page)
+
+
+def test_only_lists_have_filters_and_nothing_refers_to_their_rows():
+    book = workbook_of(deal_of(30), "complete")
+    lists = {sheet.title for sheet in book if sheet.auto_filter.ref}
+    assert {"Order list", "Cabling"} <= lists
+    assert lists.isdisjoint({"Bill of materials", "Sizing", "Network", "Calculations"})
+    assert not any(book[title].protection.sheet for title in lists)
+    assert all(book[title].protection.sheet for title in ("Sizing", "Network", "Calculations"))
+    formulas = " ".join(str(cell.value) for sheet in book for row in sheet for cell in row if cell.data_type == "f")
+    assert not [title for title in lists if re.search(rf"{title}'?!", formulas)]
