@@ -85,9 +85,9 @@ def test_a_line_that_is_too_slow_is_a_reason_in_figures():
 
 
 @pytest.mark.slow
-def test_a_site_rto_below_the_manual_start_is_refused():
+def test_a_site_rto_below_the_manual_start_is_not_met():
     assert size(standby(60, {"site_rto_minutes": 120})).chosen.recovery.site_rto_minutes == 120
-    assert "here it takes 2 h" in reasons(size(standby(60, {"site_rto_minutes": 119})))[0]
+    assert "here it takes 2 h" in str(size(standby(60, {"site_rto_minutes": 119})).chosen.missed_requirements[0])
 
 
 def test_standby_capacity_is_not_usable_capacity():
