@@ -32,9 +32,14 @@ def test_the_assumed_copy_is_the_one_that_an_answer_gives_until_it_is_declined()
     assert not has_copy(Deal(change_project(deal.project, {"workload.years": 4})))
 
 
-@pytest.mark.parametrize("short", [0, 5000])
-def test_a_budget_drops_the_copy_first_and_says_so(short):
-    budget = {"budget.net": declined().total - short}
+def test_a_budget_takes_cheaper_parts_before_it_drops_the_copy():
+    deal = deal_of(30, "rooms").answer({"budget.net": declined().total - 5000})
+    assert has_copy(deal)
+    assert deal.total <= deal.assessment.budget_net
+
+
+def test_a_budget_that_drops_the_copy_says_so():
+    budget = {"budget.net": declined().total}
     deal = deal_of(30, "rooms").answer(budget)
     assert deal.hardware == declined().answer(budget).hardware
     assert CONCESSION in str(describe_budget_effect(deal.assessment))
