@@ -13,7 +13,7 @@ from wizard.flow.configurator.suggestions import OwnDesign
 from wizard.flow.configurator.tabs import design_tabs, is_own_design, with_automatic_design
 from wizard.flow.offer.remedy_options import RemedyTrial
 from wizard.flow.project.planning_rules import project_rules
-from wizard.flow.scenarios.budget_ways import find_ways_out
+from wizard.flow.scenarios.budget_ways import way_to_requirement
 from wizard.flow.scenarios.conflicts import find_conflicts
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.flow.scenarios.remedy_table import REMEDY_RULES
@@ -71,7 +71,7 @@ def further_prices(
     remedies = [trial.change for trial in trials]
     yield (prices := replace(prices, fixes=(*prices.fixes, *remedies), upgrades=_upgrades_among(trials)))
     if design is not None and design.missed_requirements:
-        yield (prices := replace(prices, way_out=next(find_ways_out(pricer, language), None)))
+        yield (prices := replace(prices, way_out=next(way_to_requirement(pricer, language), None)))
     yield (prices := replace(prices, hints=tuple(saving_hints(pricer, project_rules(project)))))
     if own is not None and project.has_fixed_servers:
         with suppress(InputFault):
