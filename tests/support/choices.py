@@ -10,7 +10,7 @@ from wizard.flow.scenarios.design_prices import further_prices
 from wizard.flow.scenarios.failure_levels import price_failure_levels
 from wizard.flow.scenarios.redesign import find_redesign
 from wizard.flow.scenarios.remedies import find_remedies
-from wizard.flow.scenarios.site_choices import price_layouts
+from wizard.flow.scenarios.site_choices import price_site_rows
 from wizard.flow.scenarios.topology_prices import topology_prices
 from wizard.flow.self_assessment.result import assess_choices
 from wizard.flow.sizing import with_recommended_hardware
@@ -55,7 +55,10 @@ def budget_choices(deal):
 
 
 def site_choices(deal):
-    return _listed("sites", price_layouts(deal.pricer, ENGLISH))
+    *_, rows = price_site_rows(deal.pricer, ENGLISH)
+    # Where the line is too slow, a row shows another project than its click gives.
+    possible = [row for row in rows.values() if row and row.obstacle is None and row.change.project is row.project]
+    return _listed("sites", (row.change for row in possible if row.project is not deal.project))
 
 
 def today_choices(deal):

@@ -29,7 +29,8 @@ from wizard.flow.project.site_layout import (
     with_site_role,
 )
 from wizard.flow.results.outcome import offered_solution_name
-from wizard.flow.results.sites import describe_layout_result
+from wizard.flow.results.sites import describe_layout_problems
+from wizard.flow.scenarios.site_rows import needed_mbps
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.pins import Pins
@@ -150,10 +151,10 @@ def test_the_configurator_shows_the_main_site_of_a_standby_design():
     assert design_values(design)["topology"] is design.active_sites[0].topology
     assert site_choices(design) == [("Main", "Main"), ("Reserve", "Reserve")]
     assert str(offered_solution_name(assessment)).endswith("with a standby site")
-    text, fits = describe_layout_result(project, assessment)
-    assert fits
+    text = describe_layout_problems(project, assessment)
+    assert text is None
     total = design.standby.links[0].mbps_needed + design.backup.offsite_copy.mbps_needed
-    assert f"needs {total} Mbit/s" in str(text)
+    assert needed_mbps("mirror", design) == total
 
 
 @pytest.mark.slow
@@ -161,8 +162,7 @@ def test_the_configurator_shows_the_main_site_of_a_standby_design():
     ("project", "figure"), [(sites.standby(gbps=0.002), "Mbit/s"), (sites.three_rooms(rtt_ms=40), "40 ms")]
 )
 def test_a_layout_that_does_not_fit_is_explained_in_figures(project, figure):
-    text, fits = describe_layout_result(project, bundled_sizer().size(project, DAY, offered_only=True))
-    assert not fits
+    text = describe_layout_problems(project, bundled_sizer().size(project, DAY, offered_only=True))
     assert figure in str(text)
 
 

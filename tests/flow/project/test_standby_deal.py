@@ -8,7 +8,7 @@ from tests.support.engine.projects import make_context
 from tests.support.features import SIZER
 from wizard.engine.hardware_changes.quoted import with_quoted_backup
 from wizard.flow.installation.plan import build_handover_plan
-from wizard.flow.results.sites import describe_layout_result, layout_obstacle
+from wizard.flow.results.sites import describe_layout_problems, layout_obstacle
 from wizard.flow.scenarios.site_choices import layout_change
 from wizard.model.values.text import ENGLISH
 
@@ -52,8 +52,8 @@ def test_each_backup_server_has_the_ports_of_its_site_and_is_otherwise_the_same(
 @pytest.mark.parametrize(("rtt_ms", "gbps", "expected"), [(12, 25, "12 ms apart"), (1, 1, "1 Gbit/s"), (1, 25, None)])
 def test_sites_names_the_uncovered_vms_and_the_obstacle_to_one_cluster(rtt_ms, gbps, expected):
     deal = standby_deal(rtt_ms=rtt_ms, gbps=gbps)
-    text, _ = describe_layout_result(deal.project, deal.assessment)
-    assert "does not apply to 3 VMs (Shop)" in str(text)
+    text = describe_layout_problems(deal.project, deal.assessment)
+    assert "does not take over 3 VMs" in str(text)
     obstacle = layout_obstacle(deal.pricer.price(layout_change("rooms", ENGLISH)))
     if expected is None:
         assert obstacle is None

@@ -28,7 +28,11 @@ LinkField = Literal["rtt_ms", "gbps"]
 _HEAD_OFFICE: Final = Text("Headquarters")
 _STANDBY_SITE: Final = Text("Standby site")
 SITE_LOSS_PATH: Final = "availability.survive_site_loss"
-SITE_TARGET_PATHS: Final = ("availability.site_rpo_minutes", "availability.site_rto_minutes")
+SITE_RPO_PATH: Final = "availability.site_rpo_minutes"
+SITE_RTO_PATH: Final = "availability.site_rto_minutes"
+SITE_TARGET_PATHS: Final = (SITE_RPO_PATH, SITE_RTO_PATH)
+STANDBY_RPO_MINUTES: Final = {"hourly": 180, "mirror": 30}
+"""The answers that two rows of the Sites step enter for the user."""
 
 
 def site_names(project: Project, *roles: str) -> list[str]:
@@ -225,8 +229,11 @@ def list_removed_input(before: Project, after: Project) -> list[Text]:
         parts.append(Text("Sites removed, with their links: {names}.", names=abbreviate_names(removed)))
     if moved := sum(group.count for group in before.workload.groups if group.site in removed):
         parts.append(Text("{n:VM now runs|VMs now run} at the main site.", n=moved))
-    if any(get_answer(before, path) != get_answer(after, path) for path in SITE_TARGET_PATHS):
+    rpo = get_answer(before, SITE_RPO_PATH)
+    if get_answer(before, SITE_RTO_PATH) != get_answer(after, SITE_RTO_PATH):
         parts.append(Text("The limits for the loss of a site were cleared."))
+    elif rpo not in (None, get_answer(after, SITE_RPO_PATH), *STANDBY_RPO_MINUTES.values()):
+        parts.append(Text("Your limit of {time:minutes} for lost data no longer applies.", time=rpo))
     return parts
 
 

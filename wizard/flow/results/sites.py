@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from wizard.documents.offer.plain_language import describe_lost_work, describe_uncovered_vms
+from collections.abc import Iterator, Sequence
+
 from wizard.flow.project.site_layout import site_layout, site_names
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.standby import REPLICATION_LABELS, Standby
+from wizard.model.parts.standby import REPLICATION_LABELS
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.findings import Reason
 from wizard.model.results.site_loss import describe_either_room, site_failovers
-from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
 
@@ -44,47 +44,28 @@ def describe_standby(design: Design) -> Text | None:
     return join_texts(filter(None, (method, describe_site_recovery(design))), " ")
 
 
-def describe_layout_result(project: Project, assessment: Assessment) -> tuple[Text | None, bool]:
-    """Return what the loss of a site means or why nothing fits, and whether it fits."""
+def describe_layout_problems(project: Project, assessment: Assessment) -> Text | None:
+    """Return why nothing fits, which requirements the design misses, or which VMs no other site takes over."""
     design = assessment.chosen
     if design is None or design.missed_requirements:
         reasons = _layout_reasons(project, assessment)
         if design is None:
-            return join_texts([reason.text for reason in reasons] or (assessment.recommendation,), "\n"), False
+            return join_texts([reason.text for reason in reasons] or (assessment.recommendation,), "\n")
         # The missed requirement already names a latency that is too high.
         further = [reason.text for reason in reasons if not reason.rule.startswith("cluster.latency_")]
-        return join_texts((*design.missed_requirements, *further), "\n"), False
+        return join_texts((*design.missed_requirements, *further, *_describe_uncovered(design)), "\n")
     if design.blockers:
-        return design.blockers[0].text, False
-    sentences = []
-    for failover in site_failovers(design)[:1]:
-        if failover.rpo_minutes is not None and failover.rto_minutes is not None:
-            outage = approximate_duration(failover.rto_minutes)
-            site = describe_either_room(failover.rooms) if failover.rooms else Text("a site")
-            sentences.append(Text("If {site} is lost, work resumes after {time}.", site=site, time=outage))
-            sentences.append(describe_lost_work(failover.rpo_minutes))
-            if not failover.is_automatic:
-                sentences += describe_uncovered_vms(design)
-    if design.standby is not None and design.standby.links:
-        sentences.append(_describe_line(design, design.standby))
-    return join_texts(sentences, " ") if sentences else None, True
+        return design.blockers[0].text
+    return next(_describe_uncovered(design), None)
 
 
-def _describe_line(design: Design, standby: Standby) -> Text:
-    """Return the bandwidth that the standby site needs, for the copy of the backups too."""
-    backup_mbps = 0
-    for location in design.locations:
-        if location.role == "standby":
-            backup_mbps += sum(link.mbps_needed or 0 for link in location.links if link.purpose == "backup")
-    total = standby.total_mbps_needed + backup_mbps
-    if not backup_mbps:
-        return Text("The standby site needs {mbps:number} Mbit/s.", mbps=total)
-    text = Text("The standby site needs {mbps:number} Mbit/s, {backup:number} of them for backups.")
-    return text.filled(mbps=total, backup=backup_mbps)
+def _describe_uncovered(design: Design) -> Iterator[Text]:
+    if design.standby is not None and design.standby.unprotected_guests:
+        yield Text("The standby site does not take over {n:VM|VMs}.", n=design.standby.unprotected_guests)
 
 
-def layout_obstacle(change: PricedChange) -> Text | None:
-    """Return why the layout that a change chooses cannot be built, if that is so."""
+def layout_obstacle(change: PricedChange, *, is_mirror: bool = False) -> Text | None:
+    """Return why the layout that a change chooses cannot be built, with a mirror or else from backups."""
     assessment = change.assessment
     if assessment is None:
         return change.obstacle
@@ -93,11 +74,22 @@ def layout_obstacle(change: PricedChange) -> Text | None:
     is_other_layout = False
     if design is not None and site_layout(change.project) == "rooms":
         is_other_layout = not any(cluster.rooms > 1 for cluster in design.configuration.clusters)
-    if design is None or is_other_layout:
+    if change.design is None or is_other_layout:
         reasons = _layout_reasons(change.project, assessment)
         if reasons:
-            return reasons[0].text
+            return _reason_for_method(reasons, is_mirror=is_mirror)
     return change.obstacle
+
+
+def _reason_for_method(reasons: Sequence[Reason], *, is_mirror: bool) -> Text:
+    """Return the reason against the wanted kind of copy; there is one for each method."""
+    labels = [label for method, label in REPLICATION_LABELS.items() if (method != "backup-sync") == is_mirror]
+    matching = [reason for reason in reasons if any(value in labels for _, value in reason.text.values)]
+    if not matching:
+        return reasons[0].text
+    # A method for another kind of storage is no news while one for this kind has a reason of its own.
+    reason = min(matching, key=lambda reason: reason.rule in ("fleet.failover", "standby.zsync_guests"))
+    return next(value for _, value in reason.text.values if isinstance(value, Text) and value not in labels)
 
 
 def _layout_reasons(project: Project, assessment: Assessment) -> tuple[Reason, ...]:

@@ -1,20 +1,49 @@
-"""The site layouts as changes, each of which replaces the present one."""
+"""The site layouts and the standby site's kinds of copy as changes, each of which replaces the present one."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from functools import partial
-from typing import Final
+from itertools import chain
+from typing import Final, Literal, NamedTuple
 
 from wizard.flow.project.branch_standby import branch_rows, covers_branches, with_branches_covered
-from wizard.flow.project.site_layout import MainLayout, main_layout, with_main_layout
+from wizard.flow.project.site_layout import (
+    SITE_RPO_PATH,
+    STANDBY_RPO_MINUTES,
+    LinkKind,
+    MainLayout,
+    link_value,
+    main_layout,
+    site_names,
+    with_link_value,
+    with_main_layout,
+)
+from wizard.flow.project.stored_hardware import release_parts
+from wizard.flow.results.sites import layout_obstacle
+from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, price_tick, why_unavailable
+from wizard.flow.scenarios.site_savings import has_offsite_backup
+from wizard.model.inputs.answers import get_answer, with_answer
+from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
+from wizard.model.results.design import Design
 from wizard.model.values.text import Language, Text
+from wizard.model.values.units import MINUTES_PER_DAY
+from wizard.ui.widgets.base import not_none
 
 LAYOUT_TITLES: Final[Mapping[MainLayout, Text]] = {
     "single": Text("One site"),
     "rooms": Text("Two sites, one cluster"),
     "standby": Text("Two sites, one on standby"),
+}
+RowKey = Literal["single", "copy", "daily", "hourly", "mirror", "rooms"]
+"""The rows of the Sites step. ``copy`` is one site with an off-site copy, which is chosen on another step."""
+STANDBY_ROWS: Final[tuple[RowKey, ...]] = ("daily", "hourly", "mirror")
+ROWS_BY_LAYOUT: Final[Mapping[MainLayout, tuple[RowKey, ...]]] = {
+    "single": ("single", "copy"),
+    "standby": STANDBY_ROWS,
+    "rooms": ("rooms",),
 }
 BRANCH_COVER_KEY: Final = "standby-branches"
 BRANCH_COVER_TITLE: Final = Text("The standby site takes over the branches too")
@@ -37,3 +66,107 @@ def price_branch_cover(pricer: ChangePricer) -> Iterator[PricedChange]:
     if branch_rows(pricer.project):
         toggle = partial(with_branches_covered, is_covered=not covers_branches(pricer.project))
         yield pricer.price(Change(BRANCH_COVER_KEY, BRANCH_COVER_TITLE, toggle))
+
+
+class RowPrice(NamedTuple):
+    """What a row of the Sites step gives."""
+
+    project: Project
+    """The project after a click."""
+    change: PricedChange
+    """What the row shows: that project or, if only its line is too slow, the project without that bandwidth."""
+    obstacle: Text | None = None
+
+
+RowPrices = Mapping[RowKey, RowPrice | None]
+"""The rows that are known so far; None for one that is not shown."""
+
+
+def row_change(key: RowKey, language: Language) -> Change:
+    """Return what a click on a row does."""
+    if key not in STANDBY_ROWS:
+        return layout_change("rooms" if key == "rooms" else "single", language)
+
+    def apply(project: Project) -> Project:
+        if not site_names(project, "standby"):
+            project = with_main_layout(project, "standby", language)
+        return with_answer(project, SITE_RPO_PATH, STANDBY_RPO_MINUTES.get(key))
+
+    return Change(key, LAYOUT_TITLES["standby"], apply)
+
+
+def selected_rows(project: Project, design: Design | None) -> list[RowKey]:
+    """Return the row of a project's layout. A cluster across two sites can have a standby row as well."""
+    layout = main_layout(project)
+    rows: list[RowKey] = [] if layout == "standby" else [layout]
+    if site_names(project, "standby"):
+        rows.append(_standby_row(project, design))
+    return rows
+
+
+def _standby_row(project: Project, design: Design | None) -> RowKey:
+    if design is not None and design.standby is not None and not design.blockers:
+        if design.standby.method != "backup-sync":
+            return "mirror"
+        return "daily" if design.standby.interval_minutes >= MINUTES_PER_DAY else "hourly"
+    minutes = get_answer(project, SITE_RPO_PATH)
+    if minutes is None:
+        return "daily"
+    return "mirror" if minutes < STANDBY_RPO_MINUTES["hourly"] else "hourly"
+
+
+def price_site_rows(pricer: ChangePricer, language: Language) -> Iterator[RowPrices]:
+    """Yield ever more rows, the selected ones first."""
+    prices: dict[RowKey, RowPrice | None] = {}
+    for key in selected_rows(pricer.project, pricer.assessment.chosen):
+        prices[key] = _price_row(key, replace(row_change(key, language), apply=lambda project: project), pricer)
+        yield dict(prices)
+    for key in chain(*ROWS_BY_LAYOUT.values()):
+        if key in prices:
+            continue
+        if key == "copy":
+            prices[key] = _price_copy(not_none(prices["single"]).change, pricer)
+        else:
+            prices |= _price_unselected(key, prices, pricer, language)
+        yield dict(prices)
+
+
+def _price_unselected(key: RowKey, known: RowPrices, pricer: ChangePricer, language: Language) -> RowPrices:
+    price = _price_row(key, row_change(key, language), pricer)
+    if key not in ("daily", "hourly") or price.obstacle is not None:
+        return {key: price}
+    kind = _standby_row(price.project, price.change.design)
+    if kind == key:
+        return {key: price}
+    if key == "daily" and kind not in known:  # That kind of copy needs no requirement.
+        return {key: None, kind: price}
+    return {key: None}
+
+
+def _price_row(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice:
+    priced = pricer.price(change)
+    project = priced.project
+    obstacle = layout_obstacle(priced, is_mirror=key == "mirror")
+    if obstacle is None or priced.fault is not None:
+        return RowPrice(project, priced, obstacle)
+    link: LinkKind = "rooms" if key == "rooms" else "standby"
+    if link_value(project, link, "gbps") is not None:
+        any_line = pricer.price(Change.to(with_link_value(project, None, link, "gbps"), key, change.title))
+        if layout_obstacle(any_line) is None:
+            return RowPrice(project, any_line)
+    if project.fixed_parts:
+        released = pricer.price(Change.to(release_parts(project, project.fixed_parts), key, change.title))
+        if layout_obstacle(released) is None:
+            obstacle = Text("It does not work with the hardware that you chose under Design.")
+    return RowPrice(project, priced, obstacle)
+
+
+def _price_copy(single: PricedChange, pricer: ChangePricer) -> RowPrice | None:
+    """Return one site with an off-site copy, if it has none and one can be added."""
+    design = single.design
+    if design is None or has_offsite_backup(design) or why_unavailable(OFFSITE_ROW, single.project, design):
+        return None
+    ticked = price_tick(OFFSITE_ROW, replace(pricer, project=single.project, assessment=not_none(single.assessment)))
+    if ticked.design is None or not has_offsite_backup(ticked.design):
+        return None
+    return RowPrice(ticked.project, ticked)

@@ -58,7 +58,7 @@ class BackupRowControls:
         set_checked_silently(self.box, chosen is not None)
         self.box.setEnabled(obstacle is None)
         choices = [prices.get(purchase.key) for purchase in (row.removal, *row.kinds)]
-        lines = [localise(obstacle or self._effect(project))]
+        lines = [localise(obstacle or self._effect(project, design))]
         if obstacle is None:
             lines += format_side_changes(choices)
         self.effect.setText("\n".join(lines))
@@ -74,7 +74,9 @@ class BackupRowControls:
             self.price.setText(_format_included(prices.get(row.removal.key), design, has_copies=has_copies))
         self.box.setAccessibleDescription(f"{self.effect.text()}, {self.price.text()}")
 
-    def _effect(self, project: Project) -> Text:
+    def _effect(self, project: Project, design: Design | None) -> Text:
+        if self.row.item == "backup" and design is not None and design.configuration.syncs_backups:
+            return Text("The standby site restores from these backups")
         if self.row.item == "backup" and project.backup_product:
             return customer_backup_label(project.backup_product)
         return self.row.effect

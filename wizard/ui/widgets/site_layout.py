@@ -72,8 +72,8 @@ _MAX_NAME_LENGTH = 28
 _MIN_TILE_WIDTH: Final = 130
 
 
-class SiteLayoutCard(Card):
-    """One choice of three layouts, and a tick for branches."""
+class LayoutChoice(Card):
+    """What each view of the layouts has below them: the ticks for branches, and what the last choice removed."""
 
     branch_added = Signal()
 
@@ -81,18 +81,9 @@ class SiteLayoutCard(Card):
         super().__init__(heading)
         self._session = session
         self._removed: tuple[Project, Text | None] | None = None
-        self.tiles: dict[MainLayout, PricedTile] = {}
-        no_prices: Mapping[str, PricedChange] = {}
-        self.pricer = BackgroundPricer(session, session.layouts_worker, self._price_layouts, no_prices, self)
-        self.pricer.priced.connect(self.refresh)
-        columns = ResponsiveColumns(len(LAYOUT_TITLES), _MIN_TILE_WIDTH, gaps=(10, 10))
-        for layout, title in LAYOUT_TITLES.items():
-            text = localise(_LAYOUT_EFFECTS[layout])
-            tile = PricedTile(localise(title), text, name=f"layout-{layout}", picture=site_layout_scene(layout))
-            tile.toggled.connect(self._on_toggled)
-            self.tiles[layout] = tile
-            columns.add(tile)
-        self.add(columns)
+
+    def add_foot(self) -> None:
+        """Add the ticks and the note."""
         self.branches = QCheckBox(tr("Branches with their own servers"))
         self.branches.setObjectName("layout-branches")
         self.branches.setAccessibleName(self.branches.text())
@@ -116,11 +107,11 @@ class SiteLayoutCard(Card):
         row.addStretch(1)
         self.add(self._cover_row)
 
-    def _show_branch_cover(self) -> None:
+    def show_branch_cover(self, change: PricedChange | None) -> None:
+        """Show the tick for the branches' VMs, with what a click on it costs."""
         project = self._session.project
         self._cover_row.setVisible(bool(branch_rows(project)))
         set_checked_silently(self.cover, covers_branches(project))
-        change = self.pricer.prices.get(BRANCH_COVER_KEY)
         price = ""
         if change is not None and not self.cover.isChecked():
             price = format_difference(change)
@@ -138,24 +129,9 @@ class SiteLayoutCard(Card):
         """Check the project's layouts, and say what the last choice removed until the project changes again."""
         project = self._session.project
         set_checked_silently(self.branches, _has_branches(project))
-        for layout, tile in self.tiles.items():
-            set_checked_silently(tile, layout == main_layout(project))
-            change = self.pricer.prices.get(layout)
-            obstacle = None if change is None else layout_obstacle(change)
-            tile.set_description(localise(obstacle or _LAYOUT_EFFECTS[layout]))
-            if obstacle is not None:
-                tile.show_price(tr("does not fit"))
-            else:
-                tile.show_price("" if change is None else format_difference(change))
-        self._show_branch_cover()
         note = self._removed[1] if self._removed is not None and self._removed[0] is project else None
         self.removed_note.setText(localise(note))
         self.removed_note.setVisible(note is not None)
-
-    def _price_layouts(self, pricer: ChangePricer) -> Iterator[Mapping[str, PricedChange]]:
-        is_priced = pricer.assessment.chosen is not None and not self._session.plain
-        changes = chain(price_branch_cover(pricer), price_layouts(pricer, i18n.current_language())) if is_priced else ()
-        return accumulate(({change.key: change} for change in changes), or_)
 
     def with_layout(self, layout: SiteLayout, rooms: int = 2, *, wanted: bool = True) -> Project:
         """Return the project with or without a layout, and remember what that removes."""
@@ -176,12 +152,10 @@ class SiteLayoutCard(Card):
             for path in [path for path in self._session.drafts if path.startswith(_DRAFT_PREFIXES[layout])]:
                 self._session.drop_draft(path)
 
-    def _on_toggled(self) -> None:
-        sender = self.sender()
-        layout = next(layout for layout, tile in self.tiles.items() if tile is sender)
-        project = with_main_layout(self._session.project, layout, i18n.current_language())
+    def choose(self, project: Project, title: Text) -> None:
+        """Make a project with another layout the current one."""
         self._note_removed_input(project)
-        self._session.apply_change(project, LAYOUT_TITLES[layout])
+        self._session.apply_change(project, title)
         self.refresh()
 
     def _on_branches_toggled(self, is_checked: bool) -> None:
@@ -189,6 +163,50 @@ class SiteLayoutCard(Card):
         self.refresh()
         if is_checked:
             self.branch_added.emit()
+
+
+class SiteLayoutCard(LayoutChoice):
+    """A tile for each of the three layouts."""
+
+    def __init__(self, session: Session, heading: str = "") -> None:
+        super().__init__(session, heading)
+        self.tiles: dict[MainLayout, PricedTile] = {}
+        no_prices: Mapping[str, PricedChange] = {}
+        self.pricer = BackgroundPricer(session, session.layouts_worker, self._price_layouts, no_prices, self)
+        self.pricer.priced.connect(self.refresh)
+        columns = ResponsiveColumns(len(LAYOUT_TITLES), _MIN_TILE_WIDTH, gaps=(10, 10))
+        for layout, title in LAYOUT_TITLES.items():
+            text = localise(_LAYOUT_EFFECTS[layout])
+            tile = PricedTile(localise(title), text, name=f"layout-{layout}", picture=site_layout_scene(layout))
+            tile.toggled.connect(self._on_toggled)
+            self.tiles[layout] = tile
+            columns.add(tile)
+        self.add(columns)
+        self.add_foot()
+
+    def refresh(self) -> None:
+        """Check the project's layout, and price the others."""
+        for layout, tile in self.tiles.items():
+            set_checked_silently(tile, layout == main_layout(self._session.project))
+            change = self.pricer.prices.get(layout)
+            obstacle = None if change is None else layout_obstacle(change)
+            tile.set_description(localise(obstacle or _LAYOUT_EFFECTS[layout]))
+            if obstacle is not None:
+                tile.show_price(tr("does not fit"))
+            else:
+                tile.show_price("" if change is None else format_difference(change))
+        self.show_branch_cover(self.pricer.prices.get(BRANCH_COVER_KEY))
+        super().refresh()
+
+    def _price_layouts(self, pricer: ChangePricer) -> Iterator[Mapping[str, PricedChange]]:
+        is_priced = pricer.assessment.chosen is not None and not self._session.plain
+        changes = chain(price_branch_cover(pricer), price_layouts(pricer, i18n.current_language())) if is_priced else ()
+        return accumulate(({change.key: change} for change in changes), or_)
+
+    def _on_toggled(self) -> None:
+        sender = self.sender()
+        layout = next(layout for layout, tile in self.tiles.items() if tile is sender)
+        self.choose(with_main_layout(self._session.project, layout, i18n.current_language()), LAYOUT_TITLES[layout])
 
 
 class GroupSitesCard(Card):

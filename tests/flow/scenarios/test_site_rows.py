@@ -1,0 +1,84 @@
+"""The rows of the Sites step, and what a budget does with a second site."""
+
+import pytest
+
+from tests.support.deals import Deal, deal_of
+from tests.support.documents.reading import pdf_pages
+from wizard.documents.pdf import pdf
+from wizard.flow.scenarios.budget_range import find_range
+from wizard.flow.scenarios.budget_ways import find_ways_out
+from wizard.flow.scenarios.site_choices import price_site_rows, row_change, selected_rows
+from wizard.flow.scenarios.site_rows import site_row
+from wizard.model.results.site_loss import site_failovers
+from wizard.model.values.text import ENGLISH
+
+pytestmark = pytest.mark.slow
+
+
+def chosen(key, guests=25, **answers):
+    deal = deal_of(guests, **answers)
+    return deal.apply(row_change(key, ENGLISH).apply(deal.project))
+
+
+def rows_of(deal):
+    *_, rows = price_site_rows(deal.pricer, ENGLISH)
+    return {key: price for key, price in rows.items() if price}
+
+
+@pytest.mark.parametrize("guests", [5, 25, 85, 300])
+def test_each_row_has_the_figures_of_its_offer(guests):
+    deal = deal_of(guests)
+    rows = rows_of(deal)
+    assert {"single", "copy", "mirror", "rooms"} <= rows.keys()
+    for key, price in rows.items():
+        after = Deal(deal.project).apply(price.project)
+        _, nodes, lost, resumes, line, total = [" ".join(str(cell.text).split()) for cell in site_row(key, price)]
+        text = " ".join(" ".join(pdf_pages(pdf(after.offer, ENGLISH, edition="offer"))).split())
+        assert total == f"{after.total:,.0f}"
+        assert sum(map(int, nodes.split("+"))) == after.design.node_count
+        assert selected_rows(after.project, after.design) == [key.replace("copy", "single")]
+        loss = {"everything": "Both data and backups are lost", "nothing": "No saved data is lost"}
+        assert loss.get(lost, f"Up to {lost} of work is lost") in text
+        assert line == "none" or line in text
+        assert not resumes.startswith("in ") or resumes[3:] in text
+
+
+def test_a_slow_line_is_named_and_kept():
+    deal = chosen("daily", 60).answer({"site_links.0.gbps": "0.06"})
+    mirror = rows_of(deal)["mirror"]
+    assert str(site_row("mirror", mirror).line.remark) == "you have 60"
+    assert mirror.project.site_links == deal.project.site_links
+
+
+def test_an_array_with_another_backup_product_names_both_causes():
+    rows = rows_of(deal_of(25, preferences__topology="cluster-shared", backup__wanted=False, backup__product="Veeam"))
+    assert "you back up with Veeam" in str(rows["daily"].obstacle)
+    assert "topology that the project specifies" in str(rows["mirror"].obstacle)
+    assert "copy" not in rows
+
+
+def test_a_restart_time_below_the_assumed_minutes_gets_the_fastest_design_and_both_kinds_of_way():
+    deal = chosen("daily", workload__growth_percent_per_year=0).answer({"availability.site_rto_minutes": 60})
+    assert (deal.design.recovery.site_rto_minutes, deal.design.blockers) == (85, ())
+    assert "We assume 60" in str(deal.design.missed_requirements[0])
+    deal.answer({"budget.net": round(deal.total / 3)})
+    faster, cheaper, *_ = find_ways_out(deal.pricer)
+    assert faster.design.recovery.site_rto_minutes < 60
+    assert cheaper.total_net <= deal.assessment.budget_net
+
+
+@pytest.mark.parametrize("key", ["daily", "rooms"])
+@pytest.mark.parametrize(
+    ("answers", "sentence"),
+    [
+        ({}, "you restore the off-site backup"),
+        ({"backup__wanted": False, "backup__product": "Veeam"}, "you must provide an off-site copy"),
+        ({"backup__wanted": False}, "its data is lost"),
+    ],
+)
+def test_a_budget_for_one_site_gets_a_way_that_says_what_survives(key, answers, sentence):
+    one_site = deal_of(60, **(answers or {"backup__offsite": "one-way"}))
+    deal = chosen(key, 60, **answers).answer({"budget.net": find_range(one_site.pricer).cheapest_net})
+    way = next(way for way in find_ways_out(deal.pricer) if not site_failovers(way.design))
+    assert sentence in str(way.details)
+    assert ("Rebuild" in str(way.title)) == (not answers)

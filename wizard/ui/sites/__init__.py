@@ -1,0 +1,1 @@
+"""The table of the Sites step: what each layout means if a site is lost, and what it costs."""
