@@ -35,7 +35,7 @@ def test_sizing_by_measured_usage_is_always_stated(edition: Edition) -> None:
     text, cells = usage_texts(edition, size_by="measured", reserve_percent=40)
     assert "20 % of 80 vCPUs and 120 GiB of 320 GiB memory, measured over 30 days" in text
     assert "measured over 30 days. Cores are sized for the CPU load plus 40 %" in text
-    assert ("17 20 %, 6 GiB" in cells) is (edition != "offer")
+    assert ("17 CPU 20 %, RAM 6 GiB" in cells) is (edition != "offer")
 
 
 @pytest.mark.slow

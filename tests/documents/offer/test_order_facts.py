@@ -11,7 +11,7 @@ import pytest
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of
 from tests.support.documents.reading import pdf_pages
-from tests.support.examples import assess_example
+from tests.support.examples import EXAMPLES
 from wizard.flow.export_options import Order
 from wizard.flow.offers import make_offer
 from wizard.flow.quoting import order_contents
@@ -93,7 +93,7 @@ def test_the_cores_last_as_their_exact_need_grows():
 
 
 def test_a_stretch_clusters_bill_has_the_risk_of_a_cut_and_the_ports_of_the_line():
-    last_page = pages_of(Deal(assess_example("two-sites")[0]))[-1]
+    last_page = pages_of(Deal(read_project(next(path for path in EXAMPLES if path.stem == "two-sites"))))[-1]
     assert "If all routes between the sites are cut" in last_page
     assert re.search(r"Ports of your line .*?: \d × \d+ Gbit/s", last_page)
 

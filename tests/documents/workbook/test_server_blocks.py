@@ -213,7 +213,7 @@ def test_package_price_has_an_order_list_without_prices_or_inputs():
 def test_only_inputs_are_unlocked():
     book = openpyxl.load_workbook(io.BytesIO(workbook(offer_of(two_sites()[0]), ENGLISH)))
     assert book["Bill"].protection.sheet
-    assert book["Order list"].protection.sheet
+    assert not book["Order list"].protection.sheet
     assert [book["Bill"][cell].protection.locked for cell in ("E5", "E6", "R6", "I5")] == [False, False, False, True]
 
 

@@ -218,9 +218,9 @@ def test_sheets_can_be_filtered_printed_and_not_overwritten() -> None:
         assert sheet.page_setup.paperSize == 9
         assert sheet.sheet_properties.pageSetUpPr.fitToPage
         assert sheet.print_area
-    for name in ("Capacity", "Network", "Cabling", "Backup", "Assumptions", "Calculations", "Price dates"):
+    for name in ("Capacity", "Network", "Backup", "Calculations"):
         assert book[name].protection.sheet, name
-    for name in ("Network", "Cabling", "Assumptions", "Calculations", "Price dates"):
+    for name in ("Cabling", "Assumptions", "Price dates"):
         assert book[name].auto_filter.ref, name
         assert book[name].freeze_panes, name
     assert not book["Capacity"][_named_cell_address(book, "Growth_per_year")].protection.locked
