@@ -211,14 +211,14 @@ def measure_navigation(timer: ActionTimer) -> None:
 
 def measure_offer_page(timer: ActionTimer) -> None:
     page = timer.page_at(StepId.OFFER, OfferPage)
-    timer.do("offer: hide the costs", page.costs_switch.click)
+    timer.do("offer: hide the costs", page.tabs["prices"].costs_switch.click)
     for visit in ("first time", "again"):
-        for key in (*OFFER_TABS, "review"):
+        for key in OFFER_TABS:
             timer.do(f"offer, {key}: {visit}", lambda key=key: page.show_tab(key))
-    timer.do("offer, items: back again", lambda: page.show_tab("prices"))
-    timer.do("offer, items: one more", page.tabs["prices"].add_menu.actions()[2].trigger)
-    timer.do("offer, items: undo", timer.window.session.undo)
-    timer.do("offer: show the costs", page.costs_switch.click)
+    timer.do("offer, prices: back again", lambda: page.show_tab("prices"))
+    timer.do("offer, prices: one more", page.tabs["prices"].add_menu.actions()[2].trigger)
+    timer.do("offer, prices: undo", timer.window.session.undo)
+    timer.do("offer: show the costs", page.tabs["prices"].costs_switch.click)
 
 
 def measure_recommendation_page(timer: ActionTimer) -> None:

@@ -142,6 +142,7 @@ def test_import_shows_progress_and_can_be_cancelled(open_window: OpenWindow, tmp
     services = replace(fakes.services(), read_inventory=slow_import)
     person = open_window(services, fakes.Answers(importing=[tmp_path / "large.xlsx"]))
     person.fill("title", "Kept")
+    person.go(StepId.WORKLOAD)
     person.press("Ctrl+I")
     assert person.window.busy_bar.isVisible()
     assert person.window.busy_bar.progress.maximum() == 0

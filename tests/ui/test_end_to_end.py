@@ -17,7 +17,6 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.days import DAY
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import configurator, open_detail
-from tests.support.ui.at_offer import open_documents
 from tests.support.ui.inventory_file import inventory  # noqa: F401 - a fixture
 from tests.support.ui.offer_page import item_cells
 from tests.support.ui.person import Person
@@ -94,9 +93,7 @@ def test_inventory_to_pdf_and_workbook_matches_the_cli(
     person.click(person.window.view.next_button)
     person.wait()
     check_bill(person, design)
-    open_documents(person)
-    person.click(person.found(QPushButton, "export"))
-    person.wait()
+    person.save_document()
     assert not person.answers.reports, person.answers.reports
     assert not person.answers.shown_faults
     check_files(person, tmp_path / "offer", design)
@@ -137,17 +134,14 @@ def check_configurator(person: Person, assessment: dict[str, Any], design: dict[
 
 
 def check_bill(person: Person, design: dict[str, Any]) -> None:
-    columns = ([cell.data() for cell in item_cells(person, key)] for key in ("position", "quantity", "total"))
+    keys = ("position", "quantity", "once_net", "per_year_net")
+    columns = ([cell.data() for cell in item_cells(person, key)] for key in keys)
     displayed = list(map(list, zip(*columns, strict=True)))
-    suffixes = {"once": "", "year": "/year"}
-    lines = [
-        [
-            line["position"],
-            FORMATTER.number(line["quantity"]),
-            ENGLISH.money(Decimal(line["net"])) + suffixes[line["per"]],
-        ]
-        for line in design["bill"]
-    ]
+    lines = []
+    for line in design["bill"]:
+        net = ENGLISH.money(Decimal(line["net"]))
+        sums = [net, ""] if line["per"] == "once" else ["", net]
+        lines.append([line["position"], FORMATTER.number(line["quantity"]), *sums])
     assert sorted(displayed) == sorted(lines)
 
 

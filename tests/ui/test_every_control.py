@@ -41,8 +41,8 @@ class ControlWalker:
     def explore(self, step, seen, project):
         new_keys = [key for key in self.controls() if key not in seen]
         seen.update(new_keys)
-        # Tabs hide controls, so they come last.
-        for key in sorted(new_keys, key=lambda key: key[1].startswith("tab-")):
+        # Tabs and the choice of a document hide controls, so they come last.
+        for key in sorted(new_keys, key=lambda key: key[1].startswith(("tab-", "document-"))):
             if (control := self.controls().get(key)) is None:
                 continue
             self.operate(control)
@@ -142,6 +142,8 @@ def test_no_control_raises(person, caplog, example, mode, steps):
     finally:
         menu_timer.stop()
     person.session.set_order(kinds=("pdf", "xlsx"))
+    if mode == "expert":
+        person.open_document()
     person.press("Ctrl+E")
     person.wait()
     assert person.answers.reports == []

@@ -242,6 +242,7 @@ def test_the_german_user_on_a_small_laptop(sit_down: Callable[..., Person], tmp_
     person.wait()
     text = person.words() + person.words(person.window.view.panel)
     assert "The " not in text
+    person.press("Ctrl+E")  # opens Documents
     person.press("Ctrl+E")
     person.qtbot.waitUntil(
         lambda: person.window.exports.written_files is not None or bool(person.answers.shown_faults), timeout=60_000

@@ -197,7 +197,7 @@ def _review_dialog_pictures(window: MainWindow, code: str) -> Iterator[GuidePict
     lines = [line.split("\t") for line in _SERVERS[code].splitlines()]
     machine_list = PastedTable(lines, {"vcpus": ()}).as_machine_list(language(code))
     assert machine_list is not None
-    dialog = window.files.inventories.open_documents_dialog(machine_list)
+    dialog = window.files.inventories.open_review_dialog(machine_list)
     dialog.resize(_WIDTH, dialog.height())
     wait_for_pending_steps(window)
     yield GuidePicture("columns", dialog, dialog.height())

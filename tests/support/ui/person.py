@@ -228,8 +228,9 @@ class Person:
 
     def open_document(self, document: str = "offer") -> None:
         """Go to Documents, and select a document."""
-        self.go(StepId.OFFER)
-        self.click(self.found(QAbstractButton, "tab-documents"))
+        if not self.window.content.shows_documents:
+            self.go(StepId.OFFER)
+            self.click(self.found(QAbstractButton, "tab-documents"))
         self.click(self.found(QAbstractButton, f"document-{document}"))
         self.wait()
 

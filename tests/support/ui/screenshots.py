@@ -34,8 +34,8 @@ from wizard.ui.theme import Theme, ThemeMode, load_fonts
 
 def _is_busy(window: MainWindow) -> bool:
     offer = window.view.pages.get(StepId.OFFER)
-    review = offer.tabs.get("review") if isinstance(offer, OfferPage) else None
-    preview = review is not None and review.isVisible() and review.preview.busy
+    documents = offer.documents if isinstance(offer, OfferPage) else None
+    preview = documents is not None and documents.isVisible() and documents.preview.busy
     pricing = any(pricer.busy for pricer in window.findChildren(BackgroundPricer))
     session = window.session
     return session.busy or session.choices_worker.busy or preview or pricing or has_pending_steps(window)

@@ -8,7 +8,8 @@ from pathlib import Path
 from unittest.mock import patch
 
 from PySide6.QtCore import QLockFile
-from PySide6.QtWidgets import QApplication, QMessageBox, QPushButton, QWidget
+from PySide6.QtWidgets import QApplication, QMessageBox, QWidget
+from shiboken6 import isValid
 
 from tests.support.documents import sample
 from tests.support.ui.person import has_pending_steps
@@ -24,8 +25,9 @@ from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.help.bug_report import BugReportDialog
+from wizard.ui.offer.items.side_cards import SidePanel
 from wizard.ui.pages.design import RecommendationPage
-from wizard.ui.pages.offer import OFFER_TABS, REVIEW, OfferPage
+from wizard.ui.pages.offer import OfferPage
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
@@ -50,32 +52,56 @@ def show_step_views(window: MainWindow) -> Iterator[str]:
     if isinstance(page, RecommendationPage):
         yield from _configurator_views(window, page)
         return
-    if not isinstance(page, OfferPage):
-        yield ""
-        sections = [section for section in page.findChildren(FoldedSection) if section.isVisible()]
-        for section in sections:
-            section.button.setChecked(True)
-        if sections:
-            yield "unfolded"
-        for section in sections:
-            section.button.setChecked(False)
+    if isinstance(page, OfferPage):
+        yield from _offer_views(window, page)
         return
+    yield ""
+    sections = [section for section in page.findChildren(FoldedSection) if section.isVisible()]
+    for section in sections:
+        section.button.setChecked(True)
+    if sections:
+        yield "unfolded"
+    for section in sections:
+        section.button.setChecked(False)
+
+
+def _offer_views(window: MainWindow, page: OfferPage) -> Iterator[str]:
+    """Show Prices with each of its panels, the bill, the offer and the business case."""
+    session = window.session
+
+    def show_tab(key: str) -> None:
+        page.show_tab(key)
+        page.scheduler.run_remaining()
+
     for shows_costs in (False, True):
-        window.session.set_shows_costs(shows_costs)
-        for key in (*OFFER_TABS, REVIEW):
-            page.show_tab(key)
-            page.scheduler.run_remaining()
-            for section in page.findChildren(CollapsibleSection):
-                if section.isVisible():
-                    section.button.setChecked(True)
-            yield f"{key} {'internal' if shows_costs else 'customer'}"
-    page.show_tab("prices")
+        session.set_shows_costs(shows_costs)
+        show_tab("prices")
+        yield "prices internal" if shows_costs else "prices customer"
+    for panel in page.findChildren(SidePanel):
+        if panel.button.isVisible():
+            panel.button.setChecked(True)
+            yield panel.button.objectName()
+            panel.button.setChecked(False)
+    for document in ("bill", "offer"):
+        session.documents.choose(document)
+        show_tab("documents")
+        yield f"documents {document}"
+        yield from _unfolded(page, f"documents {document} unfolded")
+    show_tab("running")
+    yield from _unfolded(page, "running")
+    show_tab("prices")
+
+
+def _unfolded(page: OfferPage, name: str) -> Iterator[str]:
+    opened = []
+    for section in page.findChildren(CollapsibleSection):
+        if section.button.isVisible() and not section.is_open:
+            section.button.setChecked(True)
+            opened.append(section)
     page.scheduler.run_remaining()
-    for name in ("position-details", "offer-totals"):
-        if (button := page.findChild(QPushButton, name)).isVisible():
-            button.setChecked(True)
-            yield name
-            button.setChecked(False)
+    yield name
+    for section in filter(isValid, opened):
+        section.button.setChecked(False)
 
 
 def _configurator_views(window: MainWindow, page: RecommendationPage) -> Iterator[str]:
@@ -134,7 +160,7 @@ def show_import_review(window: MainWindow) -> Iterator[tuple[str, ImportReviewDi
     lines = [line.split("\t") for line in SERVER_LISTS[i18n.current_language().code[:2]].splitlines()]
     machine_list = PastedTable(lines, {"vcpus": ()}).as_machine_list(i18n.current_language())
     assert machine_list is not None
-    dialog = window.files.inventories.open_documents_dialog(machine_list, 3)
+    dialog = window.files.inventories.open_review_dialog(machine_list, 3)
     QApplication.processEvents()
     yield "list-open", dialog
     dialog.show_machines(

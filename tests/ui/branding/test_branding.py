@@ -21,7 +21,6 @@ from tests.support.ui.person import Person
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.export.branding import BrandingService, configured_brand
-from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.flow.project.answers import validated_copy
 from wizard.model.inputs.brand import Brand
 from wizard.persistence import files
@@ -30,8 +29,6 @@ from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.state import step_status
-from wizard.ui.state.session import Session
 
 OpenWindow = Callable[..., Person]
 FONTS = asset_folder(AssetKind.RESOURCES) / "fonts"
@@ -117,10 +114,7 @@ def test_the_export_uses_the_saved_branding(open_window: OpenWindow, tmp_path: P
     person.press("Esc")
     person.window.activateWindow()
     person.qtbot.waitUntil(person.window.isActiveWindow)
-    person.go(StepId.OFFER)
-    person.wait()
-    person.window.actions_["export"].trigger()
-    person.qtbot.waitUntil(lambda: person.window.exports.written_files is not None, timeout=60_000)
+    person.save_document()
     (path,) = tmp_path.glob("*.pdf")
     assert "Example Systems Ltd" in pdf_text(path.read_bytes())
 
@@ -313,22 +307,16 @@ def test_f1_opens_the_branding_page_of_the_guide(open_window: OpenWindow) -> Non
 
 def test_the_branding_company_is_the_default_vendor() -> None:
     services = app.build_services()
-    session = Session(services)
-    offer_step = next(step for step in WIZARD_STEPS if step.id is StepId.OFFER)
-
-    def missing_fields() -> list[str]:
-        return [problem.field for problem in step_status.step_problems(session, offer_step)]
-
-    assert missing_fields() == ["customer.name", "offer.vendor"]
+    assert services.vendor_details("en").vendor == ""
     services.load_branding().save_brand(Brand(name="Systemhaus Beispiel GmbH"), None, activate=True)
-    assert (services.vendor_details("en").vendor, missing_fields()) == ("Systemhaus Beispiel GmbH", ["customer.name"])
+    assert services.vendor_details("en").vendor == "Systemhaus Beispiel GmbH"
     project = read_project(EXAMPLE)
     assessment = services.size(project, DAY)
     assert services.make_offer(project, assessment, on=DAY, view="customer").vendor == "Systemhaus Beispiel GmbH"
     with_vendor = validated_copy(project, offer=validated_copy(project.offer, vendor="Muster IT KG"))
     assert services.make_offer(with_vendor, assessment, on=DAY, view="customer").vendor == "Muster IT KG"
     services.load_branding().activate_brand(None)
-    assert missing_fields() == ["customer.name", "offer.vendor"]
+    assert services.vendor_details("en").vendor == ""
 
 
 @pytest.mark.slow

@@ -57,14 +57,14 @@ def test_screen_pdf_and_workbook_show_the_same_cells(open_window, tmp_path):
     rows = [list(map(marked_text, row)) for row in view.table.details if row[0].text() not in for_seller]
     titles = ["Standard (offered)", *headers(view)[1:]]
     assert ["Memory per node", "● 768\u00a0GiB"] in [[row[0], row[3]] for row in rows]
-    person.press("Ctrl+E")
-    person.wait()
+    shown_words = person.words(view.table)
+    person.save_document()
 
     sheet = openpyxl.load_workbook(next(tmp_path.glob("*.xlsx")))["Designs compared"]
     header, *written = sheet.iter_rows(min_row=3, max_row=4 + len(rows), values_only=True)
     drawbacks = next(row for row in written if row[0] == "Drawback")
     written.remove(drawbacks)
-    assert all(cell.removeprefix("● ") in person.words(view.table) for cell in drawbacks)
+    assert all(cell.removeprefix("● ") in shown_words for cell in drawbacks)
     assert list(header[1:]) == titles
     assert [list(row) for row in written[:-2]] == rows[:-2]
     for shown, stored in zip(rows[-2][1:] + rows[-1][2:], written[-2][1:] + written[-1][2:], strict=True):

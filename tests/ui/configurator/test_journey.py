@@ -74,6 +74,8 @@ def test_the_journey_takes_at_most_13_clicks(imported, tmp_path):
     open_detail(person, "alternatives")
     click(person.found(QCheckBox, "print-standard"))
     click(person.found(QToolButton, "do-Export"))
+    for name in ("document-offer", "save-draft"):
+        click(person.found(QPushButton, name))
     assert_exported(person, tmp_path / "offer", memory)
     assert len(clicks) <= 12, "choosing the folder is one more"
 
@@ -105,7 +107,7 @@ def test_the_journey_takes_at_most_30_keys(imported, tmp_path):
     open_detail(person, "alternatives")
     while person.focus().objectName() != "print-standard" and len(keys) < 30:
         press("Tab")
-    press("Space", "Ctrl+E")
+    press("Space", "Ctrl+E", "Tab", "Space", "Ctrl+E")  # The offer's tile follows the bill's.
     assert_exported(person, tmp_path / "offer", memory)
     assert len(keys) <= 29, "choosing the folder is one more"
 

@@ -122,7 +122,7 @@ def test_blockers_are_always_shown_and_warnings_are_one_click_away(person):  # n
 
 def test_the_price_opens_the_items(person):  # noqa: F811
     page = show(person, plain_project(12))
-    person.session.offer_tab = "review"
+    person.session.offer_tab = "documents"
     person.click(page.price)
     assert (person.window.view.step, person.session.offer_tab) == (StepId.OFFER, "prices")
 

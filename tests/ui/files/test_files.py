@@ -158,8 +158,7 @@ def test_unwritable_export_folder_shows_an_error_not_a_bug_report(open_window: O
     person = open_window(services, fakes.Answers(directory=tmp_path))
     person.session.open(sample.project(), None)
     person.wait()
-    person.press("Ctrl+E")
-    person.wait()
+    person.save_document()
     ((_, lines),) = person.answers.shown_faults
     assert lines == (f"{tmp_path}: No space left on device",)
     assert person.window.actions_["export"].isEnabled()

@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
 
 from tests.support.days import DAY
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import click_tab
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
@@ -47,8 +46,7 @@ def test_your_first_offer(newcomer: Person, tmp_path: Path) -> None:
     newcomer.go(StepId.DESIGN)
     newcomer.wait()
     assert "We assume that no data may be lost" in newcomer.words()
-    newcomer.go(StepId.OFFER)
-    click_tab(newcomer, "terms")
+    newcomer.open_document()
     newcomer.fill("offer.vendor", "Example Systems")
     newcomer.press("Ctrl+E")
     newcomer.wait()

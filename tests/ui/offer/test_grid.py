@@ -1,4 +1,4 @@
-"""Pricing in the grid and its footer, hiding the costs, and what the review asks."""
+"""Pricing in the grid and its cards, hiding the costs, and what Documents asks."""
 
 from decimal import Decimal
 
@@ -23,9 +23,14 @@ def tab(person):
     return items_tab(person)
 
 
+def row_number(tab, row):
+    """Return where a server or item stands among the headings."""
+    return tab.model.shown_rows().index(tab.model.top_rows[row])
+
+
 def select(tab, row, key):
     tab.columns_switch.setChecked(True)
-    tab.grid.setCurrentIndex(tab.model.index(row, COLUMN_NUMBERS[key]))
+    tab.grid.setCurrentIndex(tab.model.index(row_number(tab, row), COLUMN_NUMBERS[key]))
     tab.grid.setFocus()
 
 
@@ -79,7 +84,7 @@ def test_a_pasted_block_keeps_its_gaps_and_is_one_undo_step(person, tab):
 
 
 def test_pasted_values_without_a_cell_are_named(person, tab):
-    select(tab, tab.model.rowCount() - 1, "unit_net")
+    select(tab, -1, "unit_net")
     paste(person, "100\n200\n300")
     assert tab.model.top_rows[-1].price == 100
     assert "“200; 300”: 2 values have no cell" in person.found(QWidget, "refused").accessibleName()
@@ -100,7 +105,7 @@ def test_the_target_price_is_met_to_the_cent_and_an_impossible_one_is_refused(pe
     person.fill("offer.target_price", "99999")
     assert total_text(person) == before
     type_values(person, "")
-    assert total_text(person) == "99,999.00\xa0EUR"
+    assert total_text(person) == "99,999.00"
     person.fill("offer.target_price", "99999999")
     type_values(person, "")
     assert "the sum of the items" in person.session.drafts["offer.target_price"].message
@@ -114,20 +119,26 @@ def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person
     type_values(person, "777.77")
     person.fill("offer.margin_percent", "20")
     open_totals(person)
-    assert "Cost, net" in person.words()
+    assert "You keep 20" in person.words()
     person.session.set_order(kinds=("xlsx",))
-    for button, is_internal in (("export", False), ("export-costing", True)):
-        open_documents(person)
+    open_documents(person)
+    for key, button, is_internal in (("documents", "save-draft", False), ("prices", "export-costing", True)):
+        click_tab(person, key)
         person.click(person.found(QPushButton, button))
         person.wait()
         (path,) = person.window.exports.written_files
         assert ("777.77" in " ".join(extract_all_texts(path.name, path.read_bytes()))) == is_internal
+    person.click(person.found(QPushButton, "more-margin"))
     person.click(person.found(QCheckBox, "show-costs"))
-    for key in ("terms", "prices"):
-        click_tab(person, key)
-        assert not {"cost,", "margin", "markup", "purchase"} & set(person.words(person.window).casefold().split())
+    assert not tab.margin.costing_button.isVisible()
+    words = person.words(person.window)
+    person.click(person.found(QPushButton, "position-details"))
+    for row in (0, 1):  # a server also has the details of its heading
+        select(tab, row, "text")
+        person.rest()
+        words += "\n" + person.words()
+    assert not {"cost", "cost,", "margin", "markup", "purchase"} & set(words.casefold().split())
     assert [tab.grid.isColumnHidden(COLUMN_NUMBERS[key]) for key in ("purchase_net", "margin_percent")] == [True, True]
-    assert not open_documents(person).files.costing_button.isVisible()
     assert person.session.services.preferences.get("costs") == "hidden"
 
 
@@ -152,7 +163,7 @@ def test_typed_prices_are_kept_for_later_offers_without_changing_this_one(person
 def test_sending_needs_both_names_and_the_tax_for_a_customer_abroad(person):
     answers = {"customer.name": "", "customer.country": "AT", "offer.vendor": "", "offer.tax_number": "DE123456789"}
     show_offer_page(person, with_answers(partner_project(), answers))
-    send = open_documents(person).sending.send_button
+    send = open_documents(person).footer.main_button
     assert person.focus() is not send
     for path in ("customer.name", "offer.vendor"):
         assert not send.isEnabled()
@@ -180,13 +191,13 @@ def test_empty_columns_are_hidden_and_long_names_wrap(person, tab):
     def hidden():
         return {key for key, number in COLUMN_NUMBERS.items() if tab.grid.isColumnHidden(number)}
 
-    assert hidden() == {"number", "margin_percent", "selling_discount_percent"}
+    assert hidden() == {"position", "number", "selling_discount_percent"}
     select(tab, 1, "selling_discount_percent")
     assert not hidden()
     type_values(person, "5")
     tab.columns_switch.setChecked(False)
-    assert hidden() == {"number", "margin_percent"}
-    height = tab.grid.rowHeight(1)
+    assert hidden() == {"position", "number"}
+    height = tab.grid.rowHeight(row_number(tab, 1))
     select(tab, 1, "text")
     paste(person, "A long name " * 20)
-    assert tab.grid.rowHeight(1) > height
+    assert tab.grid.rowHeight(row_number(tab, 1)) > height

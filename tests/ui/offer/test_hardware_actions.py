@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from tests.support.ui.offer_page import cell_text, choose_action, edit_cell, items_tab, total_text
+from tests.support.ui.offer_page import cell_text, choose_action, edit_cell, total_text
 from tests.support.ui.person import Person
+from wizard.flow.guided.steps import StepId
 
 pytestmark = pytest.mark.slow
 SERVERS, PROCESSORS, MEMORY = range(3)
@@ -20,18 +21,20 @@ def test_owned_parts_fix_the_hardware_in_one_undo_step_until_it_is_sized_again(p
     original = person.session.project
     total = total_text(person)
     memory = memory_bytes(person)
-    notice = items_tab(person).fixed_notice
-    assert not notice.isVisible()
     choose_action(person, MEMORY, "Customer already has these")
-    assert (memory_bytes(person), notice.isVisible()) == (memory, True)
+    assert memory_bytes(person) == memory
+    assert person.session.project.fixed_parts
     assert total_text(person) != total
     person.session.undo()
     assert person.session.project == original
     person.session.redo()
     person.wait()
-    person.click(person.found(QPushButton, "release-hardware"))
+    person.go(StepId.DESIGN)
+    person.click(person.found(QPushButton, "release-part-servers"))
+    person.go(StepId.OFFER)
     person.wait()
-    assert (total_text(person), notice.isVisible()) == (total, False)
+    assert total_text(person) == total
+    assert not person.session.project.fixed_parts
 
 
 def test_quantity_of_servers_refers_to_the_design(person: Person) -> None:

@@ -1,6 +1,7 @@
 """The offer page for an extension of existing servers."""
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.flow.extensions import CASES, SERVER, extension_project
 from tests.support.ui.at_offer import click_tab, current_offer_page
@@ -26,6 +27,10 @@ def test_a_price_on_request_and_retained_support_costs_are_entered(person: Perso
 
 def test_a_server_check_has_every_tab(person: Person) -> None:
     show_offer_page(person, CASES["check"])
-    for key in current_offer_page(person).tab_buttons:
+    assert person.found(QPushButton, "position-add").isEnabled()
+    for key in ("running", "prices"):
         click_tab(person, key)
-        assert "nothing to order" in person.words()
+    assert "nothing to order" in person.words()
+    person.click(person.window.view.next_button)
+    tile = person.found(QPushButton, "document-offer")
+    assert (tile.accessibleName(), tile.isChecked()) == ("Server check", True)

@@ -9,8 +9,7 @@ pytestmark = pytest.mark.slow
 
 
 def export_and_read_number(person):
-    person.press("Ctrl+E")
-    person.wait()
+    person.save_document()
     return person.window.exports.written_files[0].name.partition("_")[0]
 
 

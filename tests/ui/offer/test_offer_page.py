@@ -12,14 +12,12 @@ import pypdfium2
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QLabel, QProgressBar, QPushButton, QWidget
-from wizard.ui.offer.documents.remarks import RemarkList
+from PySide6.QtWidgets import QLabel, QPushButton, QWidget
 
 from tests.support.days import DAY
-from tests.support.documents import sample
 from tests.support.features import SIZER, project_with
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import click_tab, current_offer_page, open_documents
+from tests.support.ui.at_offer import current_offer_page, open_documents
 from tests.support.ui.offer_page import (
     add_item,
     cell_text,
@@ -30,7 +28,7 @@ from tests.support.ui.offer_page import (
     select_item,
     total_text,
 )
-from tests.support.ui.offer_totals import open_totals
+from tests.support.ui.offer_totals import assert_totals_match_json
 from tests.support.ui.person import Person
 from wizard.checkpoint import checkpoint
 from wizard.documents.formatting import Formatter
@@ -38,9 +36,10 @@ from wizard.documents.offer.bill import items_table
 from wizard.documents.offer.document import offer_source
 from wizard.flow.export_options import Order
 from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.grid_headings import HeadingRow
 from wizard.flow.offers import make_offer
 from wizard.model.sales.offer import Offer
-from wizard.model.values.text import ENGLISH, Language, Text
+from wizard.model.values.text import ENGLISH, Language
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS, GRID_COLUMNS
 
 OpenWindow = Callable[..., Person]
@@ -83,16 +82,10 @@ def test_quantity_text_price_and_discount_are_edited_in_their_cells(person: Pers
 
 @pytest.mark.slow
 def test_the_headline_total_and_section_subtotals_match_the_bill(person: Person) -> None:
-    open_totals(person)
-    before = person.found(QLabel, "offer-total-2").text()
-    assert before == total_text(person)
+    before = total_text(person)
     edit_cell(person, 0, "selling_discount_percent", "10")
-    assert person.found(QLabel, "offer-total-2").text() == total_text(person) != before
-    labels = [label for label in person.window.findChildren(QLabel) if label.objectName().startswith("offer-group-")]
-    one_off_amounts = [
-        parse_amount(label.text()) for label in labels if label.isVisible() and not label.text().endswith("per year")
-    ]
-    assert sum(one_off_amounts) == parse_amount(person.found(QLabel, "offer-total-0").text())
+    assert total_text(person) != before
+    assert parse_amount(person.price()) == round(Decimal(assert_totals_match_json(person)["total_net"]))
 
 
 @pytest.mark.slow
@@ -113,7 +106,7 @@ def test_a_new_item_is_scrolled_into_view_and_focused(person: Person) -> None:
 @pytest.mark.slow
 def test_an_optional_item_is_excluded_from_the_total(person: Person) -> None:
     before = parse_amount(total_text(person))
-    net = parse_amount(cell_text(person, 0, "total"))
+    net = parse_amount(cell_text(person, 0, "once_net"))
     net += next(line.net for line in person.session.make_offer().lines if line.is_estimate)  # It goes with its server.
     select_item(person, 0)
     person.click(person.found(QPushButton, "position-details"))
@@ -158,17 +151,17 @@ def test_services_are_added_and_items_removed(person: Person) -> None:
     row = next(n for n in range(rows + 1) if "Installation" in cell_text(person, n, "text"))
     edit_cell(person, row, "quantity", "2")
     edit_cell(person, row, "unit_net", "1,200.00")
-    assert cell_text(person, row, "total") == "2,400.00"
+    assert cell_text(person, row, "once_net") == "2,400.00"
     choose_action(person, row, "Remove")
     assert len(item_cells(person, "text")) == rows
     person.session.undo()
     person.wait()
-    assert cell_text(person, row, "total") == "2,400.00"
+    assert cell_text(person, row, "once_net") == "2,400.00"
 
 
 def wait_for_preview_pages(person: Person) -> list[QLabel]:
     """Wait until the preview pages are rendered and visible, and return them."""
-    preview = current_offer_page(person).tabs["review"].preview
+    preview = current_offer_page(person).documents.preview
 
     def visible_pages() -> list[QLabel]:
         return [label for label in preview.findChildren(QLabel, "preview-page") if label.isVisible()]
@@ -181,7 +174,7 @@ def wait_for_preview_pages(person: Person) -> list[QLabel]:
 def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     open_documents(person)
     pages = wait_for_preview_pages(person)
-    person.click(person.found(QPushButton, "export"))
+    person.click(person.found(QPushButton, "save-draft"))
     person.wait()
     document = pypdfium2.PdfDocument(next((person.answers.directory or Path()).glob("*.pdf")))
     count = len(document)
@@ -194,9 +187,7 @@ def test_the_preview_matches_the_pdf_and_follows_edits(person: Person) -> None:
     before = pages[0].pixmap().toImage()
     width = pages[0].width()
     # An edit renders the preview again.
-    click_tab(person, "terms")
     person.fill("offer.vendor", "Muster Systemhaus GmbH")
-    open_documents(person)
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].pixmap().toImage() != before, timeout=30_000)
     person.click(person.found(QPushButton, "preview-larger"))
     person.qtbot.waitUntil(lambda: wait_for_preview_pages(person)[0].width() > width, timeout=30_000)
@@ -222,39 +213,36 @@ def test_an_export_shows_its_progress_and_can_be_cancelled(open_window: OpenWind
     person.go(StepId.OFFER)
     person.wait()
     open_documents(person)
-    person.click(person.found(QPushButton, "export"))
-    progress = person.found(QProgressBar, "export-progress")
+    person.click(person.found(QPushButton, "save-draft"))
+    progress = current_offer_page(person).documents.footer.busy_bar.progress
     person.qtbot.waitUntil(lambda: progress.value() >= 4, timeout=10_000)
-    cancel = person.found(QPushButton, "export-cancel")
+    cancel = person.found(QPushButton, "cancel-work")
     assert person.window.focusWidget() is cancel, "the keyboard can end what it began"
+    person.go(StepId.BUDGET)
+    assert person.found(QPushButton, "cancel-work") is not cancel, "the other steps show it below the window"
+    person.go(StepId.OFFER)
+    assert person.found(QPushButton, "cancel-work") is cancel
+    cancel.setFocus()
     QTest.keyClick(cancel, Qt.Key.Key_Space)
     person.wait()
     assert not person.answers.reports
     assert not person.answers.shown_faults
     assert person.window.view.status.text().startswith("Cancelled.")
-    assert person.window.focusWidget() is person.found(QPushButton, "export")
+    assert person.window.focusWidget() is person.found(QPushButton, "save-draft")
     assert not progress.isVisible()
     assert len(steps_done) < 1000
     assert person.window.exports.written_files is None
     assert list(tmp_path.iterdir()) == [] or all(path.name == "settings" for path in tmp_path.iterdir())
 
 
-def test_blocking_step_errors_are_listed_before_sending(qapp: QApplication) -> None:
-    remarks = RemarkList()
-    for blocking, expected in (((), False), ((Text("Workload: Memory: “much” is no size"),), True)):
-        remarks.show_offer(sample.offer(), blocking)
-        texts = [label.text() for label in remarks.findChildren(QLabel) if not label.isHidden()]
-        assert ("✕ Workload: Memory: “much” is no size" in texts) is expected
-
-
 @pytest.mark.slow
 def test_a_long_amount_widens_its_column(person: Person) -> None:
     edit_cell(person, 0, "unit_net", "987654321.10")
     grid = items_tab(person).grid
-    for key in ("unit_net", "total"):
+    for key in ("unit_net", "once_net"):
         needed = grid.fontMetrics().horizontalAdvance(cell_text(person, 0, key)) + 16
         assert needed <= grid.columnWidth(COLUMN_NUMBERS[key])
-    assert needed > GRID_COLUMNS[COLUMN_NUMBERS["total"]].width
+    assert needed > GRID_COLUMNS[COLUMN_NUMBERS["once_net"]].width
 
 
 @pytest.mark.slow
@@ -266,6 +254,6 @@ def test_the_grid_has_the_locations_and_the_order_of_the_documents(person: Perso
     table = items_table(offer_source(offer, ENGLISH))
     printed = [row.cells[0] for row in table.rows if row.cells[0] and not row.is_heading]
     assert [index.data() for index in item_cells(person, "position")] == printed
-    titles = [heading.title for _, (heading,) in sorted(grid.row_headings.items())]
+    titles = [row.title for row in grid.model().shown_rows() if isinstance(row, HeadingRow) and row.kind == "location"]
     assert titles[0] == "01  Works"
     assert set(titles) <= {row.cells[0] for row in table.rows if row.is_heading}

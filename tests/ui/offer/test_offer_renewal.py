@@ -41,20 +41,20 @@ def test_expired_revision_is_exported_as_sent_and_renewed_as_the_next(open_windo
     assert "Revision A was valid until" in person.words()
     person.qtbot.waitUntil(lambda: bool(previewed), timeout=30_000)
     assert previewed[-1] == ("B", TODAY), "the preview shows what the button sends"
-    person.click(person.found(QPushButton, "export"))
+    person.press("Ctrl+E")
     person.wait()
     (exported,) = tmp_path.glob("*.json")
     assert json.loads(exported.read_bytes())["date"] == str(DAY)
     assert "Validity · renewed" in person.words()
 
-    button = person.found(QPushButton, "send")
+    button = person.found(QPushButton, "main-action")
     assert button.text() == "Renew as revision B"
     person.click(button)
     person.wait()
     assert [(sent.label, sent.date) for sent in person.session.project.revisions] == [("A", DAY), ("B", TODAY)]
     (renewed,) = tmp_path.glob("*RevB*.json")
     assert json.loads(renewed.read_bytes())["date"] == str(TODAY)
-    assert not button.isEnabled()
+    assert button.text() == "Open folder"
 
 
 def test_sent_hardware_changes_only_when_the_user_asks(open_window):
@@ -65,7 +65,7 @@ def test_sent_hardware_changes_only_when_the_user_asks(open_window):
     person.go(StepId.OFFER)
     person.wait()
     open_documents(person)
-    assert "Revision A has been sent; nothing has changed since." in person.words()
+    assert "Revision A is final. Now email the PDF." in person.words()
     assert person.session.make_offer().total_net == sent.total_net
 
     person.click(person.found(QPushButton, "reprice"))

@@ -7,7 +7,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
 from tests.support.ui.offer_page import items_tab
+from tests.support.ui.offer_totals import edit_cell
 from tests.support.ui.person import Person
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
 
 pytestmark = pytest.mark.slow
 
@@ -18,22 +20,23 @@ def rates(person: Person) -> set[int]:
 
 def test_services_are_one_undo_step_and_the_rate_is_remembered(person: Person) -> None:
     original = person.session.project
-    panel = items_tab(person).services
-    assert not panel.rate.isVisible()
-    for _ in range(2):
-        items_tab(person).add_menu.propose_action.trigger()
-        person.wait()
-    assert (len(person.session.project.offer.positions), rates(person)) == (5, {1250})
-    panel.rate.edit.setFocus()
-    panel.rate.edit.selectAll()
-    QTest.keyClicks(panel.rate.edit, "990")
-    QTest.keyClick(panel.rate.edit, Qt.Key.Key_Return)
+    tab = items_tab(person)
+    heading = tab.model.rowCount() - 1
+    price = COLUMN_NUMBERS["unit_net"]
+    tab.grid.setCurrentIndex(tab.model.index(heading, price))
+    assert not tab.grid.currentIndex().data()
+    QTest.keyClick(tab.grid, Qt.Key.Key_Space)
     person.wait()
+    assert rates(person) == {1250}
+    tab.add_menu.propose_action.trigger()
+    person.wait()
+    assert len(person.session.project.offer.positions) == 5
+    edit_cell(person, tab.grid, heading, price, "990")
     assert rates(person) == {990}
     person.session.undo()
     person.session.undo()
     person.wait()
-    assert (person.session.project, panel.rate.isVisible()) == (original, False)
+    assert (person.session.project, tab.model.index(heading, price).data()) == (original, "")
     items_tab(person).add_menu.propose_action.trigger()
     person.wait()
     assert rates(person) == {990}

@@ -18,11 +18,11 @@ def test_two_overlapping_refreshes_leave_one_tab(open_window):
     person.wait()
     person.go(StepId.OFFER)
     page = current_offer_page(person)
-    person.session.offer_tab = "review"
+    person.session.offer_tab = "documents"
     slower = page.refresh_in_steps()
     while not page.findChildren(DocumentsTab):
         next(slower)
     list(page.refresh_in_steps())
     list(slower)
     person.wait()
-    assert len([button for button in page.findChildren(QPushButton, "send") if button.isVisible()]) == 1
+    assert len([button for button in person.window.findChildren(QPushButton, "main-action") if button.isVisible()]) == 1

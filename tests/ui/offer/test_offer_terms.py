@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButt
 
 from tests.support.documents.certificates import PASSPHRASE, certificate  # noqa: F401 - a fixture
 from tests.support.ui import offer_page
-from tests.support.ui.at_offer import click_tab, current_offer_page, open_documents
+from tests.support.ui.at_offer import click_tab, current_offer_page, finalise, open_actions, open_documents
 from tests.support.ui.offer_totals import (
     assert_totals_match_json,
     edit_cell,
@@ -27,6 +27,7 @@ from tests.support.ui.offer_totals import (
 from tests.support.ui.person import Person, wait_while
 from wizard.documents.signing import SigningCertificate
 from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.offer.grid import all_rows
 from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.model.sales.running_costs import YearlyCosts
@@ -45,14 +46,16 @@ OpenWindow = Callable[..., Person]
 def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None:
     before = assert_totals_match_json(person)
     person.fill("offer.discount_percent", "7.5")
-    click_tab(person, "terms")
+    open_documents(person)
     person.choose("offer.mode", "Binding offer")
     person.fill("customer.country", "GB")
-    view = next(table for table in current_offer_page(person).findChildren(QTableView) if table.isVisible())
-    edit_cell(person, view, 0, 4, "3")
-    edit_cell(person, view, 0, 1, "Server <b>& =cmd</b>")
-    edit_cell(person, view, 0, 4, "lots")
-    assert "“lots” is not a number" in person.found(QWidget, "refused").accessibleName()
+    click_tab(person, "prices")
+    offer_page.items_tab(person).grid.focus_row(0)
+    person.click(person.found(QPushButton, "position-details"))
+    person.fill("offer.position.nodes.discount_percent", "3")
+    person.fill("offer.position.nodes.title", "Server <b>& =cmd</b>")
+    person.fill("offer.position.nodes.discount_percent", "lots")
+    assert "“lots” is not a number" in person.words()
     after = assert_totals_match_json(person)
     assert after["mode"] == "binding"
     assert Decimal(after["total_net"]) < Decimal(before["total_net"])
@@ -66,7 +69,7 @@ def test_terms_change_the_page_totals_and_the_json_alike(person: Person) -> None
 
 
 def test_the_offer_contact_is_stored_and_undone(person: Person) -> None:
-    click_tab(person, "terms")
+    open_documents(person)
     contact = {"name": "Erika <b>& Beispiel", "phone": "+43 1 234 56", "email": "erika@example.org"}
     for field, text in contact.items():
         person.fill(f"offer.contact.{field}", text)
@@ -77,11 +80,9 @@ def test_the_offer_contact_is_stored_and_undone(person: Person) -> None:
 
 
 def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
-    click_tab(person, "terms")
     lines = {name: person.found(QLineEdit, f"currency-{name}") for name in ("code", "rate", "date")}
     centres = [line.mapTo(person.window, line.rect().center()) for line in lines.values()]
-    assert centres == sorted(centres, key=lambda centre: centre.x())
-    assert max(centre.y() for centre in centres) - min(centre.y() for centre in centres) < 4, "they stand in one row"
+    assert centres == sorted(centres, key=lambda centre: centre.y())
     for name, text in (("code", "chf"), ("rate", "0.9345")):
         lines[name].setFocus()
         person.write(text)
@@ -94,14 +95,13 @@ def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
     assert not person.session.drafts
     document = assert_totals_match_json(person)
     assert "CHF" in json.dumps(document)
-    assert label_text(person, "offer-total-2").endswith("CHF")
+    assert person.price().endswith("CHF")
 
 
 def test_entered_amounts_follow_the_currency_and_its_rate(person: Person) -> None:
     session = person.session
     session.apply_change(add_position(session.project, "Rack", unit_net="1234.56"), Text("Rack"))
     original = session.project
-    click_tab(person, "terms")
 
     def enter(name: str, text: str) -> Decimal | None:
         person.found(QLineEdit, f"currency-{name}").setFocus()
@@ -139,17 +139,15 @@ def test_labels_of_totals_are_not_clipped(person: Person, width: int) -> None:
 def test_a_cost_is_sold_with_the_markup_or_the_margin(person: Person) -> None:
     offer_page.edit_cell(person, 0, "purchase_net", "100")
     quantity = int(offer_page.cell_text(person, 0, "quantity"))
-    click_tab(person, "terms")
     person.fill("offer.markup_percent", "25")
     open_totals(person)
-    assert parse_amount(label_text(person, "costing-cost")) == 100 * quantity
+    assert parse_amount(label_text(person, "costing-cost")) == -100 * quantity
     assert parse_amount(label_text(person, "costing-margin")) == 25 * quantity
-    assert label_text(person, "offer-margin").endswith("20\xa0%")
+    assert "You keep 20" in person.words()
     person.fill("offer.margin_percent", "50")
     person.wait()
     assert person.session.project.offer.markup_percent is None
     assert [offer_page.cell_text(person, 0, key) for key in ("margin_percent", "unit_net")] == ["50\xa0%", "200.00"]
-    click_tab(person, "terms")
     person.fill("offer.margin_floor_percent", "60")
     click_tab(person, "prices")
     assert "below minimum" in offer_page.item_cells(person, "margin_percent")[0].data(Qt.ItemDataRole.ToolTipRole)
@@ -172,8 +170,8 @@ def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) ->
     after = assert_totals_match_json(person)
     assert Decimal(after["total_net"]) - Decimal(before["total_net"]) == 1000
     assert parse_amount(label_text(person, "offer-total-options")) == Decimal(after["total_net"]) + 500
-    # An item's details are shown below the grid; each edit is one undo step.
-    service = next(row for row in tab.model.shown_rows() if row.line.kind == "normal" and row.line.own)
+    # An item's details are shown beside the grid; each edit is one undo step.
+    service = next(row for row in all_rows(tab.model.top_rows) if row.line.kind == "normal" and row.line.own)
     tab.grid.reveal(service.key)
     person.click(person.found(QPushButton, "position-details"))
     person.choose(f"offer.position.{service.key}.unit", "day")
@@ -188,15 +186,12 @@ def test_items_of_every_kind_are_added_after_the_selected_one(person: Person) ->
 
 
 def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person) -> None:
-    open_documents(person)
-    assert label_text(person, "revision-state") == "Revision A is a draft."
-    person.click(person.found(QPushButton, "send"))
-    person.wait()
+    finalise(person)
     assert not person.answers.shown_faults
     directory = person.answers.directory or Path()
     sent_files = {path.name: path.read_bytes() for path in directory.glob("*_RevA_*")}
     assert {name.partition(".")[2] for name in sent_files} == {"pdf", "xlsx"}
-    assert f"Folder: {directory}" in person.words()
+    assert f"Folder: {directory.name}" in person.words()
     # A project without a file is saved next to the exported files.
     assert person.session.path.parent == directory
     saved = read_project(person.session.path)
@@ -204,10 +199,11 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     (sent,) = saved.revisions
     assert not person.session.dirty
     assert person.session.undo_name is None, "no undo takes back what went out"
-    assert not person.found(QPushButton, "send").isEnabled()
-    assert label_text(person, "revision-state").startswith("Revision A has been sent")
-    assert person.focus().objectName() == "export", "the next key stays on the page"
-    assert "The files have been created." in person.words()
+    assert label_text(person, "revision-state") == "Revision A is final. Now email the PDF."
+    assert person.focus().accessibleName() == "Open folder", "the next key stays on the page"
+    person.press("Return")
+    assert (person.answers.folders, person.session.project) == ([directory], saved)
+    assert "Saved: " in person.words(person.window)
     # The sent revision is read-only.
     person.click(person.found(QPushButton, "sent-figures"))
     table = person.found(QTableView, "sent-positions")
@@ -223,8 +219,8 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
     person.wait()
     open_documents(person)
     person.wait()
-    assert label_text(person, "revision-state") == "Revision B is a draft."
-    assert "The files have been created." not in person.words(), "they are those of revision A"
+    assert label_text(person, "revision-state") == "Revision B is a draft. Changes since A:"
+    assert "Saved: " not in person.words(person.window), "they are those of revision A"
     offer = with_changes_since_revision(person.session.make_offer(), person.session.project)
     expected = offer.changes
     for row, change in enumerate(expected, start=len(offer.changed_answers)):
@@ -246,14 +242,13 @@ def test_a_sent_revision_is_frozen_and_the_next_lists_its_changes(person: Person
 
 
 def test_blockers_are_listed_and_disable_sending(person: Person) -> None:
-    click_tab(person, "terms")
+    open_documents(person)
     person.choose("offer.mode", "Binding offer")
     person.wait()
-    open_documents(person)
-    text = person.words()
-    assert "Before you can send:" in text
+    text = person.words(person.window)
+    assert "Still to do:" in text
     assert "the price is an example" in text
-    assert not person.found(QPushButton, "send").isEnabled()
+    assert not person.found(QPushButton, "main-action").isEnabled()
 
 
 def test_the_window_exports_the_same_formats_as_the_quote_command(
@@ -277,7 +272,7 @@ def test_the_window_exports_the_same_formats_as_the_quote_command(
     }
     combos["PDF"].setFocus()
     QTest.keyClick(combos["PDF"], Qt.Key.Key_Down)
-    person.click(person.found(QPushButton, "export"))
+    person.click(person.found(QPushButton, "save-draft"))
     person.wait()
     assert not person.answers.shown_faults
     written = {path.suffix: path for path in person.window.exports.written_files or ()}
@@ -290,11 +285,11 @@ def test_the_window_exports_the_same_formats_as_the_quote_command(
     # A wrong passphrase writes no new files; without a passphrase the export does not start.
     before = {path: path.stat().st_mtime_ns for path in written.values()}
     person.answers.phrase = "wrong"
-    person.click(person.found(QPushButton, "export"))
+    person.click(person.found(QPushButton, "save-draft"))
     person.wait()
     assert "wrong passphrase" in str(person.answers.shown_faults[-1])
     person.answers.phrase = None
-    person.click(person.found(QPushButton, "export"))
+    person.click(person.found(QPushButton, "save-draft"))
     person.wait()
     assert {path: path.stat().st_mtime_ns for path in written.values()} == before
 
@@ -304,7 +299,7 @@ def wait_for_costs(person: Person) -> YearlyCosts:
     person.wait()
     assert wait_while(lambda: person.session.costs_worker.busy)
     person.rest()
-    offer = current_offer_page(person)._displayed.offer  # type: ignore[union-attr]
+    offer = person.session.make_offer("internal")
     costs = person.session.services.complete_offer(offer, person.session.project, None).costs
     assert costs is not None
     return costs
@@ -338,23 +333,23 @@ def test_yearly_costs_match_the_documents(person: Person) -> None:
     assert "EUR in 3 years." in person.words(), "the seller still sees the comparison"
 
 
-def test_the_terms_open_with_three_fields_and_name_what_is_folded(person: Person) -> None:
+def test_a_complete_offer_shows_few_fields_and_names_what_is_folded(person: Person) -> None:
     person.session.open(change_terms(person.session.project, valid_days=10), None)
-    person.wait()
-    click_tab(person, "terms")
-    tab = current_offer_page(person).tabs["terms"]
-    shown = [field.path for field in tab.findChildren(FormField) if field.isVisible()]
-    assert shown == ["customer.name", "title", "offer.mode"]
-    assert "Valid for" in tab.fold.summary.text()
+    card = open_documents(person).card
+    shown = {field.path for field in card.findChildren(FormField) if field.isVisible()}
+    assert shown == {"offer.mode", "customer.name", "customer.contact", "customer.address", "customer.country"}
+    assert "valid 10 days" in person.words()
 
 
-def test_the_review_marks_a_missing_company_name(person: Person) -> None:
+def test_the_footer_leads_to_a_missing_company_name(person: Person) -> None:
     person.session.open(change_terms(person.session.project, vendor=""), None)
+    footer = open_documents(person).footer
+    assert open_actions(person) == ["Enter your company"]
+    assert not footer.main_button.isEnabled()
+    person.click(footer.links[0])
+    person.write("Example")
     person.wait()
-    sending = open_documents(person).sending
-    assert "Needed for the offer." in person.words(person.field("offer.vendor"))
-    assert not sending.send_button.isEnabled()
-    person.fill("offer.vendor", "Example Ltd")
-    person.wait()
-    assert "Needed for the offer." not in person.words()
-    assert sending.send_button.isEnabled()
+    person.write(" Ltd")
+    assert person.session.project.offer.vendor == "Example Ltd", "nothing folds during typing"
+    assert open_actions(person) == []
+    assert footer.main_button.isEnabled()

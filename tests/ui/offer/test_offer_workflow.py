@@ -4,7 +4,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from tests.support.deals import deal_of
-from tests.support.ui.at_offer import click_tab, open_documents
+from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.flow.export.revisions import freeze_revision
@@ -105,7 +105,7 @@ def test_vendor_details_are_defaults_that_an_offer_can_override(person: Person) 
     tool.close()
     person.window.activateWindow()
     person.wait()
-    click_tab(person, "terms")
+    open_documents(person)
     assert person.line("offer.payment").placeholderText() == "14 days"
     person.fill("offer.delivery", "June")
     person.go(StepId.OFFER)
@@ -121,11 +121,11 @@ def test_a_declined_offer_is_copied_as_a_new_offer(person: Person) -> None:
     session = person.session
     session.freeze_revision(freeze_revision(session.project, session.make_offer(), ENGLISH))
     open_documents(person)
-    status = open_documents(person).revisions.revisions.model().index(0, 2)
+    status = open_documents(person).card.revisions.history.revisions.model().index(0, 2)
     assert status.data().startswith("sent")
     person.choose("revisions.outcome", "declined")
     person.wait()
-    assert open_documents(person).revisions.revisions.model().index(0, 2).data().startswith("declined")
+    assert open_documents(person).card.revisions.history.revisions.model().index(0, 2).data().startswith("declined")
     person.press("Ctrl+S")
     number = session.project.offer.number
     person.window.actions_["copy_new"].trigger()

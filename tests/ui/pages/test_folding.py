@@ -29,7 +29,7 @@ def test_steps_start_with_few_fields_and_none_is_amber(open_window):
         assert "Specified:" not in person.words()
         assert person.step(step).state == "done"
     person.go(StepId.OFFER)
-    assert person.step(StepId.OFFER).state == "question"
+    assert person.step(StepId.OFFER).state == "done", "a bill needs no customer"
 
 
 def test_a_fold_names_its_answers_and_opens_for_a_problem(open_window):
@@ -54,7 +54,7 @@ def test_the_offer_keeps_its_tab_and_starts_at_its_first_input(open_window):
     person = open_window()
     person.go(StepId.OFFER)
     assert person.focus().objectName() == "to-missing"
-    person.click(person.found(QAbstractButton, "tab-terms"))
+    person.open_document()
     person.go(StepId.BUDGET)
     person.go(StepId.OFFER)
     assert person.focus() is person.line("customer.name")

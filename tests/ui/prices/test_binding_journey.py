@@ -13,7 +13,7 @@ from tests.support.days import DAY
 from tests.support.prices.distributor_list import part_number, write_distributor_list
 from tests.support.prices.makers import mixed_rows, write_list
 from tests.support.prices.partner_files import OWN_PARTS, SLOTS, partner_project, write_own_parts, write_whole_quote
-from tests.support.ui.at_offer import open_documents
+from tests.support.ui.at_offer import open_actions, open_documents
 from tests.support.ui.fakes import Answers
 from tests.support.ui.offer_page import items_tab, show_offer_page
 from tests.support.ui.prices_tool import choose_by_data, open_prices_tool, report_rows
@@ -67,11 +67,6 @@ class CountingUser:
         QTest.keyClicks(self.person.found(QLineEdit, name), text)
         self.wait()
 
-    def choose(self, path, words):
-        self.inputs += 2  # opening the list, and the entry
-        self.person.choose(path, words)
-        self.wait()
-
 
 def load_prices(person, project, path):
     person.answers.listing = path
@@ -83,8 +78,8 @@ def load_prices(person, project, path):
     return user
 
 
-def review_and_send(user):
-    """Type the remaining prices, answer what the review asks, and return the number of inputs until it is sent."""
+def complete_and_send(user):
+    """Type the remaining prices, answer what Documents asks, and return the number of inputs until it is sent."""
     person = user.person
     hardware = [row for row in items_tab(person).model.top_rows if row.line.group != "subscriptions"]
     examples = [row for row in hardware if row.is_example]
@@ -94,18 +89,18 @@ def review_and_send(user):
         user.inputs += 1
         person.write(f"{row.price + 1}")
         person.press("Return")
-    user.click("review")
-    user.choose("offer.mode", "Binding offer")
-    assert not person.found(QPushButton, "send").isEnabled()
-    if "the warranty and its response time are missing" in person.words():
+    user.click("tab-documents")
+    user.click("offer.mode-binding")
+    assert not person.found(QPushButton, "main-action").isEnabled()
+    if "Enter the warranty" in open_actions(person):
         user.inputs += 2
         person.fill("offer.warranty", "3 years, next business day")
         user.wait()
     for name in ("confirm-prices", "decline-cheaper-parts"):
         if any(button.isVisible() for button in person.window.findChildren(QPushButton, name)):
             user.click(name)
-    assert "✕" not in person.words(), person.words()
-    user.click("send", dialog_inputs=1)
+    assert open_actions(person) == [], person.words()
+    user.click("main-action", dialog_inputs=1)
     (revision,) = person.session.project.revisions
     assert revision.mode == "binding"
     assert "Revision A (sent)" in person.words()
@@ -125,14 +120,14 @@ def send_binding_offer(person, price_list, rate=None):
         user.type("rate-EUR-value", rate)
         for name in ("rate-EUR", "save-catalogue", "close-tool"):
             user.click(name)
-    return review_and_send(user)
+    return complete_and_send(user)
 
 
 def test_typed_prices_are_sent_in_at_most_25_inputs(person):
     person.session.open(partner_project(), None)
     user = CountingUser(person)
     user.click(f"step-{StepId.OFFER}")
-    assert review_and_send(user) <= 25
+    assert complete_and_send(user) <= 25
 
 
 def test_own_barebones_are_sent_in_at_most_25_inputs(person, tmp_path):
@@ -147,7 +142,7 @@ def test_own_barebones_are_sent_in_at_most_25_inputs(person, tmp_path):
     user.wait()
     user.click("use-prices")
     assert person.window.tools.current is None
-    assert review_and_send(user) <= 25
+    assert complete_and_send(user) <= 25
     numbers = {(line.group, line.article.number) for line in person.session.make_offer().lines}
     assert {("nodes", "X-1"), ("backup", "X-2"), ("backup", "H-18"), ("network", "L-25")} <= numbers
 
@@ -162,7 +157,7 @@ def test_a_whole_quote_is_sent_in_at_most_16_inputs(person, tmp_path):
     user.inputs += 1
     person.write("18")
     user.click("use-quote")
-    assert review_and_send(user) <= 16
+    assert complete_and_send(user) <= 16
     assert person.session.make_offer().design.configuration.backup.servers.chassis.part.name == "Exempla B2 Server"
 
 
@@ -177,9 +172,9 @@ def test_a_cheaper_design_is_named_before_sending_and_can_be_taken(person, tmp_p
     person.click(tool.close_button)
     show_offer_page(person, partner_project())
     total = person.session.offer_total()
-    saving = open_documents(person).sending.gap_notice.gap.saving_net
+    saving = open_documents(person).card.prices.gap_notice.gap.saving_net
     assert f"lacks parts that would save about {round(saving):,} EUR" in person.words()
-    assert not person.found(QPushButton, "send").isEnabled()
+    assert not person.found(QPushButton, "main-action").isEnabled()
     CountingUser(person).click("use-cheaper-parts")
     assert person.session.offer_total() == total - saving
 
@@ -216,7 +211,6 @@ def test_the_rate_is_asked_for_where_the_result_would_be_and_a_new_budget_is_in_
     user.click("rate-EUR")
     user.click("save-catalogue")
     user.click("close-tool")
-    user.click("offer-totals")
     assert "converted at 1 EUR = 1.17 USD" in person.words()
     project = budget_accessor(person.session).setter(person.session.project, Decimal(200_000))
     assert project.budget.currency == "USD"

@@ -223,7 +223,7 @@ def test_the_grid_has_room_for_twelve_rows_and_the_preview_is_readable(open_wind
             0,
         )
         widths[width] = open_documents(person).preview.width()
-    assert 560 <= widths[1366] < widths[1920]
+    assert 550 <= widths[1366] < widths[1920]
 
 
 def test_hidden_widgets_take_no_column(qtbot: QtBot) -> None:

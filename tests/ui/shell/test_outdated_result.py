@@ -103,7 +103,7 @@ def sizing(open_window) -> HeldSizing:
     [
         (StepId.WORKLOAD, False, "panel-price"),
         (StepId.DESIGN, False, None),
-        (StepId.OFFER, False, "offer-chief"),
+        (StepId.OFFER, False, "offer-total-net"),
         (StepId.WORKLOAD, True, "so-far"),
         (StepId.DESIGN, True, "estimated-price"),
     ],
@@ -137,10 +137,10 @@ def test_reducing_500_vms_to_300_shows_only_the_dimmed_and_the_final_total(sizin
 def test_a_page_that_is_opened_during_the_sizing_is_dimmed(sizing):
     with sizing.outdated_by(project_of(300)):
         sizing.person.go(StepId.OFFER)
-        total = sizing.person.found(QLabel, "offer-chief")
+        total = sizing.person.found(QLabel, "offer-total-net")
         assert is_dimmed(total)
-        sizing.person.click(sizing.person.window.view.review_button)
-        preview = sizing.person.window.view.pages[StepId.OFFER].tabs["review"].preview
+        sizing.person.click(sizing.person.window.view.next_button)
+        preview = sizing.person.window.view.pages[StepId.OFFER].documents.preview
         assert (preview.status.text(), preview.busy) == ("Updating …", False)
         sizing.person.go(StepId.WORKLOAD)
     sizing.person.go(StepId.OFFER)

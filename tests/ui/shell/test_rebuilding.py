@@ -46,8 +46,7 @@ def test_no_lasting_signal_stays_connected_to_a_deleted_page_or_tool(person: Per
     change_mode(person, kept)
     for step in WIZARD_STEPS:
         person.go(step.id)
-    for tab in ("terms", "running"):
-        click_tab(person, tab)
+    click_tab(person, "running")
     open_documents(person)
     for tool in TOOLS:
         getattr(person.window.tools, f"open_{tool}")()

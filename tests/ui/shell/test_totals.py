@@ -5,10 +5,10 @@ from __future__ import annotations
 from decimal import Decimal
 
 import pytest
-from PySide6.QtWidgets import QLabel, QPushButton
-from wizard.ui.offer.documents.remarks import RemarkList
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.ui.at_offer import open_documents
+from tests.support.ui.offer_page import total_text
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer import position_edits
@@ -26,7 +26,7 @@ D = Decimal
 def displayed_totals(person: Person) -> set[int]:
     """Return the distinct totals shown in the step rail, the panel and the bill, rounded as the panel does."""
     rail = person.found(StepButton, "step-offer").note
-    texts = (rail, person.window.view.panel.price.text(), person.found(QLabel, "offer-chief").text())
+    texts = (rail, person.window.view.panel.price.text(), person.price(), total_text(person))
     return {round(D(text.split()[0].replace(",", ""))) for text in texts}
 
 
@@ -55,17 +55,16 @@ def test_services_and_discounts_are_in_every_total(person: Person) -> None:
 
 
 def test_invalid_input_blocks_sending(person: Person) -> None:
-    open_documents(person)
-    send = person.found(QPushButton, "send")
+    send = open_documents(person).footer.main_button
     assert send.isEnabled()
     person.go(StepId.BUDGET)
     person.fill("budget.net", "a lot")
     person.go(StepId.OFFER)
     person.wait()
-    remarks = " ".join(label.text() for label in person.found(RemarkList, "standing").findChildren(QLabel))
-    assert "Budget: Budget, net" in remarks
+    assert "Budget: Budget, net" in person.words()
     assert not send.isEnabled()
-    person.go(StepId.BUDGET)
+    person.click(person.found(QPushButton, "open-inputs"))
+    assert person.focus() is person.line("budget.net")
     person.fill("budget.net", "250000")
     person.go(StepId.OFFER)
     person.wait()

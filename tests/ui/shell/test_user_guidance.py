@@ -41,9 +41,8 @@ def test_the_total_is_visible_on_every_offer_tab(open_window: OpenWindow) -> Non
     for tab in page.tab_buttons.values():
         if tab.isVisible():
             person.click(tab)
-        total = person.found(QLabel, "offer-chief")
-        assert "155,837.04\xa0EUR" in total.text()
-        assert not page.isAncestorOf(total), "it would scroll away"
+        assert person.price() == "155,837\xa0EUR"
+        assert not page.price_head.total.visibleRegion().isEmpty()
 
 
 def test_exactly_one_price_is_visible(open_window: OpenWindow) -> None:

@@ -18,7 +18,6 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.at_configurator import open_detail
-from tests.support.ui.at_offer import open_documents
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.inputs.project import Project
@@ -174,6 +173,8 @@ def test_only_the_latest_assessment_is_shown(open_window: OpenWindow) -> None:
     workload = sample.project().workload
     person.session.open(Project(format="rackwright-project/1", title="first", workload=workload), None)
     person.qtbot.waitUntil(started.is_set)
+    person.press("Ctrl+E")  # opens Documents without waiting for the sizing
+    person.click(person.found(QPushButton, "document-offer"))
     guest_counts: list[int] = []
     person.session.assessed.connect(lambda: guest_counts.append(person.session.assessment.demand.guests))
     person.fill("title", "a longer title")
@@ -192,8 +193,11 @@ def test_steps_are_visited_in_any_order_by_mouse_and_keys(open_window: OpenWindo
     for number, step in enumerate(WIZARD_STEPS, 1):
         person.press(f"Ctrl+{number}")
         assert person.window.view.step is step.id
-    assert person.window.view.review_button.isVisible()
+    person.press("Alt+Right")
+    assert person.found(QPushButton, "tab-documents").isChecked()
     assert not person.window.view.next_button.isVisible()
+    person.press("Alt+Left")
+    assert person.found(QPushButton, "tab-prices").isChecked()
     person.press("Alt+Left")
     assert person.window.view.step is StepId.DESIGN
     person.press("Alt+Right")
@@ -288,12 +292,9 @@ def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow
     assert person.session.project.workload.groups == ()
     person.press("Ctrl+Y")
     person.wait()
-    person.go(StepId.OFFER)
-    open_documents(person)
-    person.click(person.found(QPushButton, "export"))
-    person.wait()
+    person.save_document()
     assert json.loads((tmp_path / "offer.pdf").read_text(encoding="utf-8")) == ["customer", "en", "Muster"]
-    assert str(tmp_path / "offer.xlsx") in person.words()
+    assert "Saved: offer.pdf, offer.xlsx" in person.words(person.window)
     person.click(person.found(QPushButton, "open-folder"))
     assert person.answers.folders == [tmp_path]
 
@@ -337,7 +338,8 @@ def test_keys_typed_while_a_page_is_built_reach_that_page(open_window: OpenWindo
     QTest.keyClick(person.focus(), Qt.Key.Key_Tab)
     QTest.keyClicks(person.focus(), "P")
     # Request another page before that one is built.
-    person.session.offer_tab = "terms"
+    person.session.offer_tab = "documents"
+    person.session.documents.choose("offer")
     view.go_to_step(StepId.OFFER)
     QTest.keyClicks(person.focus(), "Offer")
     person.rest()

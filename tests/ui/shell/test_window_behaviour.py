@@ -79,8 +79,8 @@ def test_the_focus_stays_after_an_export(open_window: OpenWindow, tmp_path: Path
         for tool_button in person.window.top_bar.findChildren(window_behaviour.QToolButton)
         if tool_button.text() == "Export"
     )
-    person.go(StepId.BUDGET)
-    for widget in (button, person.line("budget.net")):
+    person.open_document()
+    for widget in (button, person.line("customer.name")):
         widget.setFocus()
         person.press("Ctrl+E")
         person.wait()

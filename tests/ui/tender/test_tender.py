@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QComboBox, QLabel, QLineEdit, QPushButton
 
 from tests.support.tender.bids import ROWS, sizer_with_firm_prices
 from tests.support.ui import fakes
-from tests.support.ui.at_offer import open_documents
+from tests.support.ui.at_offer import finalise, open_documents
 from tests.support.ui.person import Person
 from tests.support.ui.tender_tool import (  # noqa: F401 - a fixture
     COLUMN_KEYS,
@@ -208,13 +208,12 @@ def test_a_bid_without_blockers_is_sent_as_a_revision(open_window: OpenWindow, t
     person.click(tool.write_button)
     person.wait()
     assert "The bid includes your answers to Kriterien.csv." in person.words()
-    options = open_documents(person).files.options
+    options = open_documents(person).card.files.options
     assert not options.kind_checkboxes["pdf"].isEnabled()
     assert not options.chapters_section.isVisible(), "the bid's PDF would not have them"
     options.kind_checkboxes["json"].click()
     person.wait()
-    person.click(person.found(QPushButton, "send"))
-    person.wait()
+    finalise(person)
     [revision] = person.session.project.revisions
     assert (revision.mode, len(revision.files)) == ("tender", 4)
     names = sorted(path.name for path in (tmp_path / "bid" / "upload").iterdir())

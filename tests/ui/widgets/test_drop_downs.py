@@ -16,8 +16,10 @@ from wizard.ui.widgets.base import ComboBox
 @pytest.mark.parametrize("step", [StepId.OFFER, StepId.AVAILABILITY, StepId.BUDGET])
 def test_popup_cuts_no_entry(open_window: Callable[..., Person], step: StepId) -> None:
     person = open_window()
-    person.session.offer_tab = "terms"
     person.go(step)
+    if step is StepId.OFFER:
+        person.open_document()
+        person.click(person.found(QPushButton, "more-files"))
     if step is StepId.AVAILABILITY:
         person.click(person.found(QPushButton, "more-answers"))
     combos = [combo for combo in person.window.findChildren(ComboBox) if combo.isVisible() and combo.count()]

@@ -81,8 +81,7 @@ def test_export_names_invalid_entries_and_writes_only_on_request(typist: Person,
     typist.cell(GROUPS, 0, VCPU_COLUMN, "eight")
     typist.wait()
     typist.answers.agrees = agrees
-    typist.press("Ctrl+E")
-    typist.wait()
+    typist.save_document()
     ((_, lines),) = typist.answers.confirmed
     assert "Workload: vCPU, row 1: “eight” is not a number" in lines
     assert (typist.window.exports.written_files is not None) == agrees

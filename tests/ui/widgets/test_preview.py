@@ -143,12 +143,12 @@ def test_late_pages_of_a_previous_offer_are_discarded(qtbot: QtBot) -> None:
 @pytest.mark.slow
 def test_opening_a_project_clears_the_state_of_the_previous_one(person: Person, tmp_path: Path) -> None:
     """Its pages, chosen topology, filter, export folder and tender are cleared immediately."""
-    review = open_documents(person)
-    person.qtbot.waitUntil(lambda: bool(_visible_pages(review.preview)), timeout=60_000)
+    documents = open_documents(person)
+    person.qtbot.waitUntil(lambda: bool(_visible_pages(documents.preview)), timeout=60_000)
     person.session.requirements_path = tmp_path / "tender.csv"
     person.window.exports._send_folder = tmp_path
     person.session.open(new_project("en"), None)
-    assert not _visible_pages(review.preview)
+    assert not _visible_pages(documents.preview)
     assert person.session.requirements_path is None
     assert person.window.exports.send_folder is None
     person.rest()

@@ -138,10 +138,10 @@ def test_countries_with_a_known_vat_rate_are_listed_first(german: Person) -> Non
 
 @pytest.mark.slow
 def test_a_country_without_a_known_vat_rate_needs_an_explicit_one(person: Person) -> None:
-    click_tab(person, "terms")
     person.fill("customer.country", "Norway")
     person.wait()
     assert "Customer, Country: no tax rate is known for NO" in person.words()
+    click_tab(person, "prices")
     person.fill("offer.vat_percent", "25")
     person.wait()
     open_totals(person)
