@@ -79,6 +79,10 @@ def test_a_pasted_block_keeps_its_gaps_and_is_one_undo_step(person, tab):
         40,
         60,
     )
+    while tab.grid.currentIndex().row() < row_number(tab, 2):
+        person.press("Shift+Down")
+    person.press("Ctrl+C")
+    assert len(QApplication.clipboard().text().splitlines()) == 3, "a copy has no line for a heading either"
     person.session.undo()
     assert person.session.project == before
 
