@@ -82,3 +82,6 @@ class OfferTab(QWidget):
 
     def show_offer(self, displayed: DisplayedOffer) -> None:
         """Display the latest offer."""
+
+    def show_task(self, status: str) -> None:
+        """Follow a file operation; an empty status means that it has ended."""

@@ -230,7 +230,7 @@ class DocumentsTab(OfferTab):
         self.footer.show_points(self.points, hint)
 
     def show_task(self, status: str) -> None:
-        """Follow a file operation; an empty status means that it has ended."""
+        """Show a file operation in the footer, and start no second one."""
         self._is_writing = bool(status)
         self.footer.show_task(status)
         self.card.revisions.history.show_busy(busy=self._is_writing)

@@ -87,7 +87,6 @@ class MarginCard(SideCard):
         implied = terms.usual_margin_percent if terms.markup_percent is None else margin_of_markup(terms.markup_percent)
         self.margin.set_placeholder(DecimalCodec().to_text(implied, i18n.current_language()))
         self._show_links()
-        self.costing_button.setEnabled(internal is not None)
         remarks = [] if internal is None else list(filter(is_about_costs, internal.remarks))
         losses = [remark for remark in remarks if remark.subject == "margin" or remark.level == "blocker"]
         show_text(self._losses, "\n".join(map(localise, group_remarks_by_reason(losses))))
