@@ -64,6 +64,12 @@ class RevisionsRow(SubjectRow):
         today = self.session.services.today()
         if is_renewable(project, today):
             return tr("Revision {label} was valid until {day}.", label=sent.label, day=sent.valid_until)
+        if offer.draft and revision_with_kept_hardware(project) is not None:
+            return tr(
+                "Revision {label} is a draft, with the hardware of {sent}. Changes:",
+                label=offer.revision,
+                sent=sent.label,
+            )
         if offer.draft:
             return tr("Revision {label} is a draft. Changes since {sent}:", label=offer.revision, sent=sent.label)
         if sent.date != today or sent.outcome is not None:

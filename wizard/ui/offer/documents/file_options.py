@@ -65,7 +65,7 @@ class FileOptions(QWidget):
         column.addLayout(self._build_kind_checkboxes())
         self.note = create_label("", "caption", wrap=True)
         column.addWidget(self.note)
-        names = ("paper_size", "package_price", "show_discounts", "show_budget", "attach_vm_list")
+        names = ("paper_size", "package_price", "show_discounts", "show_budget", "attach_vm_list", "self_assessment")
         self._contents = {name: create_field(session, f"offer.{name}") for name in names}
         for field in self._contents.values():
             column.addWidget(field)

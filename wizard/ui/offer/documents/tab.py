@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from wizard.tender.bid_files import BidBundle
     from wizard.ui.files.exports import ExportController
 
-_LEFT_WIDTH: Final = 540
+_LEFT_WIDTH: Final = 526
 _STACKED_HEIGHT: Final = 520
 _MAX_TENDER_REASONS: Final = 3
 
