@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from wizard.flow.guided.field_paths import describe_field_error
 from wizard.flow.guided.questions import open_question_problems
 from wizard.flow.guided.steps import (
@@ -14,13 +16,17 @@ from wizard.flow.guided.steps import (
 )
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
+from wizard.ui.state.undo import InputDraft
 from wizard.ui.text import i18n
+
+_COST_PATHS: Final = ("offer.position", "offer.margin", "offer.markup", "offer.usual_margin")
+"""How the paths begin whose invalid input can be a cost or a margin."""
 
 
 def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     """Return a step's problems: invalid input, sizing errors and open questions."""
     result = [
-        StepProblem(path, Text("{name}: {message}", name=draft.name, message=draft.message), blocking=True)
+        StepProblem(path, _describe_draft(path, draft), blocking=True)
         for path, draft in session.drafts.items()
         if _is_shown_at(session, path, step)
     ]
@@ -62,9 +68,16 @@ def invalid_entries(session: Session) -> list[Text]:
     for path, draft in session.drafts.items():
         if draft.message:  # of a field with several parts, only the faulty ones have a message
             step = shown_step(step_for_field(path), plain=session.plain)
-            problem = Text("{name}: {message}", name=draft.name, message=draft.message)
+            problem = _describe_draft(path, draft)
             entries.append(Text("{step}: {problem}", step=step.title, problem=problem))
     return entries
+
+
+def _describe_draft(path: str, draft: InputDraft) -> Text:
+    if path.startswith(_COST_PATHS):
+        # The message quotes the input, and a customer may see the rail and Documents.
+        return Text("{name}: invalid entry", name=draft.name)
+    return Text("{name}: {message}", name=draft.name, message=draft.message)
 
 
 def _is_shown_at(session: Session, path: str, step: WizardStep) -> bool:
