@@ -20,6 +20,13 @@ def set_visual_tab_order(page: QWidget) -> None:
         QWidget.setTabOrder(before, after)
 
 
+def pass_focus_to(field: QWidget, control: QWidget) -> None:
+    """Let a control take the focus for the field around it."""
+    # Qt reorders only widgets with a focus policy. A field that stayed behind would send Tab back to its control.
+    field.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+    field.setFocusProxy(control)
+
+
 def _tab_stops(widget: QWidget) -> Iterator[QWidget]:
     """Yield the tab stops within a widget."""
     if widget.focusPolicy() & Qt.FocusPolicy.TabFocus:

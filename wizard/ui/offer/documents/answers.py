@@ -12,7 +12,6 @@ from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
 from wizard.ui.widgets.base import clear_layout, create_button
-from wizard.ui.widgets.tab_order import set_visual_tab_order
 from wizard.ui.widgets.wrapping_row import WrappingRow
 
 
@@ -52,7 +51,6 @@ class AnswerButtons(QWidget):
             button.clicked.connect(self._apply)
         if buttons:
             self._column.addWidget(WrappingRow(buttons))
-            set_visual_tab_order(self)
 
     def _apply(self) -> None:
         self._answers[self.sender().objectName()].apply()

@@ -32,6 +32,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import set_button_text
 from wizard.ui.widgets.scroll import ScrollColumn, lay_out_now
+from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 if TYPE_CHECKING:
     from wizard.tender.bid_files import BidBundle
@@ -56,6 +57,7 @@ class DocumentsTab(OfferTab):
         self._bid: tuple[Project, BidBundle] | None = None
         self.points: Sequence[OpenPoint] = ()
         self._is_writing = False
+        self._pressed_button: QWidget | None = None
         self._is_finalise_waiting = False
 
     def create_cards(self) -> Iterator[QWidget]:
@@ -231,10 +233,18 @@ class DocumentsTab(OfferTab):
 
     def show_task(self, status: str) -> None:
         """Show a file operation in the footer, and start no second one."""
+        focused = self.window().focusWidget()
+        cancel_button = self.footer.busy_bar.cancel_button
         self._is_writing = bool(status)
         self.footer.show_task(status)
         self.card.revisions.history.show_busy(busy=self._is_writing)
         self._show_footer()
+        # The pressed button is disabled meanwhile, so Cancel holds the focus for it.
+        if self._is_writing and focused in (self.footer.draft_button, self.footer.main_button):
+            self._pressed_button = focused
+            cancel_button.setFocus()
+        elif not self._is_writing and focused is cancel_button and self._pressed_button is not None:
+            self._pressed_button.setFocus()
 
     def _on_state_changed(self) -> None:
         # Invalid input changes no project, but blocks.
@@ -286,6 +296,11 @@ class DocumentsTab(OfferTab):
         self.stop_waiting()
         if self.isVisible() and self.session.undo_name is not None:
             self.session.documents.is_chosen = True
+
+    def focusNextPrevChild(self, forward: bool, /) -> bool:
+        """Sort the tab stops first: answers, warnings and file pickers come and go with each edit."""
+        set_visual_tab_order(self)
+        return super().focusNextPrevChild(forward)
 
     @guard_exceptions
     def hideEvent(self, event: QHideEvent) -> None:

@@ -32,6 +32,7 @@ from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import ComboBox, create_label, set_checked_silently, set_style_property
 from wizard.ui.widgets.glossary import GLOSSARY_BUTTON_SIZE, create_glossary_button
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+from wizard.ui.widgets.tab_order import pass_focus_to
 from wizard.ui.widgets.text_edits import LineEdit
 
 FieldOption = tuple[Any, Text]
@@ -83,7 +84,7 @@ class FormField(QWidget):
     def build_layout(self, control: QWidget, unit: str = "") -> None:
         """Lay out the label, the control with its unit, and the message."""
         control.setAccessibleName(localise(self.name))
-        self.setFocusProxy(control)
+        pass_focus_to(self, control)
         if self.is_compact:
             self._column.addWidget(control)
             self._message.hide()
@@ -344,7 +345,7 @@ class CheckField(FormField):
         self.checkbox.setAccessibleName(localise(name))
         self.checkbox.setAccessibleDescription(self._hint)
         self.checkbox.toggled.connect(self.apply_value)
-        self.setFocusProxy(self.checkbox)
+        pass_focus_to(self, self.checkbox)
         row = QHBoxLayout()
         row.addWidget(self.checkbox)
         if (glossary_button := create_glossary_button(name, hint)) is not None:

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_label, set_style_property
+from wizard.ui.widgets.tab_order import pass_focus_to
 
 
 class LabelledControl(QWidget):
@@ -20,7 +21,7 @@ class LabelledControl(QWidget):
         name_label = create_label(name, "label")
         name_label.setBuddy(control)
         control.setAccessibleName(name)
-        self.setFocusProxy(control)
+        pass_focus_to(self, control)
         self._message = create_label("", "caption", wrap=True)
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
