@@ -8,9 +8,11 @@ from pathlib import Path
 from typing import Final
 
 from PySide6.QtCore import Qt, QTimer, Signal
+from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QApplication, QFrame, QHBoxLayout, QSizePolicy, QWidget
 
 from wizard.flow.offer.open_points import OpenPoint
+from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import create_button, create_label, not_none
 from wizard.ui.widgets.busy import BusyBar
@@ -75,8 +77,10 @@ class DocumentsFooter(QWidget):
         number = next(number for number, link in enumerate(self.links) if link is self.sender())
         self.point_chosen.emit(self._points[number])
 
-    def ignore_second_click(self) -> None:
+    @guard_exceptions
+    def showEvent(self, event: QShowEvent) -> None:
         """Keep a second click on Next away from the button that appears in its place."""
+        super().showEvent(event)
         self.main_button.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         self._guard.start()
 

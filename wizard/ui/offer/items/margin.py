@@ -52,12 +52,12 @@ class MarginCard(SideCard):
         self._notes = create_label("", "caption", wrap=True)
         self._losses = create_label("", "small", wrap=True)
         self._losses.setProperty("level", "warning")
-        self._reason = create_field(session, "offer.margin_reason")
+        self.reason = create_field(session, "offer.margin_reason")
         self.costing_button = create_button(tr("Save the costing …"), "link", name="export-costing")
         self.panel = self._create_panel()
         self.header.addWidget(self.panel.button)
         self.add_row(tr("Margin"), self.margin, create_label("%", "quiet"), self._remember, QWidget())
-        for widget in (self._losses, self._reason, self._sums, self._rule, self._kept, self._notes):
+        for widget in (self._losses, self.reason, self._sums, self._rule, self._kept, self._notes):
             self.add(widget)
         self.body.addStretch(1)
         self.add(create_separator())
@@ -81,7 +81,7 @@ class MarginCard(SideCard):
     def show_offer(self, internal: Offer | None) -> None:
         """Show the terms, and the figures of the offer if it has costs."""
         terms = self._session.project.offer
-        for field in (self.margin, self._reason, self._fields):
+        for field in (self.margin, self.reason, self._fields):
             field.refresh()
         # A markup leaves this field empty, so the margin that it gives stands there in grey.
         implied = terms.usual_margin_percent if terms.markup_percent is None else margin_of_markup(terms.markup_percent)
@@ -90,7 +90,7 @@ class MarginCard(SideCard):
         remarks = [] if internal is None else list(filter(is_about_costs, internal.remarks))
         losses = [remark for remark in remarks if remark.subject == "margin" or remark.level == "blocker"]
         show_text(self._losses, "\n".join(map(localise, group_remarks_by_reason(losses))))
-        self._reason.setVisible(terms.mode != "indication" and any(loss.subject == "margin" for loss in losses))
+        self.reason.setVisible(terms.mode != "indication" and any(loss.subject == "margin" for loss in losses))
         notes = group_remarks_by_reason(remark for remark in remarks if remark not in losses)
         show_text(self._notes, "\n".join(filter(None, (self._show_costing(internal), *map(localise, notes)))))
 
