@@ -147,8 +147,8 @@ def check_bill(person: Person, design: dict[str, Any]) -> None:
 
 def check_files(person: Person, folder: Path, design: dict[str, Any]) -> None:
     pdf, book = (next(folder.glob(f"*.{extension}")) for extension in ("pdf", "xlsx"))
-    assert str(pdf) in person.words()
-    assert str(book) in person.words()
+    assert pdf.name in person.words(person.window)
+    assert book.name in person.words(person.window)
     total = Decimal(design["price"]["total_net"])
     document = pypdfium2.PdfDocument(pdf)
     text = "".join(page.get_textpage().get_text_range() for page in document)

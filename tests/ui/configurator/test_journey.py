@@ -45,7 +45,7 @@ def assert_exported(person, folder, memory):  # noqa: F811
     assert list(folder.glob("*.pdf"))
 
 
-def test_the_journey_takes_at_most_13_clicks(imported, tmp_path):
+def test_the_journey_takes_at_most_14_clicks(imported, tmp_path):
     person = imported  # noqa: F811
     clicks = []
 
@@ -77,7 +77,7 @@ def test_the_journey_takes_at_most_13_clicks(imported, tmp_path):
     for name in ("document-offer", "save-draft"):
         click(person.found(QPushButton, name))
     assert_exported(person, tmp_path / "offer", memory)
-    assert len(clicks) <= 12, "choosing the folder is one more"
+    assert len(clicks) <= 13, "choosing the folder is one more"
 
 
 def test_the_journey_takes_at_most_30_keys(imported, tmp_path):

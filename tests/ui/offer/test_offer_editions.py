@@ -1,7 +1,6 @@
 """Each document has its own formats and chapters; Finalise writes the offer as it is previewed."""
 
 import shutil
-from collections import Counter
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
@@ -128,13 +127,12 @@ def test_finalising_after_saving_the_annex_writes_the_previewed_offer(person: Pe
     assert annex.name.endswith("Anhang.pdf")
     preview = open_documents(person).preview
     assert wait_while(lambda: preview.busy)
-    previewed = Counter(pdf_text(preview._pdf_bytes).split())
+    previewed = pdf_text(preview._pdf_bytes).replace(", Entwurf", "")
     finalise(person)
     paths = person.window.exports.written_files
     assert [path.name.rpartition("_")[2] for path in paths] == ["Angebot.pdf", "Angebot.xlsx"]
     assert len(person.session.project.revisions[0].files) == 2
-    final = Counter(pdf_text(paths[0].read_bytes()).split())
-    assert (set(final - previewed), set(previewed - final)) == (set(), {"Entwurf"})
+    assert pdf_text(paths[0].read_bytes()).split() == previewed.split()
 
 
 @pytest.mark.slow

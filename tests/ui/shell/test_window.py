@@ -175,6 +175,7 @@ def test_only_the_latest_assessment_is_shown(open_window: OpenWindow) -> None:
     person.qtbot.waitUntil(started.is_set)
     person.press("Ctrl+E")  # opens Documents without waiting for the sizing
     person.click(person.found(QPushButton, "document-offer"))
+    person.click(person.found(QPushButton, "more-customer"))
     guest_counts: list[int] = []
     person.session.assessed.connect(lambda: guest_counts.append(person.session.assessment.demand.guests))
     person.fill("title", "a longer title")

@@ -1,0 +1,186 @@
+"""The way from Prices to Documents, and the open points that lead back."""
+
+import openpyxl
+import pytest
+from PySide6.QtCore import QEvent, Qt
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QPushButton, QWidget
+
+from tests.support.ui.at_offer import click_tab, current_offer_page, open_actions, open_documents
+from tests.support.ui.offer_page import edit_cell, items_tab
+from tests.support.ui.person import Person
+from tests.support.ui.waiting import wait_while
+from wizard.flow.guided.steps import StepId, new_project
+from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
+
+pytestmark = pytest.mark.slow
+
+
+def click(person: Person, name: str) -> None:
+    person.click(person.found(QPushButton, name))
+    person.wait()
+
+
+def make_binding(person: Person) -> None:
+    person.open_document()
+    click(person, "offer.mode-binding")
+
+
+def is_red(widget: QWidget) -> bool:
+    return widget.property("role") == "error" or widget.property("level") == "blocker" or widget.property("invalid")
+
+
+def test_a_typed_list_and_only_next_end_at_the_bill_in_pdf_and_excel(person: Person) -> None:
+    person.session.open(new_project("en"), None)
+    person.go(StepId.WORKLOAD)
+    for text in ("Servers", "12", "4", "16"):
+        person.write(text)
+        person.press("Tab")
+    person.write("200")
+    person.press("Return")
+    assert [group.count for group in person.session.project.workload.groups] == [12]
+    for _ in StepId:
+        person.click(person.window.view.next_button)
+        person.wait()
+        assert not [widget for widget in person.window.findChildren(QWidget) if widget.isVisible() and is_red(widget)]
+    assert person.found(QPushButton, "document-bill").isChecked()
+    assert "Still to do" not in person.words(person.window)
+    assert person.found(QPushButton, "main-action").text() == "Save PDF and Excel …"
+    click(person, "main-action")
+    pdf, book = sorted(person.answers.directory.iterdir())
+    assert pdf.read_bytes().startswith(b"%PDF")
+    assert openpyxl.load_workbook(book).sheetnames[0] == "Bill"
+    assert person.session.project.revisions == ()
+
+
+def test_a_double_click_on_next_and_a_held_enter_never_finalise(person: Person) -> None:
+    view = person.window.view
+    footer = open_documents(person).footer
+    footer._guard.setInterval(600_000)  # A busy machine must not end it early.
+    person.click(view.back_button)
+    place = view.next_button.mapTo(person.window, view.next_button.rect().center())
+
+    def click_there() -> None:
+        QTest.mouseClick(person.window.windowHandle(), Qt.MouseButton.LeftButton, pos=place)
+        person.wait()
+
+    click_there()
+    click_there()
+    person.click(view.back_button)
+    view.next_button.setFocus()
+    for _ in range(2):
+        person.press("Return")
+    footer.main_button.setFocus()
+    held = QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier, "\r", True)
+    QApplication.sendEvent(person.focus(), held)
+    footer._guard.timeout.emit()
+    person.go(StepId.BUDGET)
+    person.session.documents_requested.emit()  # as the tender tool's Next does
+    person.wait()
+    click_there()
+    assert person.answers.initial_folders == []
+    footer._guard.timeout.emit()
+    person.answers.directory = None
+    click_there()
+    assert person.answers.initial_folders == [""], "a later click there starts finalising"
+
+
+def test_a_sale_below_cost_shows_no_cost_in_documents_and_is_settled_in_prices(person: Person) -> None:
+    edit_cell(person, 0, "purchase_net", "7777.77")
+    edit_cell(person, 0, "unit_net", "1000")
+    edit_cell(person, 1, "purchase_net", "777.77 each")  # is refused
+    make_binding(person)
+    for name in ("offer-notes", "confirmation-details", "offer-warnings"):
+        click(person, name)
+    texts = [person.words(person.window)]
+    for widget in filter(QWidget.isVisible, person.window.findChildren(QWidget)):
+        texts += (widget.toolTip(), widget.accessibleName(), widget.accessibleDescription())
+    for secret in ("777.77", "margin", "purchase price", "below cost"):
+        assert [line for line in "\n".join(texts).splitlines() if secret in line.casefold()] == []
+    click(person, "open-inputs")
+    click(person, "give-up")
+    assert "Check the prices" in open_actions(person)
+    click(person, "check-prices")
+    assert person.focus() is person.line("offer.margin_reason")
+    for word in ("First", " order"):
+        person.write(word)
+        person.wait()
+    assert person.session.project.offer.margin_reason == "First order"
+    assert "Check the prices" not in open_actions(person)
+
+
+def test_the_missing_price_is_that_of_the_part_and_not_of_its_server(person: Person) -> None:
+    tab = items_tab(person)
+    parts = tab.model.top_rows[0].parts
+    missing = parts[2]
+    for row, part in enumerate(parts):
+        if part is not missing:
+            edit_cell(person, row, "unit_net", "500")
+    tab.grid.focus_row(0)
+    person.press("Space")
+    assert tab.model.top_rows[0].key not in tab.model.open_keys
+    make_binding(person)
+    click(person, "enter-prices")
+    assert person.focus() is tab.grid
+    assert (tab.current_row().key, tab.grid.currentIndex().column()) == (missing.key, COLUMN_NUMBERS["unit_net"])
+
+
+def test_the_confirmation_keeps_the_estimates_or_takes_off_the_amount_that_it_names(person: Person) -> None:
+    edit_cell(person, 0, "unit_net", "3000")
+    person.fill("offer.discount_percent", "10")
+    make_binding(person)
+    total = person.session.offer_total()
+    answer = person.found(QPushButton, "confirm-prices").text()
+    click(person, "keep-estimates")
+    assert "Confirm the prices" not in open_actions(person)
+    assert person.session.offer_total() == total
+    person.session.undo()
+    person.wait()
+    click(person, "confirm-prices")
+    assert "Confirm the prices" not in open_actions(person)
+    assert answer == f"All included · −{total - person.session.offer_total():,.2f} EUR"
+
+
+def test_a_returned_request_is_loaded_as_costs(person: Person) -> None:
+    open_documents(person, "request").files.options.kind_checkboxes["pdf"].click()
+    click(person, "main-action")
+    (path,) = person.window.exports.written_files
+    book = openpyxl.load_workbook(path, data_only=True)
+    total = 0
+    for row in range(4, book.active.max_row + 1):
+        if quantity := book.active[f"I{row}"].value:
+            book.active[f"L{row}"] = 100
+            total += 100 * quantity
+    book.save(path)
+    person.answers.listing = path
+    click_tab(person, "prices")
+    click(person, "load-prices")
+    assert wait_while(lambda: not person.answers.confirmed or person.window.tools.current is not None)
+    person.wait()
+    costs = person.session.make_offer("internal").costing.lines
+    assert sum(line.cost_net or 0 for line in costs) == total > 0
+    assert person.focus() is items_tab(person).grid
+
+
+def test_tab_reaches_every_control_of_both_tabs_in_the_order_of_their_blocks(person: Person) -> None:
+    make_binding(person)
+    page = current_offer_page(person)
+    documents = page.documents
+    prices = items_tab(person)
+    for name in ("more-customer", "more-files", "files-more"):
+        click(person, name)
+    for key, blocks in (
+        ("documents", (documents.tiles, *documents.card.rows, documents.preview, documents.footer)),
+        ("prices", (prices.grid.parentWidget(), prices.totals, prices.margin)),
+    ):
+        click_tab(person, key)
+        visited = []
+        while person.focus() not in visited:
+            visited.append(person.focus())
+            person.press("Tab")
+        assert person.focus() is visited[0], "Tab leaves the page and comes round"
+        owners = [number for widget in visited for number, block in enumerate(blocks) if block.isAncestorOf(widget)]
+        assert owners == sorted(owners)
+        buttons = {button for block in blocks for button in block.findChildren(QPushButton)}
+        assert {button for button in buttons if button.isVisible() and button.isEnabled()} <= set(visited)
