@@ -142,7 +142,7 @@ def test_no_control_raises(person, caplog, example, mode, steps):
     finally:
         menu_timer.stop()
     person.session.set_order(kinds=("pdf", "xlsx"))
-    if mode == "expert":
+    if not person.session.plain:  # The self-assessment has a button that leaves it.
         person.open_document()
     person.press("Ctrl+E")
     person.wait()
