@@ -181,7 +181,7 @@ def test_corosync_has_a_port_of_its_own_and_a_second_link(catalogue, rules):
             corosync = next(network for network in judged.design.networks if network.name == "corosync")
             assert corosync.dedicated
             assert corosync.links == 1
-            assert "not a bond" in str(corosync.redundancy)
+            assert "the VM network takes over" in str(corosync.redundancy)
             assert any("LACP rate to fast" in str(finding.text) for finding in judged.design.findings)
 
 

@@ -129,8 +129,7 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            "The backups are on 1 kind of medium. With 2, such as disks and tape, a fault of one kind could not "
-            "reach all copies.",
+            "The backups are on only 1 type of media. Common practice is 2, such as disk and tape.",
             trigger,
             TAPE,
             REMOVABLE,
@@ -150,7 +149,7 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            "Take the ejected media off site, and decide who is responsible for that.",
+            f"Take the {'tapes' if trigger is TAPE else 'removable disks'} off site, and decide who is responsible for that.",
             trigger,
             BASELINE,
             ("hci-ceph", backup_project(tape=True, offsite="one-way")),

@@ -154,9 +154,8 @@ def _copy_rule_gaps(rule: CopyRule, context: Context) -> Iterator[Finding]:
         )
         if "tape" in rule.media or "removable" in rule.media:
             key = "backup.offsite_copies/media-on-site"
-            text = Text("Take the removable disks off site, and decide who is responsible for that.")
-            if "tape" in rule.media:
-                text = Text("Take the tapes off site, and decide who is responsible for that.")
+            media = Text("the tapes") if "tape" in rule.media else Text("the removable disks")
+            text = Text("Take {media} off site, and decide who is responsible for that.", media=media)
         yield context.advice("limit", key, text.filled(wanted=rule.offsite_wanted))
     if rule.offline < rule.offline_wanted:
         text = Text(
