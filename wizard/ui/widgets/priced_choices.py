@@ -72,6 +72,11 @@ class PricedTile(TileButton):
         self.setMinimumHeight(self._layout_height(self.width()))
         self.setAccessibleDescription(", ".join(filter(None, (self.description, text))))
 
+    def move_price_beside_title(self) -> None:
+        """Give the whole width of a low tile to its text."""
+        self._text_row.removeWidget(self.price)
+        self.title_row.addWidget(self.price, 0, Qt.AlignmentFlag.AlignTop)
+
 
 class TodayLink(QWidget):
     """A sentence with a link to the Today step, which alone asks what is kept."""

@@ -13,9 +13,10 @@ from wizard.ui.widgets.graphics.drawing import PIXELS_PER_POINT, SceneWidget
 class SmallPicture(SceneWidget):
     """Takes the height that its design needs."""
 
-    def __init__(self, *, has_captions: bool = True) -> None:
+    def __init__(self, *, has_captions: bool = True, is_plain: bool = False) -> None:
         super().__init__(tr("Picture of the design"))
         self._has_captions = has_captions
+        self._is_plain = is_plain
         self._shown: object = None
 
     def show_design(self, design: Design, vms: int) -> None:
@@ -28,7 +29,9 @@ class SmallPicture(SceneWidget):
         def draw(measure: TextMeasurer, width: float) -> Scene:
             formatter = Formatter(current_language(), "")
             pixels = width * PIXELS_PER_POINT
-            picture = small_picture(design, formatter, measure, pixels, vms, has_captions=self._has_captions)
+            picture = small_picture(
+                design, formatter, measure, pixels, vms, has_captions=self._has_captions, is_plain=self._is_plain
+            )
             self.setAccessibleDescription(picture.description)
             return scaled_scene(picture.scene, 1 / PIXELS_PER_POINT)
 

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QHBoxLayout, QLayout, QPushButton, QSizePolicy, QV
 
 from wizard.documents.drawings.scene import Scene
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.widgets.base import create_label, not_none
+from wizard.ui.widgets.base import create_label, not_none, set_style_property
 from wizard.ui.widgets.graphics.drawing import Pictogram
 
 
@@ -39,7 +39,9 @@ class TileButton(QPushButton):
         self._title = create_label(title, "tile-title", wrap=True)
         for text_label in (self._title, self._description):
             text_label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        column.addWidget(self._title)
+        self.title_row = QHBoxLayout()
+        self.title_row.addWidget(self._title, 1)
+        column.addLayout(self.title_row)
         self._text_row = QHBoxLayout()
         self._text_row.setSpacing(10)
         self._text_row.addWidget(self._description, 1)
@@ -67,6 +69,10 @@ class TileButton(QPushButton):
         """Replace the text below the title, and make room for it."""
         self._description.setText(text)
         self.setMinimumHeight(self._layout_height(self.width()))
+
+    def mark_description(self, *, is_warning: bool) -> None:
+        """Show the text below the title in the colour of a warning, or not."""
+        set_style_property(self._description, "level", "warning" if is_warning else "")
 
     def set_compact(self, *, compact: bool) -> None:
         """Show the description in the tile, or only as its tooltip."""
