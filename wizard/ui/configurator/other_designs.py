@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QPushButton, QVBoxLayout
 
 from wizard.flow.scenarios.alternative_rows import describe_caveat
 from wizard.flow.scenarios.alternatives import Alternative, Alternatives
-from wizard.ui.configurator.design_columns import LABEL_WIDTH
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, not_none
+from wizard.ui.widgets.column_table import LABEL_WIDTH
 from wizard.ui.widgets.priced_choices import format_difference
 from wizard.ui.widgets.wrapping_row import WrappingRow
 
