@@ -15,12 +15,12 @@ from tests.support.reworded import stored_states
 from tests.support.tender.links import link_to
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import load_questionnaire
-from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offer.remedy_options import with_remedy_option
 from wizard.flow.offers import make_offer
+from wizard.flow.project.applications import with_default_applications
+from wizard.flow.project.from_totals import WorkloadTotals, with_totals
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH

@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 from tests.support.days import DAY
+from wizard.flow.project.presets import load_presets
 from wizard.model.values.text import StoredTemplate, Text
 
 
@@ -34,12 +35,11 @@ def reword_all_texts():
 def stored_state(project):
     """Return everything that follows from a project's stored references, without any wording."""
     from wizard.documents.proofs.collect import collect_proofs
-    from wizard.flow.guided.applications import application_size
-    from wizard.flow.guided.questions import load_questionnaire
-    from wizard.flow.inventory.from_totals import find_average_groups
     from wizard.flow.offer.accepted_warnings import acceptance_reason, warning_keys
     from wizard.flow.offer.remedy_options import check_remedy_options
     from wizard.flow.offers import make_offer
+    from wizard.flow.project.applications import application_size
+    from wizard.flow.project.from_totals import find_average_groups
     from wizard.flow.sizing import bundled_sizer
     from wizard.model.inputs.revisions import is_unchanged_since_sent
     from wizard.model.inputs.tender import Answer, Requirement
@@ -69,7 +69,7 @@ def stored_state(project):
         "items": [[line.key, str(line.net)] for line in offer.lines],
         "outdated_options": [remark.key for remark in check_remedy_options(offer)],
         "site_question": [note.is_site_question for note in project.inventory.assumptions] if project.inventory else [],
-        "applications": [application_size(project, app) for app in load_questionnaire().applications],
+        "applications": [application_size(project, app) for app in load_presets().applications],
         "has_totals": bool(find_average_groups(project)),
     }
 

@@ -19,7 +19,7 @@ from wizard.model.values.text import Language
 
 ColumnKind = Literal["text", "number", "size", "money", "share", "bar"]
 """A ``share`` is a percentage beside a small bar; a ``bar`` is a wide one, without a figure."""
-NoteTone = Literal["plain", "advice", "warning", "blocker"]
+NoteTone = Literal["plain", "step", "advice", "warning", "blocker"]
 Cell = str | int | Fraction | Decimal | None
 MAX_DESIGN_ROWS = 60
 """The most servers, sites or links that a table lists."""
@@ -107,6 +107,8 @@ class Column:
     weight: float = 1.0
     muted: bool = False
     strong: bool = False
+    is_framed: bool = False
+    """Whether it is the chosen one of the columns that a table compares."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -236,6 +238,9 @@ class Panel:
 
     title: str
     items: tuple[str, ...]
+    labels: tuple[str, ...] = ()
+    """What stands before each item, if anything."""
+    weight: float = 1.0
 
 
 @dataclass(frozen=True, slots=True)

@@ -50,6 +50,7 @@ from wizard.flow.offer.totals import (
 )
 from wizard.flow.offer.validity import OfferValidity, offer_validity
 from wizard.flow.offer.vat_rates import offer_vat_rate
+from wizard.flow.project.from_totals import count_vms_of_assumed_size
 from wizard.flow.server_decision import describe_server_decision
 from wizard.model.inputs.offer_terms import OfferTerms, Particulars
 from wizard.model.inputs.project import Project
@@ -113,6 +114,7 @@ def offer_skeleton(project: Project, assessment: Assessment, topology: Topology 
         mode=terms.mode,
         revision=revision_letter(len(project.revisions)),
         self_assessment=terms.self_assessment,
+        has_assumed_sizes=bool(count_vms_of_assumed_size(project)),
         reverse_charge=terms.reverse_charge,
         accepted=accepted_warnings(terms, sized.findings),
         server_decision=describe_server_decision(project, assessment.existing, sized, on),

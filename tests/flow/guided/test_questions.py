@@ -13,7 +13,6 @@ from tests.support.documents import sample
 from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.flow.guided.applications import application_size, with_default_applications
 from wizard.flow.guided.questions import (
     SurveyQuestion,
     answer_question,
@@ -30,10 +29,12 @@ from wizard.flow.guided.questions import (
     toggle_option,
 )
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId, new_project
-from wizard.flow.inventory.from_totals import WorkloadTotals, estimate_guest_count, with_totals
 from wizard.flow.offer.position_edits import add_service
 from wizard.flow.offers import make_offer
 from wizard.flow.project.answers import validated_copy, with_answer
+from wizard.flow.project.applications import application_size, with_default_applications
+from wizard.flow.project.from_totals import WorkloadTotals, estimate_guest_count, with_totals
+from wizard.flow.project.presets import load_presets
 from wizard.flow.project.site_layout import with_site_layout
 from wizard.flow.sizing import Sizer, bundled_sizer
 from wizard.model.inputs.project import Backup, Preferences, Project
@@ -272,7 +273,7 @@ def test_licensed_cores_are_compared_with_the_cores_of_the_design() -> None:
 
 
 def test_applications_become_workload_rows() -> None:
-    files = load_questionnaire().applications[0]
+    files = load_presets().applications[0]
     project = with_default_applications(new_project(), language("de"))
     assert (project.workload.groups[0].name, project.workload.groups[0].disk) == ("Dateiablage", 2048 * GIB)
     assert application_size(project, files) == "medium"

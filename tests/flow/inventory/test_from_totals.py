@@ -8,16 +8,16 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.features import SIZER
-from wizard.flow.guided.applications import application_group
-from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.guided.steps import new_project
-from wizard.flow.inventory.from_totals import (
+from wizard.flow.project.applications import application_group
+from wizard.flow.project.from_totals import (
     WorkloadTotals,
     find_doubtful_total,
     infer_totals,
     keep_totals,
     with_totals,
 )
+from wizard.flow.project.presets import load_presets
 from wizard.model.inputs.answers import with_answer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.units import GIB
@@ -52,7 +52,7 @@ def test_totals_are_read_back_as_entered(said: WorkloadTotals) -> None:
 
 
 def test_chosen_applications_count_towards_the_totals():
-    first, second = load_questionnaire().applications[:2]
+    first, second = load_presets().applications[:2]
     chosen = with_application(new_project("en"), first, "large")
     totals = WorkloadTotals(guests=30, disk=40 * TIB)
     project = with_totals(chosen, totals, ENGLISH)
@@ -73,7 +73,7 @@ def test_typed_totals_equal_the_demand_before_growth(seed, tmp_path):
     project = new_project("en")
     project = project.model_copy(update={"workload": project.workload.model_copy(update={"years": 0})})
     if seed % 2:
-        project = with_application(project, load_questionnaire().applications[0], "small")
+        project = with_application(project, load_presets().applications[0], "small")
     for _ in range(2):  # the second totals replace the first
         guests = chance.randint(3, 90)
         step = chance.choice((1, 2**20, GIB))

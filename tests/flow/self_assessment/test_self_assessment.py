@@ -17,11 +17,11 @@ from wizard.documents.blocks import Figure
 from wizard.documents.offer.document import offer_document
 from wizard.documents.offer.plain_language import describe_consequences
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.applications import with_default_applications
 from wizard.flow.guided.questions import answer_question, load_questionnaire, selected_option
 from wizard.flow.guided.steps import PLAIN_STEPS, new_project
-from wizard.flow.inventory.from_totals import WorkloadTotals, infer_totals, sized_totals, with_totals
 from wizard.flow.offers import make_offer
+from wizard.flow.project.applications import with_default_applications
+from wizard.flow.project.from_totals import WorkloadTotals, infer_totals, sized_totals, with_totals
 from wizard.flow.project.site_layout import with_site_guest_count, with_site_layout
 from wizard.flow.results.outcome import estimate_price
 from wizard.flow.self_assessment.result import SelectableResult, assess_choices, running_estimate

@@ -31,11 +31,11 @@ from wizard.documents.drawings.scene import Label
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, new_project
-from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template, sample_files
+from wizard.flow.project.from_totals import WorkloadTotals, with_totals
 from wizard.flow.quoting import Paper, file_content
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer

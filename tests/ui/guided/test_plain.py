@@ -13,6 +13,7 @@ import pytest
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QPushButton, QWidget
+from wizard.ui.guided.choices import ChoiceCard
 
 from tests.support.documents.reading import pdf_text
 from tests.support.ui import fakes
@@ -22,15 +23,14 @@ from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, new_project, workload_totals
-from wizard.flow.inventory.from_totals import WorkloadTotals, with_totals
 from wizard.flow.offer.position_edits import change_terms
+from wizard.flow.project.from_totals import WorkloadTotals, with_totals
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
-from wizard.ui.guided.choices import ChoiceCard
 from wizard.ui.guided.question import QuestionCard
 from wizard.ui.shell import price_line
 

@@ -34,7 +34,7 @@ def build_opening(source: DocumentSource) -> LetterOpening:
         *reference_facts(source),
     )
     if source.is_self_assessment:  # It is not an offer, so it has no number and no validity.
-        facts = (Fact(render(Text("Date")), source.format_date(offer.date)),)
+        facts = (Fact("", source.format_date(offer.date)),)
     recipient = (*_non_empty_lines((customer.name, customer.contact)), *address_lines(customer.address))
     return replace(build_sender(source), recipient=recipient, facts=facts)
 

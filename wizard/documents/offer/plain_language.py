@@ -5,29 +5,24 @@ The self-assessment window and the self-assessment report both use these texts.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping
-from fractions import Fraction
-from typing import Final
+from typing import Final, NamedTuple
 
-from wizard.documents.offer.site_figures import describe_site_capacity, short_site_name
-from wizard.model.labels.names import lost_time, unchecked_backup_notice
+from wizard.documents.offer.server_failure import ServerFailure, describe_lost_work
+from wizard.documents.offer.site_figures import short_site_name
+from wizard.model.inputs.project import Project
+from wizard.model.labels.names import join_texts, unchecked_backup_notice
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.backup import OffsiteCopy, ProviderLine
 from wizard.model.results.design import Design
-from wizard.model.results.failures import NO_PROMISE_NOTICE
 from wizard.model.results.loads import growth_parameters
-from wizard.model.results.pools import UNSPECIFIED_STORAGE_NOTICE, describe_room
-from wizard.model.results.site_loss import describe_either_room, survives_loss_of_any_site
-from wizard.model.sales.offer import blocker_notice
+from wizard.model.results.site_loss import site_failovers
+from wizard.model.sales.offer import Offer, blocker_notice
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
-ESTIMATE_NOTICE: Final = Text(
-    "This is an estimate from example prices and from answers that nobody has checked yet. A partner’s offer can be "
-    "higher or lower."
-)
-INSTALLATION_NOTICE: Final = Text("Installation is extra.")
 _TOPOLOGY_DESCRIPTIONS: Final[Mapping[str, Text]] = {
     Topology.SINGLE_DISK: Text(
         "One server with a single disk. If it fails, you have to wait for the repair and restore."
@@ -82,82 +77,142 @@ def describe_design_plainly(design: Design) -> Text:
     return description
 
 
-def describe_lost_work(minutes: Fraction | int) -> Text:
-    """Return the data loss of a failure as a sentence."""
-    if minutes:
-        return Text("Up to {time} of work is lost.", time=lost_time(minutes))
-    return Text("No saved data is lost.")
+def plain_title(design: Design) -> Text:
+    """Return a design in a few everyday words."""
+    if design.blockers or not design.has_nodes or design.has_further_clusters:
+        return describe_design_plainly(design)
+    main = design.clusters[design.main_index].design
+    standby = sum(nodes.count for nodes in design.standby_nodes)
+    branches = branch_designs(design)
+    title = _cluster_title(main)
+    if main.rooms or standby:
+        sites = max(len(main.rooms), 1) + bool(standby)
+        title = Text("{n:server|servers} at {sites:site|sites}", n=main.node_count + standby, sites=sites)
+    elif branches:
+        title = Text("{n:server|servers} at the main site", n=main.node_count)
+    counts = {branch.node_count for branch in branches}
+    if len(counts) > 1:
+        return Text("{title}, and more in the branches", title=title)
+    return Text("{title}, {n} in each branch", title=title, n=counts.pop()) if counts else title
 
 
-def describe_consequences(design: Design, assessment: Assessment | None = None) -> list[Text]:
-    """Return plain-language statements on how a design affects its users; the assessment adds the growth."""
-    if design.blockers:
-        return [NO_PROMISE_NOTICE]
-    if design.has_items_only:
-        return []
-    statements = _describe_server_failure(design) if design.has_nodes else []
-    if design.recovery.shortfall is not None:
-        statements = [design.recovery.shortfall]
-    elif design.recovery.site_loss_survived and design.is_fleet:
-        text = Text("If {site} is lost, work is only briefly interrupted. This does not apply to the other sites.")
-        statements.append(text.filled(site=describe_either_room(design.failover_rooms)))
-    statements.append(_describe_site_loss(design))
-    if design.has_nodes:
-        statements.append(_describe_capacity(design))
-        if assessment is not None and assessment.demand.guests:
-            statements.append(describe_growth(assessment) or Text("No growth is planned."))
-    if design.power.rack_units or any(location.towers for location in design.locations) or not design.keeps_servers:
-        statements.append(_describe_power(design))
-    return statements
+def _cluster_title(cluster: Design) -> Text:
+    count = cluster.node_count
+    if count == 1:
+        return Text("One server")
+    if cluster.storage.is_ceph or cluster.storage.kind == "external":
+        return Text("{n:server that shares its|servers that share their} data", n=count)
+    if not cluster.compute.plans_failure:
+        return Text("{n:server|servers}", n=count)
+    if count == 2:
+        return Text("Two servers that stand in for each other")
+    return Text("{n:server that stands|servers that stand} in for each other", n=count)
 
 
-def _describe_site_loss(design: Design) -> Text:
-    if survives_loss_of_any_site(design):
-        return Text("Even if a whole site is lost, work is only briefly interrupted.")
-    minutes = design.recovery.site_rto_minutes
-    if design.standby is not None and minutes is not None:
-        text = Text("If a site is lost, failover is manual: work resumes at another site after {time}.")
-        return text.filled(time=approximate_duration(minutes))
+def branch_designs(design: Design) -> list[Design]:
+    """Return the design of each kind of branch beside the main cluster."""
+    others = (cluster for index, cluster in enumerate(design.clusters) if index != design.main_index)
+    return [cluster.design for cluster in others if cluster.role == "branch"]
+
+
+def describe_sites(project: Project) -> Text:
+    """Return the answer to where the servers run."""
+    roles = Counter[str]()
+    for site in project.sites:
+        roles[site.role] += site.count
+    texts = [Text("{n:site|sites}", n=max(roles["data"], 1))]
+    if roles["standby"]:
+        texts.append(Text("a standby site"))
+    if roles["branch"]:
+        texts.append(Text("{n:branch|branches}", n=roles["branch"]))
+    return join_texts(texts)
+
+
+def describe_branch_failure(design: Design) -> Text | None:
+    """Return what the failure of a server does in a branch, if there are any."""
+    branches = branch_designs(design)
+    if not branches:
+        return None
+    failure = ServerFailure.of(design, branches)
+    if not failure.has_reserve and failure.lost_minutes:
+        return Text("Waits for the repair; {time} lost.", time=failure.lost_work)
+    return join_texts((failure.work_stops, failure.data_loss), " ")
+
+
+def describe_site_failure(design: Design) -> Text | None:
+    """Return what the loss of a site does, if another one takes over."""
+    for failover in site_failovers(design):
+        text = Text("Someone switches over in {time}. {loss}")
+        if failover.is_automatic:
+            text = Text("The other takes over in {time}. {loss}")
+        loss = describe_lost_work(failover.rpo_minutes or 0)
+        return text.filled(time=approximate_duration(failover.rto_minutes), loss=loss)
+    return None
+
+
+class PlainBackup(NamedTuple):
+    """Where a design's backups go, and what that means."""
+
+    place: Text
+    fire: Text
+    survives_fire: bool = False
+    upload: Text | None = None
+    restore: Text | None = None
+
+
+def plain_backup(design: Design) -> PlainBackup:
+    """Describe the backups of a design."""
     if design.relies_on_existing_backup:
-        return unchecked_backup_notice(design.backup_product)
-    return _describe_fire_outcome(design)
+        return PlainBackup(Text("To your present backup"), unchecked_backup_notice(design.backup_product))
+    if not design.includes_backup:
+        return PlainBackup(Text("No backup"), Text("There are no backups: deleted data cannot be recovered."))
+    outside = design.outside_backup
+    line: OffsiteCopy | ProviderLine | None = design.backup.offsite_copy if design.backup else None
+    place = Text("To a backup server on site")
+    restore = Text("Restoring is faster.")
+    if outside is not None:
+        line = outside.line
+        place = Text("To a machine of your own")
+    copies = design.copy_rule
+    if outside is not None and outside.target == "hosted":
+        place = Text("To a provider")
+        restore = Text("A full restore can take days.")
+    elif copies is not None and copies.offsite:
+        servers = design.configuration.backup
+        has_second_server = servers is not None and servers.locations > 1
+        place = (
+            Text("To backup servers at two sites")
+            if has_second_server
+            else Text("{place}, and to a provider", place=place)
+        )
+    if copies is not None and copies.offsite:
+        upload = None if line is None else Text("Needs {mbps:number} Mbit/s of upload.", mbps=line.mbps_needed)
+        return PlainBackup(place, Text("The backups survive a fire or theft."), True, upload, restore)
+    if copies is not None and copies.has_portable_media:
+        place = Text("{place}, and to tapes or disks", place=place)
+    return PlainBackup(place, _describe_fire_risk(design, line), restore=restore)
 
 
-def _describe_power(design: Design) -> Text:
-    text = Text("In total, the equipment uses about {watts:watt|watts}.")
-    if design.keeps_servers:
-        text = Text("The new equipment uses about {watts:watt|watts}.")
-    return text.filled(watts=design.power.typical_watts)
+def _describe_fire_risk(design: Design, line: OffsiteCopy | ProviderLine | None) -> Text:
+    if design.copy_rule is not None and design.copy_rule.has_portable_media:
+        return Text("Backups that are taken off site are safe from fire.")
+    if line is not None and line.mbps_stated is not None and line.mbps_stated < line.mbps_needed:
+        return Text(
+            "A fire would also destroy the backups: an off-site copy needs an upload speed of {needed:number} Mbit/s, "
+            "and your Internet connection provides {stated:number}.",
+            needed=line.mbps_needed,
+            stated=line.mbps_stated,
+        )
+    if site_failovers(design):
+        return Text("A fire at the backup server’s site destroys all backups.")
+    return Text("A fire or theft destroys data and backups.")
 
 
-def _describe_server_failure(design: Design) -> list[Text]:
-    nodes = sum(node.count for node in design.active_nodes)
-    statements = []
-    if nodes == 1:
-        statements.append(Text("Your applications run on one server."))
-    else:
-        statements.append(Text("Your applications run on {n:server|servers}.", n=nodes))
-    recovery = design.recovery
-    if recovery.rto_minutes is not None:
-        downtime = approximate_duration(recovery.rto_minutes)
-        statements.append(Text("If a server fails, work resumes after {time}.", time=downtime))
-    rpo_minutes = recovery.rpo_minutes
-    if rpo_minutes is None:
-        statements.append(Text("Anything entered since the last backup is then lost."))
-    else:
-        statements.append(describe_lost_work(rpo_minutes))
-    return statements
-
-
-def _describe_capacity(design: Design) -> Text:
-    storage = design.storage
-    if not storage.specified:
-        return UNSPECIFIED_STORAGE_NOTICE
-    if by_site := describe_site_capacity(design):
-        return by_site
-    if len(storage.pools) > 1:
-        return Text("There is room for {room}.", room=describe_room(storage))
-    return Text("There is room for {size:size} of data.", size=storage.usable_bytes)
+def estimate_notice(offer: Offer) -> Text:
+    """Return how far a customer can rely on the price."""
+    if offer.example_items.hardware:
+        return Text("An estimate from example prices and unchecked answers; a partner’s offer can be clearly higher.")
+    return Text("An estimate from unchecked answers; a partner’s offer can be higher or lower.")
 
 
 def describe_growth(assessment: Assessment) -> Text | None:
@@ -172,28 +227,6 @@ def describe_growth(assessment: Assessment) -> Text | None:
         )
         return text.filled(data=data_rate, rate=rate, n=years)
     return Text("The design allows for {rate:percent} growth a year over {n:year|years}.", n=years, rate=rate)
-
-
-def _describe_fire_outcome(design: Design) -> Text:
-    """State whether any backup survives the loss of the servers."""
-    copies = design.copy_rule
-    if not design.includes_backup:
-        return Text("There are no backups: deleted data cannot be recovered.")
-    if copies is not None and copies.offsite:
-        return Text("A copy of the backups is kept off site, safe from fire.")
-    if copies is not None and copies.has_portable_media:
-        return Text("Backups that are taken off site are safe from fire.")
-    offsite: OffsiteCopy | ProviderLine | None = design.backup.offsite_copy if design.backup else None
-    if design.outside_backup is not None:
-        offsite = design.outside_backup.line
-    if offsite is not None and offsite.mbps_stated is not None and offsite.mbps_stated < offsite.mbps_needed:
-        return Text(
-            "A fire would also destroy the backups: an off-site copy needs an upload speed of {needed:number} Mbit/s, "
-            "and your Internet connection provides {stated:number}.",
-            needed=offsite.mbps_needed,
-            stated=offsite.mbps_stated,
-        )
-    return Text("A fire would also destroy the backups.")
 
 
 def describe_uncovered_vms(design: Design) -> Iterator[Text]:

@@ -170,6 +170,11 @@ class DocumentSource:
         """Whether this is a non-binding report that the customer created."""
         return self.edition == "self-assessment" or self.offer.self_assessment
 
+    @property
+    def is_report(self) -> bool:
+        """Whether this is the customer's own report, in plain language."""
+        return self.edition == "self-assessment"
+
     @cached_property
     def calculations(self) -> tuple[Calculation, ...]:
         """All calculations: demand, offered design, downtime, costs, expansion and alternatives."""

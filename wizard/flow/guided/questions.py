@@ -28,8 +28,6 @@ _SURVEY_PREFIX = "survey."
 _LAYOUT_PREFIX = "layout."
 _ID_SEPARATOR = ","
 """Separates the option ids of a multiple-choice answer in the project's survey."""
-APPLICATION_SIZES = ("small", "medium", "large")
-"""The sizes an application can have."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +58,8 @@ class SurveyQuestion:
     """Whether several options may be selected; such answers are stored only in the survey."""
     is_main: bool = False
     """Whether it is always asked. The others appear only in a project that has an answer to them."""
+    tile_options: tuple[str, ...] = ()
+    """The options that a tile for a server's failure writes."""
 
     @property
     def key(self) -> str:
@@ -81,27 +81,10 @@ class SurveyQuestion:
 
 
 @dataclass(frozen=True, slots=True)
-class Application:
-    """An application that a non-expert would recognise, in three sizes."""
-
-    id: str
-    text: Text
-    universal: bool
-    """Whether nearly every organisation runs it."""
-    typical_for: tuple[str, ...]
-    """Organisation types that typically run it, as option ids of the organisation question."""
-    sizes: Mapping[str, tuple[Text, Mapping[str, Any]]]
-    stored_as: tuple[str, ...]
-    """The names that its guest group has had in any language and version."""
-
-
-@dataclass(frozen=True, slots=True)
 class Questionnaire:
-    """All plain-language questions, the applications, and the defaults for workload totals."""
+    """All plain-language questions."""
 
     questions: tuple[SurveyQuestion, ...]
-    applications: tuple[Application, ...]
-    totals: Mapping[str, Any]
 
     def question_by_id(self, question_id: str) -> SurveyQuestion:
         return next(question for question in self.questions if question.id == question_id)
@@ -122,31 +105,17 @@ def load_questionnaire() -> Questionnaire:
             depends_on=entry.get("needs"),
             multiple=entry.get("several", False),
             is_main=entry.get("main", False),
+            tile_options=tuple(entry.get("tiles", ())),
         )
         for entry in data["question"]
     )
-    applications = tuple(
-        Application(
-            entry["id"],
-            Text.of(entry["text"]),
-            entry.get("assumed", False),
-            tuple(entry.get("usual_for", ())),
-            {size: (Text.of(entry[size]["text"]), _without_text(entry[size])) for size in APPLICATION_SIZES},
-            tuple(entry["stored_as"]),
-        )
-        for entry in data["program"]
-    )
-    return Questionnaire(questions, applications, data["totals"])
+    return Questionnaire(questions)
 
 
 def _parse_option(entry: Mapping[str, Any]) -> AnswerOption:
     hidden = entry.get("hidden", False)
     exclusive = entry.get("alone", False)
     return AnswerOption(entry["id"], Text.of(entry["text"]), entry.get("set", {}), hidden, exclusive)
-
-
-def _without_text(entry: Mapping[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in entry.items() if name != "text"}
 
 
 # --- answering --------------------------------------------------------------------------------------------------------
@@ -208,11 +177,16 @@ def has_custom_answer(question: SurveyQuestion, project: Project) -> bool:
 
 
 def further_answered_questions(project: Project) -> list[SurveyQuestion]:
-    """Return the questions besides the main ones that have an answer, even "I don't know"."""
-    further = (question for question in load_questionnaire().questions if not question.is_main)
-    return [
-        question for question in further if selected_option(question, project) or is_marked_unknown(question, project)
-    ]
+    """Return the questions that are open, or whose answer the tiles and fields of the four questions do not show."""
+    further = []
+    for question in load_questionnaire().questions:
+        option = selected_option(question, project)
+        is_unshown = has_custom_answer(question, project) if option is None else option.id not in question.tile_options
+        if not question.tile_options:
+            is_unshown = option is not None
+        if not question.is_main and (is_unshown or is_marked_unknown(question, project)):
+            further.append(question)
+    return further
 
 
 def answer_question(project: Project, question: SurveyQuestion, option: AnswerOption, *, known: bool = True) -> Project:
@@ -280,9 +254,7 @@ def open_question_problems(project: Project, step: StepId) -> list[StepProblem]:
         if question.step is step
     ]
     if "workload.groups" in project.unknown and step is step_for_field("workload.groups"):
-        problems.append(
-            StepProblem("workload.groups", Text("Open: which applications do you run? Typical ones are assumed"))
-        )
+        problems.append(StepProblem("workload.groups", Text("Open: which applications do you run? We assume some")))
     return problems
 
 
@@ -293,28 +265,4 @@ def survey_answers(project: Project) -> list[tuple[Text, Text]]:
         answers = selected_options(question, project) if question.key.startswith(_SURVEY_PREFIX) else ()
         if answers and is_applicable(question, project) and not is_marked_unknown(question, project):
             pairs.append((question.text, join_texts(option.text for option in answers)))
-    return pairs
-
-
-def main_answers(project: Project) -> list[tuple[Text, Text]]:
-    """Return the main questions of a customer's self-assessment, each with its answer."""
-    questionnaire = load_questionnaire()
-    downtime = selected_option(questionnaire.question_by_id("downtime"), project)
-    # A project does not store its mode, but these answers are typical of the plain one.
-    is_self_assessed = project.survey or project.unknown or (downtime is not None and downtime.id != "days")
-    if not is_self_assessed:
-        return []
-    pairs = []
-    for question in questionnaire.questions:
-        if not question.is_main or is_marked_unknown(question, project):
-            continue
-        budget = project.budget
-        if question.key == "budget.net" and budget.net is not None:
-            pairs.append((question.text, Text("{net:money} {currency}", net=budget.net, currency=budget.currency)))
-            continue
-        option = selected_option(question, project)
-        if option is not None:
-            pairs.append((question.text, option.text))
-        elif not has_custom_answer(question, project):
-            pairs.append((question.text, Text("not answered")))
     return pairs

@@ -172,10 +172,6 @@ def _offer_summary(project: Project, assessment: Assessment | None) -> Text | No
 # --- problems -------------------------------------------------------------------------------------------------------
 
 
-def _no_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
-    return []
-
-
 def _workload_problems(project: Project, assessment: Assessment | None) -> list[StepProblem]:
     if not project.can_be_sized:
         return [
@@ -363,15 +359,14 @@ def _result_problems(project: Project, assessment: Assessment | None) -> list[St
 PLAIN_STEPS: tuple[WizardStep, ...] = (
     WizardStep(
         StepId.WORKLOAD,
-        Text("Five questions"),
+        Text("Four questions"),
         tuple(section for step in _INPUT_STEPS for section in step.sections),
         _workload_summary,
         _question_problems,
     ),
-    WizardStep(StepId.DESIGN, Text("Your result"), (), _design_summary, _result_problems),
-    replace(WIZARD_STEPS[-1], title=Text("Getting an offer"), problems=_no_problems),
+    WizardStep(StepId.DESIGN, Text("Your result"), WIZARD_STEPS[-1].sections, _design_summary, _result_problems),
 )
-"""The steps of plain mode; the first stands for all input steps."""
+"""The steps of plain mode; the first stands for all input steps, and the second also for the offer."""
 
 
 def shown_steps(*, plain: bool) -> tuple[WizardStep, ...]:
@@ -382,7 +377,8 @@ def shown_steps(*, plain: bool) -> tuple[WizardStep, ...]:
 def shown_step(step: StepId, *, plain: bool) -> WizardStep:
     """Return the step under which a mode shows the fields of ``step``."""
     steps = shown_steps(plain=plain)
-    return next((candidate for candidate in steps if candidate.id is step), steps[0])
+    substitute = steps[-1] if step is StepId.OFFER else steps[0]
+    return next((candidate for candidate in steps if candidate.id is step), substitute)
 
 
 def step_for_field(path: str) -> StepId:

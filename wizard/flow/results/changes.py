@@ -12,7 +12,7 @@ from wizard.model.results.design_names import design_label
 from wizard.model.results.loads import Load, pool_loads, resource_loads
 from wizard.model.sales.offer import blocker_notice
 from wizard.model.values.judgement import Verdict
-from wizard.model.values.money import ZERO, round_to_whole
+from wizard.model.values.money import ZERO, round_to_digits, round_to_whole
 from wizard.model.values.text import Text
 
 
@@ -59,6 +59,16 @@ def signed_money(amount: Decimal, currency: str) -> Text:
 
 def signed_number(amount: int) -> Text:
     return Text("{n:+number}", n=amount)
+
+
+def rounded_difference(net: Decimal) -> Text:
+    """Return what a choice adds to a self-assessment's total, as roughly as that is shown.
+
+    >>> [str(rounded_difference(Decimal(net))) for net in (7_935, -11_640, 44)]
+    ['+7,900', '−11,600', '+44']
+    """
+    digits = 3 if abs(net) >= 10_000 else 2
+    return signed_number(int(round_to_digits(net, digits)))
 
 
 def storage_figure_key(medium: str) -> str:

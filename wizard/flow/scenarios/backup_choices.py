@@ -10,7 +10,7 @@ from typing import Final, Literal
 from wizard.engine.evaluation.backup_requests import UNWANTED_KEY
 from wizard.engine.hardware_changes.additions import with_requested_backup
 from wizard.flow.project.stored_hardware import relaxed_rules
-from wizard.flow.scenarios.purchases import Purchase, price_purchase
+from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, price_purchase
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.pins import BACKUP_PINS
 from wizard.model.inputs.project import Backup, Project
@@ -210,3 +210,42 @@ def is_fully_included(change: PricedChange) -> bool:
 def price_tick(row: BackupRow, pricer: ChangePricer) -> PricedChange:
     """Return what ticking a row does. If no kind can be built, the first is asked for, and the design says why not."""
     return usual_kind(row, price_row(row, pricer)) or price_purchase(row.kinds[0], pricer)
+
+
+def _place_answers(target: str, offsite: str | None, project: Project, design: Design) -> AnswerChanges | None:
+    answers = _target_answers(target, project, design)
+    if answers is None or (offsite and project.air_gapped):
+        return None
+    return {**answers, **_NO_OFFLINE_COPY, **_NO_OFFSITE_COPY, "backup.offsite": offsite}
+
+
+def _place(key: str, title: Text, target: str, offsite: str | None = None) -> Purchase:
+    return _copy(key, title, title, partial(_place_answers, target, offsite))
+
+
+BACKUP_PLACES: Final = (
+    _place("backup-hosted", Text("To a provider"), "hosted"),
+    _place("backup-server", Text("To a backup server on site"), "server"),
+    _place("backup-both", Text("To both"), "server", "hosted"),
+)
+"""The self-assessment's answers to all three rows at once."""
+OTHER_PLACE: Final = "backup-other"
+
+
+def chosen_place(project: Project, design: Design) -> str:
+    """Return the key of the place that a project's backups have."""
+    kinds = tuple(filter(None, (chosen_kind(row, project, design) for row in BACKUP_ROWS)))
+    if kinds == ("backup-server", "offsite-hosted"):
+        return "backup-both"
+    return kinds[0] if kinds in (("backup-hosted",), ("backup-server",)) else OTHER_PLACE
+
+
+def price_place(place: Purchase, pricer: ChangePricer) -> PricedChange | None:
+    """Price a place for the backups; None if it is not possible with the offered nodes."""
+    priced = price_purchase(place, pricer)
+    before = pricer.assessment.chosen
+    after = priced.design
+    if before is None or after is None or chosen_place(priced.project, after) != place.key:
+        return None
+    has_same_nodes = keeps_nodes(before, after) and keeps_nodes(after, before)
+    return priced if has_same_nodes and _is_complete(before, after) else None

@@ -8,7 +8,7 @@ from fractions import Fraction
 from math import ceil
 from typing import Final, Literal
 
-from wizard.documents.offer.plain_language import describe_lost_work
+from wizard.documents.offer.server_failure import ServerFailure
 from wizard.engine.hardware_changes.additions import with_failover_nodes
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.flow.configurator.pin_scope import PinScope, is_users_choice, with_part_reset
@@ -230,11 +230,20 @@ def describe_failure(design: Design) -> Text:
     return Text("{nodes}. {outage}", nodes=nodes, outage=describe_outage(design))
 
 
-def describe_card(change: PricedChange) -> Text | None:
+def describe_card(change: PricedChange, *, is_plain: bool = False) -> Text | None:
     """Return what a level's design does in a failure, and what else choosing it changes."""
     design = change.design
     if design is None or not design.has_nodes:
         return change.obstacle
+    if is_plain:
+        failure = ServerFailure.of(design)
+        lines = (
+            failure.work_stops,
+            failure.data_loss,
+            change.details,
+            change.describe_side_changes(shows_topology=True),
+        )
+        return join_texts(filter(None, lines), "\n")
     sentences = [describe_failure(design), *design.missed_requirements[:1], change.details]
     sentences.append(change.describe_side_changes(shows_topology=True))
     if change.key == "takeover" and unexplained_deviations(design):
@@ -254,12 +263,4 @@ def describe_outage(design: Design) -> Text:
         outage = outage.filled(time=ceil(recovery.rto_minutes), n=failures)
     elif recovery.rto_minutes is not None:
         outage = Text("The outage lasts {time}.", time=approximate_duration(recovery.rto_minutes))
-    if recovery.rpo_minutes == 0:
-        loss = Text("No data is lost.")
-    elif recovery.rpo_minutes is not None:
-        loss = describe_lost_work(recovery.rpo_minutes)
-    elif design.includes_backup or design.relies_on_existing_backup:
-        loss = Text("The work since the last backup is lost.")
-    else:
-        loss = Text("Without a backup, all data is lost.")
-    return join_texts((outage, loss), " ")
+    return join_texts((outage, ServerFailure.of(design, [main]).data_loss), " ")

@@ -30,7 +30,6 @@ from wizard.model.results.change_pricing import Change, ChangePricer, PricedChan
 from wizard.model.results.design import Design
 from wizard.model.values.text import Language, Text
 from wizard.model.values.units import MINUTES_PER_DAY
-from wizard.ui.widgets.base import not_none
 
 LAYOUT_TITLES: Final[Mapping[MainLayout, Text]] = {
     "single": Text("One site"),
@@ -52,13 +51,6 @@ BRANCH_COVER_TITLE: Final = Text("The standby site takes over the branches too")
 def layout_change(layout: MainLayout, language: Language) -> Change:
     """Return what a click on a layout does."""
     return Change(layout, LAYOUT_TITLES[layout], partial(with_main_layout, layout=layout, language=language))
-
-
-def price_layouts(pricer: ChangePricer, language: Language) -> Iterator[PricedChange]:
-    """Yield the layouts other than the project's."""
-    for layout in LAYOUT_TITLES:
-        if layout != main_layout(pricer.project):
-            yield pricer.price(layout_change(layout, language))
 
 
 def price_branch_cover(pricer: ChangePricer) -> Iterator[PricedChange]:
@@ -125,7 +117,8 @@ def price_site_rows(pricer: ChangePricer, language: Language) -> Iterator[RowPri
         if key in prices:
             continue
         if key == "copy":
-            prices[key] = _price_copy(not_none(prices["single"]).change, pricer)
+            single = prices["single"]
+            prices[key] = None if single is None else _price_copy(single.change, pricer)
         else:
             prices |= _price_unselected(key, prices, pricer, language)
         yield dict(prices)
@@ -166,7 +159,8 @@ def _price_copy(single: PricedChange, pricer: ChangePricer) -> RowPrice | None:
     design = single.design
     if design is None or has_offsite_backup(design) or why_unavailable(OFFSITE_ROW, single.project, design):
         return None
-    ticked = price_tick(OFFSITE_ROW, replace(pricer, project=single.project, assessment=not_none(single.assessment)))
+    assert single.assessment is not None
+    ticked = price_tick(OFFSITE_ROW, replace(pricer, project=single.project, assessment=single.assessment))
     if ticked.design is None or not has_offsite_backup(ticked.design):
         return None
     return RowPrice(ticked.project, ticked)

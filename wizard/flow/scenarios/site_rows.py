@@ -23,7 +23,6 @@ from wizard.model.values.durations import approximate_duration
 from wizard.model.values.scales import GB, MB, MINUTES_PER_HOUR
 from wizard.model.values.text import Text
 from wizard.model.values.units import MINUTES_PER_DAY
-from wizard.ui.widgets.base import not_none
 
 ROW_TITLES: Final[Mapping[RowKey, Text]] = {
     "single": Text("No off-site copy"),
@@ -58,7 +57,8 @@ class SiteRow(NamedTuple):
 
 def site_row(key: RowKey, price: RowPrice) -> SiteRow:
     """Return the cells of a row without an obstacle."""
-    design = not_none(price.change.design)
+    design = price.change.design
+    assert design is not None
     lacks_copy = Text("no copy of the backups") if design.backup_copy == "dropped" else None
     data_lost, work_resumes = _recovery_cells(key, design, price.project)
     return SiteRow(
@@ -67,7 +67,7 @@ def site_row(key: RowKey, price: RowPrice) -> SiteRow:
         data_lost=data_lost,
         work_resumes=work_resumes,
         line=_line_cell(key, design, price.project),
-        price=_price_cell(price.change),
+        price=_price_cell(price.change, design),
     )
 
 
@@ -166,11 +166,12 @@ def _line_cell(key: RowKey, design: Design, project: Project) -> RowCell:
     return RowCell(text, Text("you have {n:number}", n=stated), "warning")
 
 
-def _price_cell(change: PricedChange) -> RowCell:
-    assessment = not_none(change.assessment)
+def _price_cell(change: PricedChange, design: Design) -> RowCell:
+    assessment = change.assessment
+    assert assessment is not None
     text = Text("{total:estimate}", total=change.total_net)
     if budget_shortfall(assessment) is not None:
         return RowCell(text, Text("over budget"), "blocker")
-    if list_concessions(not_none(change.design), offered_relaxation(assessment)):
+    if list_concessions(design, offered_relaxation(assessment)):
         return RowCell(text, Text("reduced to fit"))
     return RowCell(text)

@@ -139,6 +139,12 @@ class Dialogs:
         name, _ = QFileDialog.getSaveFileName(parent, tr("Save catalogue"), default_path, filters)
         return Path(name) if name else None
 
+    def ask_report_path(self, parent: QWidget, default_name: str) -> Path | None:
+        """Ask where to save a self-assessment's report."""
+        default_path = str(Path(self._start_folder(_SAVE_FOLDER), default_name))
+        name, _ = QFileDialog.getSaveFileName(parent, tr("Save the report"), default_path, "PDF (*.pdf)")
+        return self._accept_file(name, _SAVE_FOLDER)
+
     def ask_file(self, parent: QWidget, title: str, patterns: str) -> Path | None:
         """Ask for a file matching ``patterns``, such as ``*.p12``."""
         return self._ask_file_to_open(parent, title, f"{patterns} ({patterns});;{tr('All files')} (*)", _LAST_FOLDER)

@@ -94,6 +94,7 @@ class InventoryCommands(QObject):
     def read(self, paths: list[Path], new_project: Project | None) -> None:
         """Import an inventory, asking the user first if it cannot go on without an answer, or the project has VMs."""
         from wizard.flow.inventory.machine_lists import read_machine_list
+        from wizard.flow.self_assessment.workload import listed_workload
 
         def start(machines: MachineList, *, replaces: bool, updates: bool = False) -> None:
             stored = None if replaces else (new_project or self._session.project).inventory
@@ -102,8 +103,11 @@ class InventoryCommands(QObject):
 
         def on_read(machines: MachineList) -> None:
             groups = (new_project or self._session.project).workload.groups
+            has_vms = machines.inventory is not None and machines.inventory.totals.guests
+            if self._session.plain and has_vms and listed_workload(self._session.project) is None:
+                groups = ()  # A list replaces a size or a count without a question.
             # A file that lists only servers replaces no VMs.
-            replaces_vms = groups and machines.inventory and machines.inventory.totals.guests
+            replaces_vms = groups and has_vms
             is_clear = self._opens_in_table(machines) or (machines.is_certain and not machines.is_plain_list)
             if is_clear and machines.inventory is not None and not replaces_vms:
                 start(machines, replaces=not groups)

@@ -7,6 +7,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from wizard.flow.document_defaults import export_needs
+from wizard.flow.self_assessment.host_names import project_for_report
 from wizard.flow.self_assessment.result import with_self_assessment
 
 if TYPE_CHECKING:
@@ -20,6 +21,8 @@ def build_ordered_offer(
     services: Services, project: Project, today: date, order: Order, view: OfferView, *, renew: bool = False
 ) -> Offer:
     """Return the offer with what the ordered files show; with ``renew``, with all that a revision stores."""
+    if order.edition == "self-assessment":
+        project = project_for_report(project)
     lists_topologies = renew or export_needs(order, project.offer.mode, view).topologies
     assessment = services.size(project, today, offered_only=not lists_topologies, shown_only=True)
     if not order.explore:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 
-from wizard.flow.guided.questions import SurveyQuestion, main_answers, open_questions, survey_answers
-from wizard.flow.inventory.from_totals import count_vms_of_assumed_size
+from wizard.flow.guided.questions import SurveyQuestion, open_questions, survey_answers
+from wizard.flow.project.from_totals import count_vms_of_assumed_size
 from wizard.ui.guided.question_rows import QuestionRows
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -13,14 +13,9 @@ from wizard.ui.widgets.base import Card
 
 
 class OpenQuestionsCard(Card):
-    """Lists open questions, each linked to the step where it is answered.
-
-    The customer sees the questions they left open; the partner also sees answers that the sizing does not use.
-    """
+    """Lists open questions, each linked to the step where it is answered, and answers that the sizing does not use."""
 
     step_chosen = Signal(object)
-    question_chosen = Signal(object)
-    """Follows ``step_chosen``."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -35,23 +30,14 @@ class OpenQuestionsCard(Card):
         """Show the currently open questions; hide the card if there is nothing to list."""
         self._rows.clear()
         project = self._session.project
-        plain = self._session.plain
         unknown = open_questions(project)
-        remarks = [] if plain else survey_answers(project)
-        answers = [] if plain else main_answers(project)
-        self.setVisible(bool(unknown or remarks or answers))
-        if answers:
-            self._rows.add_heading(tr("The customer’s answers"))
-        for text, answer in answers:
-            self._rows.add_row(localise(text), localise(answer))
-        assumed = count_vms_of_assumed_size(project) if answers else 0
-        if assumed:
-            self._rows.add_row(tr("How large are the VMs?"), tr("typical sizes assumed for {n:VM|VMs}", n=assumed))
-        if unknown:
+        remarks = survey_answers(project)
+        assumed = count_vms_of_assumed_size(project)
+        self.setVisible(bool(unknown or remarks or assumed))
+        if unknown or assumed:
             self._rows.add_heading(tr("Open questions"))
-        if plain and unknown:
-            hint = tr("Default answers are assumed for these. Your own answers will make the estimate more accurate.")
-            self._rows.add_heading(hint, "caption")
+        if assumed:
+            self._rows.add_row(tr("How large are the VMs?"), tr("sizes assumed for {n:VM|VMs}", n=assumed))
         for question, option in unknown:
             self._add_question(question, tr("unknown; assumed: {option}", option=option.text))
         if remarks:
@@ -61,10 +47,8 @@ class OpenQuestionsCard(Card):
 
     def _on_question_chosen(self, question: SurveyQuestion) -> None:
         self.step_chosen.emit(question.step)
-        self.question_chosen.emit(question)
 
     def _add_question(self, question: SurveyQuestion, status: str) -> None:
         name = tr("Answer: {question}", question=question.text)
         status_label = self._rows.add_linked_row(question, status, tr("Answer now"), name)
-        # Highlighted in expert mode only, because the partner has to follow up.
-        status_label.setProperty("level", "" if self._session.plain else "warning")
+        status_label.setProperty("level", "warning")

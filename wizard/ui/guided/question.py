@@ -23,7 +23,6 @@ from wizard.flow.guided.questions import (
     selected_options,
     toggle_option,
 )
-from wizard.model.inputs.answers import get_answer
 from wizard.model.values.units import ceil_div
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -31,8 +30,6 @@ from wizard.ui.widgets.base import Card, create_label, set_checked_silently
 
 _MAX_TWO_COLUMN_WIDTH = 250
 """Half a card's width in the smallest window; wider answers are laid out in a single column."""
-_MAX_NARROW_COLUMN_WIDTH = 155
-"""The same for the main questions, of which three stand side by side."""
 
 
 class QuestionCard(Card):
@@ -61,7 +58,7 @@ class QuestionCard(Card):
                 # The assumed answer is already checked; clicking confirms it.
                 option_button.clicked.connect(self._on_chosen)
             self.buttons.append(option_button)
-        self.body.addLayout(_build_answer_grid(self.buttons, is_narrow=question.is_main))
+        self.body.addLayout(_build_answer_grid(self.buttons))
         self._note = create_label("", "caption", wrap=True)
         self.add(self._note)
         self.body.addStretch(1)
@@ -93,19 +90,10 @@ class QuestionCard(Card):
         note = ""
         if has_custom_answer(question, project):
             note = tr("A different answer is set in expert mode. It applies until you choose one here.")
-        elif question.is_main and checked <= {len(question.visible_options)}:
-            note = tr("Assumed: {option}", option=self._assumption(assumed).text)
         self._note.setText(note)
         self._note.setVisible(bool(note))
 
-    def _assumption(self, default: AnswerOption) -> AnswerOption:
-        """Return the option that the sizing uses; without takeover, it tolerates the loss of a day."""
-        is_restore = self.question.id == "loss" and get_answer(self._session.project, "availability.ha") is False
-        return self.question.option_by_id("day") if is_restore else default
-
     def _unknown_answer_text(self, option: AnswerOption) -> str:
-        if self.question.is_main:  # its card is narrow, so the assumption has a line of its own
-            return tr("I don’t know")
         return tr("I don’t know. Assumed: {option}", option=option.text)
 
     def _on_chosen(self) -> None:
@@ -126,7 +114,7 @@ class QuestionCard(Card):
         self._session.apply_change(project, question.text)
 
 
-def _build_answer_grid(buttons: Sequence[QAbstractButton], *, is_narrow: bool) -> QGridLayout:
+def _build_answer_grid(buttons: Sequence[QAbstractButton]) -> QGridLayout:
     """Lay the answers out in one or two columns, filled downwards, with “I don’t know” alone at the bottom."""
     grid = QGridLayout()
     grid.setHorizontalSpacing(16)
@@ -135,8 +123,7 @@ def _build_answer_grid(buttons: Sequence[QAbstractButton], *, is_narrow: bool) -
     for option_button in known:
         option_button.ensurePolished()
     widest = max(option_button.sizeHint().width() for option_button in known)
-    max_width = _MAX_NARROW_COLUMN_WIDTH if is_narrow else _MAX_TWO_COLUMN_WIDTH
-    columns = 2 if widest <= max_width else 1
+    columns = 2 if widest <= _MAX_TWO_COLUMN_WIDTH else 1
     rows = ceil_div(len(known), columns)
     for number, option_button in enumerate(known):
         grid.addWidget(option_button, number % rows, number // rows)

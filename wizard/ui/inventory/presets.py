@@ -5,9 +5,9 @@ from __future__ import annotations
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QWidget
 
-from wizard.flow.guided.applications import application_group
-from wizard.flow.guided.questions import load_questionnaire
+from wizard.flow.project.applications import application_group
 from wizard.flow.project.desktops import DESKTOP_LABELS, desktop_group
+from wizard.flow.project.presets import load_presets
 from wizard.model.results.gpu import BROKER_NOTICE
 from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.widgets.base import create_button, create_label
@@ -20,7 +20,7 @@ class PresetMenu(QMenu):
     def __init__(self, table: RowsTable, parent: QWidget) -> None:
         super().__init__(parent)
         self._table = table
-        for application in load_questionnaire().applications:
+        for application in load_presets().applications:
             sizes = self.addMenu(localise(application.text))
             for size, (label, _) in application.sizes.items():
                 sizes.addAction(localise(label)).setData(f"{application.id}/{size}")
@@ -36,7 +36,7 @@ class PresetMenu(QMenu):
     def _on_chosen(self, action: QAction) -> None:
         preset, _, size = action.data().partition("/")
         if size:
-            application = next(known for known in load_questionnaire().applications if known.id == preset)
+            application = next(known for known in load_presets().applications if known.id == preset)
             group = application_group(application, size, localise(application.text))
         else:
             self.notice.show()

@@ -10,8 +10,8 @@ from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
 from wizard.flow.guided.steps import workload_totals
-from wizard.flow.inventory.from_totals import find_average_groups
 from wizard.flow.inventory.vm_search import VmSearch
+from wizard.flow.project.from_totals import find_average_groups
 from wizard.model.values.text import Text
 from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.inventory.guest_columns import default_guest_group, guest_columns

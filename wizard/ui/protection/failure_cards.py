@@ -8,6 +8,7 @@ from typing import Final
 from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.documents.drawings.protection import protection_scene
+from wizard.flow.results.changes import rounded_difference
 from wizard.flow.results.outcome import offered_solution
 from wizard.flow.scenarios.failure_levels import (
     LEVEL_ANSWERS,
@@ -33,8 +34,9 @@ _MIN_CARD_WIDTH: Final = 215
 class FailureCard(PricedTile):
     """One level, described by the design that it leads to."""
 
-    def __init__(self, level: FailureLevel) -> None:
+    def __init__(self, level: FailureLevel, *, is_plain: bool) -> None:
         super().__init__(localise(LEVEL_TITLES[level]), "…", name=f"level-{level}", picture=protection_scene(level))
+        self._is_plain = is_plain
         self.level = level
 
     def show_design(self, change: PricedChange | None) -> None:
@@ -42,7 +44,7 @@ class FailureCard(PricedTile):
         if change is None:
             self.set_description("…")
         elif change.assessment is not None and change.assessment.chosen is not None:
-            self.set_description(localise(describe_card(change)))
+            self.set_description(localise(describe_card(change, is_plain=self._is_plain)))
         else:
             self.set_description(tr("No design meets this together with the other answers."))
 
@@ -54,7 +56,7 @@ class FailureCards(QWidget):
         super().__init__()
         self._session = session
         self._choices: FailureChoices | None = None
-        self.cards = {level: FailureCard(level) for level in LEVEL_TITLES}
+        self.cards = {level: FailureCard(level, is_plain=session.plain) for level in LEVEL_TITLES}
         self._columns = ResponsiveColumns(len(self.cards), _MIN_CARD_WIDTH, gaps=(CARD_GAP, CARD_GAP), fill=True)
         for card in self.cards.values():
             card.toggled.connect(self._on_toggled)
@@ -87,10 +89,15 @@ class FailureCards(QWidget):
             if level == current:
                 card.show_price(tr("assumed") if is_assumed else tr("chosen"))
             else:
-                card.show_price(format_difference(change) if has_result else "")
+                card.show_price(self._format_price(change) if has_result else "")
             if not has_result:
                 card.set_description(localise(LEVEL_PURCHASES[level].effect))
         self._columns.arrange_widgets()
+
+    def _format_price(self, change: PricedChange | None) -> str:
+        if self._session.plain and change is not None and change.design is not None and change.difference_net:
+            return "" if change.reveals_cost else localise(rounded_difference(change.difference_net))
+        return format_difference(change)
 
     def _on_toggled(self) -> None:
         card = next(card for card in self.cards.values() if card is self.sender())

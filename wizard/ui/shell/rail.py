@@ -9,8 +9,9 @@ from PySide6.QtCore import QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.guided.questions import open_question_problems
 from wizard.flow.guided.steps import BUDGET_VERDICT, StepId, StepProblem, WizardStep, shown_steps
+from wizard.flow.results.outcome import estimate_price
+from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -244,9 +245,7 @@ class StepRail(QWidget):
     def _subtitle(self, step: WizardStep) -> Text | None:
         session = self._session
         if session.plain:
-            steps = StepId if step.id is StepId.WORKLOAD else ()
-            assumed = sum(len(open_question_problems(session.project, other)) for other in steps)
-            return Text("{n} assumed", n=assumed) if assumed else None
+            return _plain_subtitle(session, step)
         if step.id is StepId.OFFER and session.assessment is not None:
             total = session.offer_total()
             return None if total is None else Text("{name}", name=format_amount(total, session.assessment))
@@ -269,3 +268,14 @@ class StepRail(QWidget):
 
 def _follow_from_sizing(step: WizardStep, problems: Sequence[StepProblem]) -> bool:
     return step.id is StepId.DESIGN or problems[0].field == BUDGET_VERDICT
+
+
+def _plain_subtitle(session: Session, step: WizardStep) -> Text | None:
+    from wizard.documents.offer.plain_language import describe_sites
+    from wizard.flow.self_assessment.workload import summarise_workload
+
+    if step.id is StepId.WORKLOAD:
+        workload = summarise_workload(session.project)
+        return None if workload is None else join_texts((workload, describe_sites(session.project)))
+    estimate = None if session.assessment is None else estimate_price(session.assessment)
+    return None if estimate is None else estimate.price

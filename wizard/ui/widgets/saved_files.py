@@ -28,40 +28,31 @@ class SavedFilesNotice(QWidget):
     open_requested = Signal(object)
     """Carries the path of a file or folder."""
 
-    def __init__(self, name: str = "", *, closable: bool = False) -> None:
+    def __init__(self) -> None:
         super().__init__()
-        self._name = name
         self._paths: tuple[Path, ...] = ()
         self._document: Path | None = None
         self.notice = Notice()
-        self.notice.setObjectName(self._object_name("written"))
+        self.notice.setObjectName("written-export")
         self._row = QHBoxLayout(self)
-        self._row.setContentsMargins(*((16, 8, 16, 8) if closable else (0, 0, 0, 0)))
+        self._row.setContentsMargins(16, 8, 16, 8)
         self._row.addWidget(self.notice, 1)
         self._document_button = self._add_button(tr("Open"), "open-document")
         self._document_button.clicked.connect(lambda: self.open_requested.emit(self._document))
         self._add_button(tr("Open folder"), "open-folder").clicked.connect(self._on_open_folder)
-        if closable:
-            self._add_button(tr("Close"), "close").clicked.connect(self.hide)
+        self._add_button(tr("Close"), "close").clicked.connect(self.hide)
         self.hide()
-
-    def is_showing(self, paths: tuple[Path, ...]) -> bool:
-        """Return whether these files are listed, with the buttons in the visible part of the page."""
-        return self._paths == paths and self.visibleRegion().contains(self.rect().center())
 
     def _on_open_folder(self) -> None:
         self.open_requested.emit(self._paths[0].parent)
 
-    def _object_name(self, part: str) -> str:
-        return f"{part}-{self._name}" if self._name else part
-
     def _add_button(self, text: str, name: str) -> QPushButton:
-        button = create_button(text, name=self._object_name(name))
+        button = create_button(text, name=f"{name}-export")
         self._row.addWidget(button, 0, Qt.AlignmentFlag.AlignVCenter)
         return button
 
-    def show_files(self, heading: str, *paths: Path, next_step: str = "", level: str = "advice") -> None:
-        """List ``paths`` under a heading, followed by the ``next_step`` for the user."""
+    def show_files(self, heading: str, *paths: Path) -> None:
+        """List ``paths`` under a heading."""
         self._paths = paths
         self.setVisible(bool(paths))
         if not paths:
@@ -71,4 +62,4 @@ class SavedFilesNotice(QWidget):
         if self._document is not None:
             self._document_button.setAccessibleDescription(self._document.name)
             self._document_button.setToolTip(escape_tooltip(self._document.name))
-        self.notice.set_message(level, heading, "\n".join([*map(str, paths), *filter(None, [next_step])]))
+        self.notice.set_message("advice", heading, "\n".join(map(str, paths)))

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from itertools import accumulate, chain
-from operator import or_
 from typing import Any, Final
 
 from PySide6.QtCore import Qt, Signal
@@ -29,35 +26,32 @@ from wizard.flow.project.site_layout import (
     with_site_layout,
     with_site_role,
 )
-from wizard.flow.results.sites import layout_obstacle
 from wizard.flow.scenarios.site_choices import (
     BRANCH_COVER_KEY,
     BRANCH_COVER_TITLE,
     LAYOUT_TITLES,
-    price_branch_cover,
-    price_layouts,
 )
 from wizard.model.inputs.project import Project, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.results.change_pricing import ChangePricer, PricedChange
+from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
-from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n, screen_reader
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec, TextCodec
 from wizard.ui.widgets.base import Card, clear_layout, create_label, set_checked_silently
 from wizard.ui.widgets.fields.form import CheckField, FieldGrid, FormField
-from wizard.ui.widgets.priced_choices import PricedTile, format_difference
+from wizard.ui.widgets.graphics.tile import TileButton
+from wizard.ui.widgets.priced_choices import format_difference
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.table import RowsTable
 
 _LAYOUT_EFFECTS: Final[dict[MainLayout, Text]] = {
-    "single": Text("If it is lost, only an off-site backup saves the data."),
-    "rooms": Text("Close together, with a witness at a third site. Takes over by itself."),
+    "single": Text("If it is lost, work stops."),
+    "rooms": Text("The other takes over by itself. Needs a small device at a third site."),
     "standby": Text("At any distance. Someone switches over by hand."),
 }
 _DRAFT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {
@@ -77,8 +71,8 @@ class LayoutChoice(Card):
 
     branch_added = Signal()
 
-    def __init__(self, session: Session, heading: str = "") -> None:
-        super().__init__(heading)
+    def __init__(self, session: Session) -> None:
+        super().__init__()
         self._session = session
         self._removed: tuple[Project, Text | None] | None = None
 
@@ -88,7 +82,9 @@ class LayoutChoice(Card):
         self.branches.setObjectName("layout-branches")
         self.branches.setAccessibleName(self.branches.text())
         self.branches.toggled.connect(self._on_branches_toggled)
-        self.body.addWidget(self.branches, 0, Qt.AlignmentFlag.AlignLeft)
+        self.branch_row = QHBoxLayout()
+        self.branch_row.addWidget(self.branches, 0, Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignTop)
+        self.body.addLayout(self.branch_row)
         self._add_branch_cover()
         self.removed_note = create_label("", "caption", wrap=True)
         self.add(self.removed_note)
@@ -166,18 +162,19 @@ class LayoutChoice(Card):
 
 
 class SiteLayoutCard(LayoutChoice):
-    """A tile for each of the three layouts."""
+    """The self-assessment's tile for each of the three layouts."""
 
-    def __init__(self, session: Session, heading: str = "") -> None:
-        super().__init__(session, heading)
-        self.tiles: dict[MainLayout, PricedTile] = {}
-        no_prices: Mapping[str, PricedChange] = {}
-        self.pricer = BackgroundPricer(session, session.layouts_worker, self._price_layouts, no_prices, self)
-        self.pricer.priced.connect(self.refresh)
-        columns = ResponsiveColumns(len(LAYOUT_TITLES), _MIN_TILE_WIDTH, gaps=(10, 10))
-        for layout, title in LAYOUT_TITLES.items():
+    def __init__(self, session: Session) -> None:
+        super().__init__(session)
+        self.setProperty("role", "")
+        self.body.setContentsMargins(0, 0, 0, 0)
+        self.tiles: dict[MainLayout, TileButton] = {}
+        columns = ResponsiveColumns(len(LAYOUT_TITLES), _MIN_TILE_WIDTH, gaps=(12, 12))
+        titles: dict[MainLayout, Text] = {**LAYOUT_TITLES, "rooms": Text("Two sites, close together")}
+        for layout, title in titles.items():
             text = localise(_LAYOUT_EFFECTS[layout])
-            tile = PricedTile(localise(title), text, name=f"layout-{layout}", picture=site_layout_scene(layout))
+            tile = TileButton(localise(title), text, name=f"layout-{layout}", picture=site_layout_scene(layout))
+            tile.setCheckable(True)
             tile.toggled.connect(self._on_toggled)
             self.tiles[layout] = tile
             columns.add(tile)
@@ -185,23 +182,11 @@ class SiteLayoutCard(LayoutChoice):
         self.add_foot()
 
     def refresh(self) -> None:
-        """Check the project's layout, and price the others."""
+        """Check the project's layout."""
         for layout, tile in self.tiles.items():
             set_checked_silently(tile, layout == main_layout(self._session.project))
-            change = self.pricer.prices.get(layout)
-            obstacle = None if change is None else layout_obstacle(change)
-            tile.set_description(localise(obstacle or _LAYOUT_EFFECTS[layout]))
-            if obstacle is not None:
-                tile.show_price(tr("does not fit"))
-            else:
-                tile.show_price("" if change is None else format_difference(change))
-        self.show_branch_cover(self.pricer.prices.get(BRANCH_COVER_KEY))
+        self.show_branch_cover(None)
         super().refresh()
-
-    def _price_layouts(self, pricer: ChangePricer) -> Iterator[Mapping[str, PricedChange]]:
-        is_priced = pricer.assessment.chosen is not None and not self._session.plain
-        changes = chain(price_branch_cover(pricer), price_layouts(pricer, i18n.current_language())) if is_priced else ()
-        return accumulate(({change.key: change} for change in changes), or_)
 
     def _on_toggled(self) -> None:
         sender = self.sender()

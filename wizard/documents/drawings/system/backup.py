@@ -28,7 +28,7 @@ def _describe_backup(canvas: Canvas, design: Design, servers: BackupServers) -> 
     if canvas.is_down(*servers.keys) or canvas.has_failed(*servers.keys):
         return [Text("is down") if servers.count == 1 or canvas.is_down(*servers.keys) else Text("one is down")]
     interval = words.backup_interval(design)
-    if design.backup is None:
+    if design.backup is None or canvas.is_plain:
         return [interval]
     return [join_texts((Text("{size:capacity}", size=design.backup.usable_bytes), interval)), interval]
 

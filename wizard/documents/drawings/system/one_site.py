@@ -117,7 +117,8 @@ def _draw_switched(
             canvas.line((box.centre, pill.bottom), (box.centre, box.y))
     shapes.connect(canvas, [(side.keys, box) for side, box in zip(sides, boxes, strict=True)], machines)
     speed = Text("{gbps} Gbit/s", gbps=cluster.gbps("production"))
-    canvas.text((boxes[0].x - 10, row.middle + 4), [speed], Style("accent"), 80, "end")
+    if not canvas.is_plain:
+        canvas.text((boxes[0].x - 10, row.middle + 4), [speed], Style("accent"), 80, "end")
 
 
 def draw_backup_alone(canvas: Canvas, design: Design, servers: Sequence[BackupServers], *, can_add: bool) -> float:

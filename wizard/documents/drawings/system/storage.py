@@ -49,7 +49,7 @@ def _storage_height(canvas: Canvas, cluster: Cluster, width: float) -> float:
         return 0
     if not _has_text_inside(cluster):
         return _DRIVES_HEIGHT + 6 + _FOOT
-    return _DRIVES_HEIGHT + _text_height(canvas, words.capacities(cluster), width) + 8 + _FOOT
+    return _DRIVES_HEIGHT + _text_height(canvas, words.capacities(cluster, is_plain=canvas.is_plain), width) + 8 + _FOOT
 
 
 def _text_height(canvas: Canvas, capacities: Sequence[Capacity], width: float) -> float:
@@ -69,7 +69,7 @@ def _draw_capacities(canvas: Canvas, cluster: Cluster, area: Box, text_width: fl
     detail_style = _DETAIL._replace(role=role)
     state = _describe_state(canvas, cluster)
     y = area.y + 17
-    for capacity in words.capacities(cluster):
+    for capacity in words.capacities(cluster, is_plain=canvas.is_plain):
         details = (*state, *capacity.details[-1:]) if state else capacity.details
         usable = (capacity.usable, usable_style)
         fitting = [text for text in details if canvas.fits_in_line(usable, (text, detail_style), area.width - 16)]
@@ -159,17 +159,21 @@ def _draw_blocks(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, band: Bo
 
 def _draw_replicas_caption(canvas: Canvas, cluster: Cluster, area: Box) -> float:
     _draw_capacities(canvas, cluster, area, area.width, "quiet")
-    y = area.y + _text_height(canvas, words.capacities(cluster), area.width) + 12
+    y = area.y + _text_height(canvas, words.capacities(cluster, is_plain=canvas.is_plain), area.width) + 12
     minutes = cluster.design.recovery.rpo_minutes
     if not minutes:
         return y - 12
     text = Text("Each VM has a copy on another node, at most {time:minutes} old", time=ceil(minutes))
+    if canvas.is_plain:
+        text = Text("Another server has a copy, at most {time:minutes} old", time=ceil(minutes))
     return canvas.paragraph((area.centre, y), text, _CABLE, area.width) - 12
 
 
 def _draw_mesh(canvas: Canvas, cluster: Cluster, placed: PlacedNodes) -> float:
     """Draw the direct cables as loops below the nodes, short ones inside long ones."""
     label = Text("Direct cables for Ceph, {gbps} Gbit/s", gbps=cluster.storage_gbps)
+    if canvas.is_plain:
+        label = Text("Direct cables between the servers")
     count = len(placed)
     top = placed[0][1].bottom
     area_width = placed[-1][1].right - placed[0][1].x
@@ -226,6 +230,8 @@ def _draw_storage_switches(canvas: Canvas, cluster: Cluster, placed: PlacedNodes
         return row.bottom
     network = "ceph" if cluster.design.storage.is_ceph else "replication"
     label = Text("{network}, {gbps} Gbit/s", network=NETWORK_LABELS[network], gbps=cluster.storage_gbps)
+    if canvas.is_plain:
+        label = Text("A network for the servers’ data")
     canvas.text((area.centre, row.bottom + 16), [label], _CABLE, area.width)
     return row.bottom + 18
 
@@ -236,7 +242,7 @@ def _draw_array(canvas: Canvas, cluster: Cluster, placed: PlacedNodes, area: Box
     count = sum(drives.count for drives in system.drives) if system else 0
     width = min(max(area.width, 240), 440)
     text_top = _DRIVES_HEIGHT if count else 6
-    height = text_top + _text_height(canvas, words.capacities(cluster), width) + 8
+    height = text_top + _text_height(canvas, words.capacities(cluster, is_plain=canvas.is_plain), width) + 8
     box = Box(area.centre - width / 2, top + (22 if has_own_switches else 50), width, height)
     key = cluster.storage_key
     if not has_own_switches:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from wizard.flow.guided.questions import APPLICATION_SIZES, Application, load_questionnaire
+from collections.abc import Mapping
+
 from wizard.flow.project.answers import validated_copy
+from wizard.flow.project.presets import APPLICATION_SIZES, Application, load_presets
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.equality_cache import EqualityCache
@@ -45,23 +47,43 @@ def application_group(app: Application, size: str, name: str) -> GuestGroup:
     return GuestGroup.model_validate({"name": name, **values, "memory": memory, "disk": disk})
 
 
-def with_default_applications(project: Project, locale: Language) -> Project:
-    """Add the applications typical of the organisation, and mark the workload as unknown."""
-    defaults = _default_applications(project)
-    existing = {group.name for group in project.workload.groups}
-    groups = [application_group(app, "medium", app.text.render(locale)) for app in defaults]
-    added = [group for app, group in zip(defaults, groups, strict=True) if existing.isdisjoint(application_names(app))]
-    workload = validated_copy(project.workload, groups=(*project.workload.groups, *added))
+def with_default_applications(project: Project, locale: Language, size: str = "medium") -> Project:
+    """Add the applications that we assume, in place of those assumed so far, and mark the workload as unknown."""
+    assumed = assumed_application_names(project)
+    kept = [group for group in project.workload.groups if group.name not in assumed]
+    names = {group.name for group in kept}
+    missing = (app for app in _default_applications(project) if names.isdisjoint(application_names(app)))
+    added = [application_group(app, size, app.text.render(locale)) for app in missing]
+    workload = validated_copy(project.workload, groups=(*kept, *added))
     others = tuple(path for path in project.unknown if path != "workload.groups")
     return validated_copy(project, workload=workload, unknown=(*others, "workload.groups"))
 
 
+def staff_size(project: Project) -> str | None:
+    """Return the size for which all default applications are assumed, if they are."""
+    sizes = {application_size(project, app) for app in _default_applications(project)}
+    return next((size for size in staff_limits() if sizes == {size}), None)
+
+
+def staff_limits() -> Mapping[str, int]:
+    """Return up to how many staff we assume each size of the default applications."""
+    return dict(load_presets().totals["staff"])
+
+
 def assumed_application_names(project: Project) -> set[str]:
     """Return the names of the default applications whose guest groups are still unmodified."""
-    unchanged = (app for app in _default_applications(project) if application_size(project, app) == "medium")
+    size = staff_size(project) or "medium"
+    unchanged = (app for app in _default_applications(project) if application_size(project, app) == size)
     return {name for app in unchanged for name in application_names(app)}
+
+
+def preset_groups(project: Project) -> list[GuestGroup]:
+    """Return the groups of default applications that still have a size which we assume."""
+    unchanged = (app for app in _default_applications(project) if application_size(project, app) in staff_limits())
+    names = {name for app in unchanged for name in application_names(app)}
+    return [group for group in project.workload.groups if group.name in names]
 
 
 def _default_applications(project: Project) -> list[Application]:
     kind = project.survey.get("organisation")
-    return [app for app in load_questionnaire().applications if app.universal or kind in app.typical_for]
+    return [app for app in load_presets().applications if app.universal or kind in app.typical_for]

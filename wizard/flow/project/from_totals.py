@@ -11,12 +11,13 @@ from typing import Final, NamedTuple, get_args
 from pydantic import ValidationError
 
 from wizard.engine.requirements.size_doubts import SizeField, likelier_total
-from wizard.flow.guided.applications import assumed_application_names
-from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.project.answers import validated_copy
+from wizard.flow.project.applications import assumed_application_names, preset_groups, staff_size
 from wizard.flow.project.planning_rules import project_rules
+from wizard.flow.project.presets import load_presets
 from wizard.flow.project.site_layout import main_site_name, site_names
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.site_settings import branch_count
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
@@ -44,9 +45,7 @@ def estimate_guest_count(project: Project) -> int | None:
     """Estimate the number of guests from the headcount; None if that is unknown too."""
     people = project.survey.get("people")
     return (
-        None
-        if people is None
-        else ceil_exact(Fraction(int(people), int(load_questionnaire().totals["people_per_server"])))
+        None if people is None else ceil_exact(Fraction(int(people), int(load_presets().totals["people_per_server"])))
     )
 
 
@@ -116,7 +115,7 @@ def _sum_field(groups: Sequence[GuestGroup], field: str) -> int:
 
 
 def _default_per_guest(field: str) -> int:
-    default = load_questionnaire().totals[field]
+    default = load_presets().totals[field]
     return int(default) if field == "vcpus" else parse_size(default)
 
 
@@ -126,7 +125,7 @@ def find_average_groups(project: Project) -> tuple[GuestGroup, ...]:
     One to which the user has given other settings than the first, such as a licence, counts as entered by hand.
     """
     names = {_AVERAGE_GROUP_NAME.render(language(code)) for code in LANGUAGES}
-    names.update(load_questionnaire().totals["stored_as"])
+    names.update(load_presets().totals["stored_as"])
     named = [group for group in project.workload.groups if group.name in names]
     return tuple(group for group in named if _settings_of(group) == _settings_of(named[0]))
 
@@ -135,7 +134,8 @@ def _branch_names(project: Project) -> set[str]:
     return set(site_names(project, "branch")) - {main_site_name(project)}
 
 
-def _counted_groups(project: Project) -> list[GuestGroup]:
+def counted_groups(project: Project) -> list[GuestGroup]:
+    """Return the groups that the totals cover."""
     branches = _branch_names(project)
     average = find_average_groups(project)
     return [group for group in project.workload.groups if group.site not in branches or group in average]
@@ -143,12 +143,12 @@ def _counted_groups(project: Project) -> list[GuestGroup]:
 
 def has_branch_guests(project: Project) -> bool:
     """Return whether there are VMs that the totals leave out."""
-    return len(_counted_groups(project)) < len(project.workload.groups)
+    return len(counted_groups(project)) < len(project.workload.groups)
 
 
 def sized_totals(project: Project) -> WorkloadTotals:
     """Return the totals that the sizing uses, entered or not; all are None without VMs."""
-    if not (groups := _counted_groups(project)):
+    if not (groups := counted_groups(project)):
         return WorkloadTotals()
     sums = {field: _sum_field(groups, field) for field in _FIGURES}
     return WorkloadTotals(sum(group.count for group in groups), **sums)
@@ -170,13 +170,13 @@ def with_totals(project: Project, totals: WorkloadTotals, locale: Language) -> P
         return project
     groups = [group for group in project.workload.groups if group not in before]
     branches = _branch_names(project)
-    if not before and _GROUPS_PATH in project.unknown:
+    if not before and (_GROUPS_PATH in project.unknown or staff_size(project)):
         assumed = assumed_application_names(project)
         groups = [group for group in groups if group.name not in assumed]
     unknown = [path for path in project.unknown if path != _GROUPS_PATH]
     if totals != WorkloadTotals():
         if totals.guests is None:
-            totals = replace(totals, guests=estimate_guest_count(project))
+            totals = replace(totals, guests=estimate_guest_count(project) or _assumed_guest_count(project))
             unknown.append(_GROUPS_PATH)
         listed = [group for group in groups if group.site not in branches]
         settings = _settings_of(before[0]) if before else {"name": _AVERAGE_GROUP_NAME.render(locale)}
@@ -187,12 +187,9 @@ def with_totals(project: Project, totals: WorkloadTotals, locale: Language) -> P
     )
 
 
-def keep_totals(before: Project, after: Project, locale: Language) -> Project:
-    """Reapply the earlier totals after the applications changed, if the totals still cover them."""
-    try:
-        return with_totals(after, infer_totals(before), locale)
-    except InputFault:
-        return after
+def _assumed_guest_count(project: Project) -> int | None:
+    is_assumed = _GROUPS_PATH in project.unknown or staff_size(project)
+    return sized_totals(project).guests if is_assumed else None
 
 
 def infer_totals(project: Project) -> WorkloadTotals:
@@ -209,11 +206,17 @@ def infer_totals(project: Project) -> WorkloadTotals:
 
 
 def count_vms_of_assumed_size(project: Project) -> int:
-    """Return how many VMs have a typical size, because one of the totals was left empty."""
+    """Return how many VMs have a size that nobody entered: that of an assumed application, or of an empty total."""
+    groups = preset_groups(project)
     entered = infer_totals(project)
-    if all(getattr(entered, field) is not None for field in _FIGURES):
-        return 0
-    return sum(group.count for group in find_average_groups(project))
+    if any(getattr(entered, field) is None for field in _FIGURES):
+        groups += find_average_groups(project)
+    # The VMs that are only counted for a branch copy the size of others.
+    sizes = {(group.vcpus, group.memory, group.disk) for group in groups}
+    branches = _branch_names(project)
+    at_branches = [group for group in project.workload.groups if group.site in branches and group not in groups]
+    groups += (group for group in at_branches if (group.vcpus, group.memory, group.disk) in sizes)
+    return sum(group.count * branch_count(project, group.site) for group in groups)
 
 
 class DoubtfulTotal(NamedTuple):

@@ -1,0 +1,219 @@
+"""The first two pages of a self-assessment's report, for a reader without IT knowledge."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from wizard.documents.blocks import (
+    UNKNOWN_MARK,
+    Block,
+    Column,
+    Heading,
+    NoteBlock,
+    PageBreak,
+    Panel,
+    Paragraph,
+    Row,
+    SideBySide,
+    Table,
+    labelled_table,
+)
+from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
+from wizard.documents.offer.business_case import case_blocks
+from wizard.documents.offer.crowding import Crowding
+from wizard.documents.offer.existing_servers import describe_existing_verdict
+from wizard.documents.offer.extras import choice_blocks, list_choices
+from wizard.documents.offer.failure_table import failure_table_blocks
+from wizard.documents.offer.notices import blocker_notes, missed_requirement_notes
+from wizard.documents.offer.parties import build_opening
+from wizard.documents.offer.picture import picture_blocks
+from wizard.documents.offer.plain_language import (
+    describe_branch_failure,
+    describe_growth,
+    describe_site_failure,
+    describe_sites,
+    estimate_notice,
+    plain_backup,
+    plain_title,
+)
+from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.offer.price import caveat_blocks, licence_notes
+from wizard.documents.offer.scope import excluded_items, scope_lists
+from wizard.documents.offer.self_assessment import estimated_price_box, price_estimate
+from wizard.documents.offer.server_failure import ServerFailure
+from wizard.documents.offer.source import DocumentSource
+from wizard.documents.offer.titles import eyebrow_text
+from wizard.model.labels.names import join_texts
+from wizard.model.results.design import Design
+from wizard.model.results.failures import NO_PROMISE_NOTICE
+from wizard.model.sales.self_assessment import DesignChoice, SelfAssessment
+from wizard.model.values.text import Text
+
+
+def report_first_page(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
+    """Yield the design, its price, the choices, the answers and the next step."""
+    offer = source.offer
+    render = source.formatter.render
+    yield build_opening(source)
+    title = truncate_line(offer.project.title, MAX_NAME_LENGTH)
+    yield Paragraph(" · ".join(filter(None, (eyebrow_text(source), title))), "eyebrow")
+    yield Heading(1, render(plain_title(offer.design)), "front", front_matter=True)
+    yield from blocker_notes(source)
+    yield from missed_requirement_notes(source)
+    yield Paragraph(
+        " ".join((*map(render, _describe_design(offer.design)), *describe_existing_verdict(source))), "lead"
+    )
+    if Crowding.PICTURE_IN_SIZING not in crowding:
+        yield from picture_blocks(source)
+    yield estimated_price_box(source)
+    yield from caveat_blocks(source)
+    yield Paragraph(render(estimate_notice(offer)), "small")
+    if (result := offer.assessed_choices) is not None:
+        yield from _budget_notes(source, result)
+        yield Heading(2, render(Text("Your choices")), "design-choices", front_matter=True, kept_blocks=1)
+        yield _choice_table(source, result)
+    if Crowding.LISTS_ON_NEXT_PAGE not in crowding:
+        yield _answers_and_exclusions(source)
+    yield _next_step(source)
+
+
+def report_second_page(source: DocumentSource, crowding: Crowding) -> Iterator[Block]:
+    """Yield what the customer gets, the failures, the other backups, the prerequisites and the additions."""
+    yield PageBreak(soft=True)
+    if Crowding.LISTS_ON_NEXT_PAGE in crowding:
+        yield _answers_and_exclusions(source)
+    if (included := scope_lists(source)).panels:
+        yield included
+    yield from (Paragraph(note, "small") for note in licence_notes(source, with_amount=False))
+    yield from failure_table_blocks(source)
+    yield from _other_backups(source)
+    yield from case_blocks(source)
+    yield from prerequisite_blocks(source)
+    yield from choice_blocks(source, list_choices(source))
+    yield PageBreak(soft=True)
+
+
+def _describe_design(design: Design) -> Iterator[Text]:
+    if design.blockers:
+        yield NO_PROMISE_NOTICE
+        return
+    if design.has_nodes:
+        main = design.clusters[design.main_index].design
+        failure = ServerFailure.of(design)
+        text = Text("The software Proxmox VE runs your virtual servers on {n:physical server|physical servers}.")
+        yield text.filled(n=sum(nodes.count for nodes in design.active_nodes))
+        event = Text("If one fails at the main site") if design.is_fleet else Text("If a server fails")
+        text = Text("{event}, work stops {duration}.")
+        if failure.restarts:
+            text = Text("{event}, another takes over, and work stops {duration}.")
+        yield text.filled(event=event, duration=failure.duration)
+        if main.quorum.qdevice or main.quorum.tie_breaker:
+            yield Text("A small device, the witness, confirms the failure.")
+    yield plain_backup(design).fire
+
+
+def _budget_notes(source: DocumentSource, result: SelfAssessment) -> Iterator[Block]:
+    render = source.formatter.render
+    if result.budget_effect is not None:
+        yield Paragraph(render(result.budget_effect), "small")
+    if result.shortfall is None:
+        return
+    texts = []
+    if result.cheapest is not None and result.cheapest.total_net < result.selected.estimate.total_net:
+        texts.append(Text("With those parts, it costs {price}.", price=result.cheapest.price))
+    for way in result.concessions:
+        texts.append(Text("“{title}”: {price}.", title=way.text, price=way.estimate.price))
+        texts += filter(None, [way.consequence])
+    yield NoteBlock("warning", render(result.shortfall), " ".join(map(render, texts)))
+
+
+def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
+    render = source.formatter.render
+    columns = [Column("", weight=0.85, muted=True)]
+    for choice in result.choices:
+        is_chosen = choice is result.selected
+        title = Text("{title} (chosen)", title=choice.title) if is_chosen else choice.title
+        columns.append(Column(render(title), is_framed=is_chosen))
+    facts = [_choice_facts(choice) for choice in result.choices]
+    rows = []
+    for label in facts[0]:
+        if any(of_choice[label] for of_choice in facts):
+            cells = (of_choice[label] for of_choice in facts)
+            rows.append(Row((render(label), *(render(cell) if cell else UNKNOWN_MARK for cell in cells))))
+    prices = (render(choice.estimate.price) for choice in result.choices)
+    rows.append(Row((render(Text("Over {n:year|years}", n=source.offer.years)), *prices), "total"))
+    return Table(tuple(columns), tuple(rows), keep_together=True, heading_column=0, plain=True, dense=True)
+
+
+def _choice_facts(choice: DesignChoice) -> dict[Text, Text | None]:
+    design = choice.design
+    assert design is not None
+    failure = ServerFailure.of(design) if design.has_nodes and not design.blockers else None
+    return {
+        Text("Physical servers"): Text("{n}", n=design.node_count),
+        Text("If one fails, work stops"): None if failure is None else failure.duration,
+        Text("Work that is lost"): None if failure is None else failure.lost_work,
+        Text("In a branch"): None if failure is None else describe_branch_failure(design),
+        Text("If a site is lost"): describe_site_failure(design),
+        Text("Note"): choice.note,
+    }
+
+
+def _answers_and_exclusions(source: DocumentSource) -> SideBySide:
+    render = source.formatter.render
+    answers = dict(_answers(source))
+    excluded = (Text("Tax"), *excluded_items(source))
+    return SideBySide(
+        (
+            Panel(render(Text("Your answers")), tuple(map(render, answers.values())), tuple(map(render, answers)), 1.4),
+            Panel(render(Text("Not included")), tuple(map(render, excluded))),
+        )
+    )
+
+
+def _answers(source: DocumentSource) -> Iterator[tuple[Text, Text]]:
+    offer = source.offer
+    design = offer.design
+    result = offer.assessed_choices
+    growth = describe_growth(offer.assessment) or Text("No growth is planned.")
+    workload = Text("For {n:virtual server|virtual servers}.", n=offer.assessment.demand.guests)
+    if result is not None and result.workload is not None:
+        workload = result.workload
+    yield Text("Size"), join_texts((workload, growth), " ")
+    yield Text("Sites"), Text("{text:title}", text=describe_sites(offer.project))
+    if result is not None and result.failure_answer is not None:
+        yield Text("If a server fails"), result.failure_answer
+    backup = plain_backup(design)
+    yield Text("Backups"), join_texts(filter(None, (backup.place, backup.upload)), ". ")
+    budget = price_estimate(source).budget_net
+    amount = Text("{amount:number} {currency}", amount=budget, currency=offer.currency)
+    yield Text("Budget"), Text("no limit") if budget is None else amount
+
+
+def _next_step(source: DocumentSource) -> NoteBlock:
+    render = source.formatter.render
+    text = Text(
+        "It contains your answers. The partner opens it in Rackwright, checks what we assumed, and sends you an offer."
+    )
+    partner = truncate_line(source.offer.vendor, MAX_NAME_LENGTH)
+    if partner:
+        return NoteBlock("step", render(Text("Next step: send this PDF to {partner}", partner=partner)), render(text))
+    text = join_texts((text, Text("If you have no partner yet, proxmox.com lists them.")), " ")
+    return NoteBlock("step", render(Text("Next step: send this PDF to a Proxmox partner")), render(text))
+
+
+def _other_backups(source: DocumentSource) -> Iterator[Block]:
+    result = source.offer.assessed_choices
+    render = source.formatter.render
+    if result is None:
+        return
+    rows = []
+    for other in result.backups:
+        assert other.design is not None
+        backup = plain_backup(other.design)
+        price = Text("In all, {price}.", price=other.estimate.price)
+        texts = filter(None, (backup.fire, backup.upload, backup.restore, price))
+        rows.append(Row((render(backup.place), " ".join(map(render, texts)))))
+    if rows:
+        yield Heading(2, render(Text("Other places for the backups")), "other-backups", front_matter=True)
+        yield labelled_table(rows)

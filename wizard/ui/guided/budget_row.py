@@ -1,0 +1,55 @@
+"""The amber row of a self-assessment whose budget is too low."""
+
+from __future__ import annotations
+
+from math import ceil
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout
+
+from wizard.flow.self_assessment.result import SelectableResult
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_button, create_label, set_button_text, show_text
+
+
+class BudgetRow(QFrame):
+    """The gap, with a button for the cheapest design and one for the first way that is not a column."""
+
+    chosen = Signal(str)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.setProperty("role", "notice")
+        self.verdict = create_label("", "label", wrap=True)
+        self.verdict.setObjectName("budget-verdict")
+        self.raise_button = create_button("", name="choose-cheapest")
+        self.raise_button.clicked.connect(lambda: self.chosen.emit("cheapest"))
+        self._way_key = ""
+        self.way_button = create_button("", name="choose-way")
+        self.way_button.clicked.connect(lambda: self.chosen.emit(self._way_key))
+        self.details = create_label("", "small", wrap=True)
+        row = QHBoxLayout()
+        row.addWidget(self.verdict, 1)
+        row.addWidget(self.raise_button)
+        row.addWidget(self.way_button)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(16, 6, 8, 6)
+        column.addLayout(row)
+        column.addWidget(self.details)
+        self.verdict.setMinimumHeight(32)  # as high as the buttons, which arrive later
+
+    def show_result(self, shown: SelectableResult) -> None:
+        """Show the gap if there is one, and the buttons that have a design."""
+        result = shown.result
+        self.setVisible(result.shortfall is not None)
+        self.verdict.setText(localise(result.shortfall))
+        self.raise_button.setVisible("cheapest" in shown.projects)
+        if result.cheapest is not None:
+            set_button_text(self.raise_button, tr("Raise the budget to {n:number}", n=ceil(result.cheapest.total_net)))
+        self.way_button.setVisible(bool(result.concessions))
+        show_text(self.details, "")
+        for way in result.concessions:
+            self._way_key = way.key
+            set_button_text(self.way_button, tr("{title}: {n:number}", title=way.text, n=way.estimate.rounded))
+            if way.consequence is not None:
+                show_text(self.details, tr("{name}: {text}", name=way.text, text=way.consequence))
