@@ -79,7 +79,7 @@ class OfferTotalLabel(ElidedLabel):
         self._price = f"{price_caption(solution.price.years)}: {format_amount(total, assessment)}"
         self._remark = "" if budget is None else f", {describe_budget_gap(total, assessment)}"
         self._fit_text()
-        set_style_property(self, "level", "blocker" if budget is not None and total > budget else "")
+        set_style_property(self, "level", "warning" if budget is not None and total > budget else "")
 
     def _fit_text(self) -> None:
         """Move the budget remark to the tooltip if it does not fit: a truncated amount would mislead."""

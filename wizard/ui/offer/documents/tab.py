@@ -117,10 +117,13 @@ class DocumentsTab(OfferTab):
         self.card.files.folder_button.clicked.connect(exports.choose_send_folder)
         self.card.revisions.history.reexport_requested.connect(exports.export_revision)
         exports.progress_changed.connect(self.footer.busy_bar.progress_changed)
-        exports.exported.connect(self.footer.show_saved_files)
+        exports.exported.connect(self._show_saved_files)
         exports.folder_changed.connect(self.card.files.show_folder)
-        self.footer.show_saved_files(exports.written_files)
+        self._show_saved_files()
         self.card.files.show_folder(exports.send_folder)
+
+    def _show_saved_files(self) -> None:
+        self.footer.show_saved_files(self._exports.written_files)
 
     def fit_to_window(self, *, is_narrow: bool) -> None:
         """Put the preview below the rows if the window is narrow."""
@@ -227,7 +230,7 @@ class DocumentsTab(OfferTab):
         set_button_text(self.footer.main_button, action)
         self.footer.main_button.setEnabled(can_write and not self.points)
         set_button_text(self.footer.draft_button, tr("Save a copy …") if is_sent else tr("Save a draft …"))
-        self.footer.draft_button.setVisible(self._is_offer and not self._is_renewal)
+        self.footer.draft_button.setVisible(self._is_offer)
         self.footer.draft_button.setEnabled(can_write)
         self.footer.show_points(self.points, hint)
 
