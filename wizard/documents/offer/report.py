@@ -106,7 +106,7 @@ def _describe_design(design: Design) -> Iterator[Text]:
         text = Text("{event}, work stops {duration}.")
         if failure.restarts:
             text = Text("{event}, another takes over, and work stops {duration}.")
-        yield text.filled(event=event, duration=failure.duration)
+        yield design.recovery.shortfall or text.filled(event=event, duration=failure.duration)
         if main.quorum.qdevice or main.quorum.tie_breaker:
             yield Text("A small device, the witness, confirms the failure.")
     yield plain_backup(design).fire
@@ -148,7 +148,8 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
 def _choice_facts(choice: DesignChoice) -> dict[Text, Text | None]:
     design = choice.design
     assert design is not None
-    failure = ServerFailure.of(design) if design.has_nodes and not design.blockers else None
+    can_promise = design.has_nodes and not design.blockers and design.recovery.shortfall is None
+    failure = ServerFailure.of(design) if can_promise else None
     return {
         Text("Physical servers"): Text("{n}", n=design.node_count),
         Text("If one fails, work stops"): None if failure is None else failure.duration,
