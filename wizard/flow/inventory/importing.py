@@ -195,7 +195,8 @@ def without_vms(project: Project, language: Language) -> Project:
         project = project.model_copy(update={"inventory": project.inventory.model_copy(update={"hosts": ()})})
         project = with_inventory(project, StoredInventory(), language)
     workload = project.workload.model_copy(update={"groups": (), "obstacles": ()})
-    return project.model_copy(update={"workload": workload, "inventory": None})
+    unknown = tuple(path for path in project.unknown if path != "workload.groups")
+    return project.model_copy(update={"workload": workload, "inventory": None, "unknown": unknown})
 
 
 def merge_existing_servers(existing: Existing, inventory: Inventory, *, append: bool = True) -> Existing:
