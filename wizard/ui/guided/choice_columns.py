@@ -21,7 +21,7 @@ from wizard.ui.widgets.base import create_button, create_label, not_none
 from wizard.ui.widgets.column_table import LABEL_WIDTH, ColumnTable
 from wizard.ui.widgets.graphics.small_picture import SmallPicture
 
-_HEAD, _PICTURE, _SERVER, _BRANCH, _SITE, _PAYMENTS, _ACTION = range(7)
+_HEAD, _PRICE, _PICTURE, _SERVER, _BRANCH, _SITE, _PAYMENTS, _ACTION = range(8)
 _MIN_SLOTS: Final = 2
 
 
@@ -38,9 +38,10 @@ class ChoiceColumns(ColumnTable):
         self._add_labels(not_none(selected.design))
         self._shows_budget = any(not column.estimate.fits for column in columns if isinstance(column, DesignChoice))
         for number, column in enumerate(columns):
+            title = column if isinstance(column, Text) else column.title
+            self._add_cell(_HEAD, number, [_create_line(title, "heading")], top=12, bottom=0)
             if isinstance(column, Text):
-                head = [create_label(localise(column), "heading", wrap=True), create_label("…", "column-price")]
-                self._add_cell(_HEAD, number, head, top=12, bottom=2)
+                self._add_cell(_PRICE, number, [create_label("…", "column-price")], top=2, bottom=2)
             else:
                 self._add_choice(number, column)
 
@@ -66,7 +67,7 @@ class ChoiceColumns(ColumnTable):
 
     def _add_choice(self, number: int, choice: DesignChoice) -> None:
         design = not_none(choice.design)
-        self._add_cell(_HEAD, number, self._create_head(choice), top=12, bottom=2)
+        self._add_cell(_PRICE, number, self._create_price(choice), top=2, bottom=2)
         if design.has_nodes:
             picture = SmallPicture(has_captions=False, is_plain=True)
             picture.show_design(design, choice.vms)
@@ -84,7 +85,7 @@ class ChoiceColumns(ColumnTable):
         button.clicked.connect(self._on_clicked)
         self._add_cell(_ACTION, number, [_spread(button, QWidget())], top=2, bottom=10)
 
-    def _create_head(self, choice: DesignChoice) -> list[QWidget]:
+    def _create_price(self, choice: DesignChoice) -> list[QWidget]:
         estimate = choice.estimate
         verdict = create_label("", "caption", wrap=True)
         verdict.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
@@ -94,7 +95,7 @@ class ChoiceColumns(ColumnTable):
             verdict.setProperty("level", "good" if estimate.fits else "warning")
         price = _spread(create_label(localise(estimate.price), "column-price"), verdict)
         notes = [] if choice.note is None else [_create_line(choice.note, "caption")]
-        return [_create_line(choice.title, "heading"), price, *notes]
+        return [price, *notes]
 
     def _add_failures(self, number: int, choice: DesignChoice, design: Design) -> None:
         if design.blockers or design.recovery.shortfall is not None:
