@@ -6,13 +6,14 @@ from itertools import combinations
 
 import pytest
 
+from tests.support.documents.once import pdf
+from tests.support.documents.reading import pdf_text
 from tests.support.engine.drills import find_scenario
 from tests.support.engine.projects import group
 from tests.support.flow.remedies import remedies_by_key
 from tests.support.handover.designs import size_and_offer
 from tests.support.handover.ha_model import Host, after_repair, problems_after, read_resources
 from tests.support.property_runs import example_count
-from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.proofs.hardware import tolerated_failures
 from wizard.flow.installation.plan import build_handover_plan
 from wizard.flow.results.drill import build_drill
@@ -186,7 +187,9 @@ def test_pinned_memory_gets_a_warning_with_a_priced_fix_instead_of_the_promise()
     assert handover.problems() != {}
     assert str(handover.cluster.restart_warning) == warning
     assert find_scenario(build_drill(project, design), "Another node during the repair").state == "stops"
-    assert str(describe_consequences(design)[0]) == warning
+    first_page = pdf_text(pdf(handover.offer, ENGLISH, edition="self-assessment")).partition("Next step")[0]
+    assert "not every VM can restart" in " ".join(first_page.split())
+    assert "another takes over" not in " ".join(first_page.split())
     assert tolerated_failures(design) == 0
     fix = remedies_by_key(project)["memory"]
     assert fix.remedy.once_net > 0

@@ -14,7 +14,7 @@ from tests.support.days import DAY
 from tests.support.importers.books import VINFO_HEADER, guest_row, write_workbook
 from tests.support.ui import fakes
 from tests.support.ui.dropping import drop_files
-from tests.support.ui.guided import choose_answer, enter_server_count
+from tests.support.ui.guided import choose_level, enter_server_count
 from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.cli import main
@@ -88,15 +88,12 @@ def test_self_assessment_by_a_non_technical_customer(
     person.click(person.found(QPushButton, "self-assessment"))
     person.go(StepId.WORKLOAD)
     enter_server_count(person, 2)
-    choose_answer(person, "loss", "I don’t know")
-    choose_answer(person, "downtime", "a few minutes")
-    person.wait()
+    choose_level(person, "takeover")
     person.go(StepId.DESIGN)
     text = person.words()
-    assert "If a server fails, work resumes after about" in text
+    assert "Work stops for about" in text
     assert not person.window.view.panel.isVisible()
-    person.go(StepId.OFFER)
-    person.click(person.found(QPushButton, "hand-over"))
+    person.window.actions_["answers"].trigger()
     assert person.session.assessment is not None
     recommended = person.session.assessment.recommended
     assert main(["size", str(tmp_path / "self.json"), "--json", "--on", DAY.isoformat()]) == 0

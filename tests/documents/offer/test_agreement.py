@@ -13,7 +13,6 @@ from tests.support.features import SIZER, project_with
 from tests.support.flow.sending import offer_of, send
 from wizard.documents.blocks import Table
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.workbook import workbook
 from wizard.flow.offers import make_offer
 from wizard.flow.scenarios.remedies import with_remedies
@@ -64,8 +63,7 @@ def test_sites_that_stand_in_for_each_other_state_storage_per_site():
 @pytest.mark.parametrize(("percent", "statement"), [(0, "No growth is planned."), (10, "% growth a year over 3")])
 def test_the_plain_result_names_the_growth(percent, statement):
     offer = offer_with({"workload.growth_percent_per_year": percent})
-    (growth,) = [text for text in map(str, describe_consequences(offer.design, offer.assessment)) if "growth" in text]
-    assert statement in growth
+    assert statement in str(offer_document(offer, ENGLISH, edition="self-assessment").blocks)
 
 
 def test_every_sheet_names_the_revision():

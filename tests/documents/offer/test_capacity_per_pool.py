@@ -12,7 +12,6 @@ from tests.support.engine.two_pools import APPLICATIONS, ARCHIVE, summed_figures
 from wizard.cli.priced_choices import PricedChoices
 from wizard.cli.report import assessment_lines
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.pdf.document import render_pdf
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.documents.workbook.document import workbook
@@ -56,9 +55,9 @@ def test_the_terminal_states_each_pool_and_no_sum(offer):
     assert "Hard disks: " in text
 
 
-def test_the_guided_result_names_both_pools(offer):
+def test_the_room_for_data_names_both_pools(offer):
     flash, disk = (ENGLISH.size(pool.usable_bytes) for pool in offer.design.storage.pools)
-    assert f"{flash} on flash and {disk} on hard disks" in " ".join(map(str, describe_consequences(offer.design)))
+    assert f"{flash} on flash and {disk} on hard disks" in str(describe_room(offer.design.storage))
 
 
 def test_headroom_is_that_of_the_fullest_pool(offer):

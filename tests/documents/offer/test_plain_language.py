@@ -9,45 +9,32 @@ import pytest
 
 from tests.support.documents import sample
 from tests.support.documents.blocks import BACKUP
-from wizard.documents.offer.plain_language import describe_consequences
+from wizard.documents.offer.plain_language import plain_backup
+from wizard.documents.offer.server_failure import ServerFailure
 
 DESIGN = sample.design()
 BACKUP_WITHOUT_MEDIA = replace(BACKUP, copy_rule=None, tape=None, removable=None)
 
 
-def consequence_texts(**changes: object) -> list[str]:
-    return [str(text) for text in describe_consequences(replace(DESIGN, **changes))]
-
-
-def test_sample_design_consequences() -> None:
-    assert consequence_texts() == [
-        "Your applications run on 4 servers.",
-        "If a server fails, work resumes after about 3 minutes.",
-        "No saved data is lost.",
-        "A fire would also destroy the backups.",
-        "There is room for 32.7 TiB of data.",
-        "In total, the equipment uses about 2,100 watts.",
-    ]
-    assert consequence_texts(nodes=sample.nodes(1))[0] == "Your applications run on one server."
-
-
-def test_data_loss_sentence_depends_on_the_rpo() -> None:
-    recovery = replace(DESIGN.recovery, rto_minutes=None, rpo_minutes=None)
-    assert consequence_texts(recovery=recovery)[1] == "Anything entered since the last backup is then lost."
-    assert consequence_texts(recovery=replace(recovery, rpo_minutes=Fraction(15)))[1] == (
-        "Up to 15 minutes of work is lost."
-    )
+@pytest.mark.parametrize(
+    ("outage", "lost", "stops", "loss"),
+    [
+        (3, 0, "for about 3 minutes", "No saved data is lost."),
+        (3, Fraction(15), "for about 3 minutes", "Up to 15 minutes of work is lost."),
+        (None, None, "until it is repaired", "Anything entered since the last backup is then lost."),
+    ],
+)
+def test_a_servers_failure_is_worded_from_its_recovery(outage, lost, stops, loss):
+    recovery = replace(DESIGN.recovery, rto_minutes=outage, rpo_minutes=lost)
+    failure = ServerFailure.of(replace(DESIGN, recovery=recovery))
+    assert (str(failure.duration), str(failure.data_loss)) == (stops, loss)
 
 
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        (
-            {"recovery": replace(DESIGN.recovery, site_loss_survived=True)},
-            "Even if a whole site is lost, work is only briefly interrupted.",
-        ),
         ({"backup": None}, "There are no backups: deleted data cannot be recovered."),
-        ({"backup": BACKUP}, "A copy of the backups is kept off site, safe from fire."),
+        ({"backup": BACKUP}, "The backups survive a fire or theft."),
         (
             {"backup": replace(BACKUP, copy_rule=replace(BACKUP.copy_rule, offsite=0))},
             "Backups that are taken off site are safe from fire.",
@@ -59,9 +46,9 @@ def test_data_loss_sentence_depends_on_the_rpo() -> None:
         ),
         (
             {"backup": replace(BACKUP_WITHOUT_MEDIA, offsite_copy=replace(BACKUP.offsite_copy, mbps_stated=170))},
-            "A fire would also destroy the backups.",
+            "A fire or theft destroys data and backups.",
         ),
     ],
 )
 def test_fire_sentence_depends_on_offsite_protection(changes: dict[str, object], words: str) -> None:
-    assert consequence_texts(**changes)[3] == words
+    assert str(plain_backup(replace(DESIGN, **changes)).fire) == words

@@ -7,7 +7,6 @@ import pytest
 from tests.support.documents.blocks import prerequisites
 from tests.support.examples import example_offer
 from tests.support.flow.configurator import example, size
-from wizard.documents.offer.plain_language import describe_consequences
 from wizard.documents.offer.site_figures import describe_site_capacity, sites_by_capacity
 from wizard.model.inputs.answers import with_answer
 from wizard.model.results.pools import describe_room
@@ -18,7 +17,7 @@ pytestmark = pytest.mark.slow
 def test_a_fleet_states_its_smallest_and_largest_site_instead_of_the_sum():
     offer = example_offer("fleet")
     smallest, *_, largest = sites_by_capacity(offer.design)
-    text = " ".join(map(str, describe_consequences(offer.design)))
+    text = str(describe_site_capacity(offer.design))
     assert f"{describe_room(smallest.design.storage)} ({smallest.site})" in text
     assert f"{describe_room(largest.design.storage)} (Headquarters)" in text
     assert str(describe_room(offer.design.storage)) not in text

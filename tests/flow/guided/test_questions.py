@@ -10,7 +10,7 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.documents import sample
-from wizard.documents.offer.plain_language import describe_consequences, describe_topology_plainly
+from wizard.documents.offer.plain_language import describe_topology_plainly
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.defaults import resolve_answers
 from wizard.flow.guided.questions import (
@@ -131,9 +131,8 @@ def test_all_unknown_answers_give_a_design() -> None:
     best = assessment.best
     assert best is not None
     assert isinstance(best.design, Design)
-    text = " ".join(map(str, describe_consequences(best.design)))
-    assert "Your applications run on" in text
-    assert "If a server fails" in text
+    assert not best.design.blockers
+    assert best.design.compute.plans_failure
 
 
 def test_open_question_is_shown_at_its_step_until_answered() -> None:

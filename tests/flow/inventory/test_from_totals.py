@@ -14,7 +14,6 @@ from wizard.flow.project.from_totals import (
     WorkloadTotals,
     find_doubtful_total,
     infer_totals,
-    keep_totals,
     with_totals,
 )
 from wizard.flow.project.presets import load_presets
@@ -57,7 +56,7 @@ def test_chosen_applications_count_towards_the_totals():
     totals = WorkloadTotals(guests=30, disk=40 * TIB)
     project = with_totals(chosen, totals, ENGLISH)
     assert project.workload.groups[0] == chosen.workload.groups[0]
-    extended = keep_totals(project, with_application(project, second, "small"), ENGLISH)
+    extended = with_totals(with_application(project, second, "small"), totals, ENGLISH)
     for result in (project, extended):
         assert sum(group.count for group in result.workload.groups) == 30
         assert infer_totals(result) == totals

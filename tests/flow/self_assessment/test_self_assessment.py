@@ -10,21 +10,26 @@ from math import ceil
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import Deal, deal_of
 from tests.support.documents import sample
 from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
-from wizard.documents.blocks import Figure
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.plain_language import describe_consequences
+from wizard.documents.offer.plain_language import plain_backup
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.questions import answer_question, load_questionnaire, selected_option
+from wizard.flow.guided.questions import (
+    answer_question,
+    further_answered_questions,
+    load_questionnaire,
+)
 from wizard.flow.guided.steps import PLAIN_STEPS, new_project
 from wizard.flow.offers import make_offer
 from wizard.flow.project.applications import with_default_applications
 from wizard.flow.project.from_totals import WorkloadTotals, infer_totals, sized_totals, with_totals
 from wizard.flow.project.site_layout import with_site_guest_count, with_site_layout
 from wizard.flow.results.outcome import estimate_price
-from wizard.flow.self_assessment.result import SelectableResult, assess_choices, running_estimate
+from wizard.flow.self_assessment.result import SelectableResult, assess_choices, branches_restart, running_estimate
+from wizard.flow.self_assessment.workload import with_staff_size, without_list
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
@@ -46,28 +51,26 @@ def choices_for(project: Project) -> SelectableResult:
 
 
 def check_selecting_gives_the_shown_price(selectable: SelectableResult) -> None:
-    for entry in (*selectable.result.choices, *selectable.result.concessions):
+    result = selectable.result
+    for entry in (*result.choices, *result.concessions, *result.backups):
         project = selectable.projects[entry.key]
-        expected = entry.estimate
-        if entry.key == "cheapest":
-            expected = replace(expected, budget_net=ceil(expected.total_net))
-        assert estimate_price(SIZER.size(project, DAY, offered_only=True)) == expected, entry.key
+        assert estimate_price(SIZER.size(project, DAY, offered_only=True)) == entry.estimate, entry.key
 
 
 @pytest.mark.parametrize(
     ("total", "price", "verdict"),
     [
-        ("39333", "39,300", "is enough"),
-        ("39999.40", "39,999", "is enough"),
-        ("40000", "40,000", "is enough"),
-        ("40012", "40,010", "is about 10 EUR short"),
-        ("145149", "145,000", "is about 105,000 EUR short"),
+        ("39333", "39,300", "within"),
+        ("39999.40", "39,999", "within"),
+        ("40000", "40,000", "within"),
+        ("40012", "40,010", "10 EUR over"),
+        ("145149", "145,000", "105,000 EUR over"),
     ],
 )
 def test_the_verdict_follows_from_the_shown_price(total: str, price: str, verdict: str) -> None:
     estimate = PriceEstimate(Decimal(total), "EUR", Decimal(40_000))
     assert str(estimate.price) == f"about {price} EUR"
-    assert str(estimate.verdict) == f"Your budget of 40,000 EUR {verdict}."
+    assert str(estimate.budget_note) == f"{verdict} your budget"
 
 
 def test_rounding_never_crosses_the_budget() -> None:
@@ -101,10 +104,7 @@ def test_the_choices_stay_the_same_whichever_is_selected() -> None:
     for key in ("basic", "takeover"):
         after = choices_for(first.projects[key]).result
         assert (after.selected.key, after.choices) == (key, first.result.choices)
-        # Without a second server, the loss is that of the backup, and is not asked for.
-        asked = ("downtime",) if key == "basic" else ("downtime", "loss")
-        questions = map(load_questionnaire().question_by_id, asked)
-        assert all(selected_option(question, first.projects[key]) for question in questions)
+        assert further_answered_questions(first.projects[key]) == [], "the tile shows the whole answer"
 
 
 @pytest.mark.slow
@@ -114,21 +114,15 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     assessment = SIZER.size(project, DAY, offered_only=True)
     result = selectable.result
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
-    assert "“Wait for the repair” is within your budget." in str(result.explanation)
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
     assert str(result.concessions[0].text) == "Backup on your own machine"
     check_selecting_gives_the_shown_price(selectable)
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]
     offer = replace(make_offer(project, assessment, on=DAY), assessed_choices=result)
     german = language("de")
-    blocks = offer_document(offer, german, edition="self-assessment").blocks
-    assert any(
-        isinstance(block, Figure) and result.choices[0].title.render(german) in block.alternative for block in blocks
-    )
     text = " ".join(pdf_text(pdf(offer, german, edition="self-assessment")).split())
     prices = [entry.estimate.price for entry in (*result.choices, *result.concessions)]
-    assert all(shown.render(german) in text for shown in (result.verdict, *prices))
-    assert text.count(" nutzbar") >= len(result.choices)
+    assert all(shown.render(german) in text for shown in (result.shortfall, *prices))
 
 
 @pytest.mark.slow
@@ -195,10 +189,10 @@ def test_duration_is_approximated_in_a_suitable_unit(minutes: int, words: str) -
 @pytest.mark.parametrize(
     ("safety", "line", "said"),
     [
-        ("elsewhere", "100", "is kept off site, safe from fire"),
+        ("elsewhere", "100", "survive a fire"),
         ("elsewhere", "10", "Mbit/s, and your Internet connection provides"),
         ("disks", "10", "Backups that are taken off site"),
-        ("no", "100", "would also destroy the backups."),
+        ("no", "100", "destroys data and backups."),
     ],
 )
 def test_consequences_state_whether_a_backup_survives_a_fire(safety: str, line: str, said: str) -> None:
@@ -210,7 +204,7 @@ def test_consequences_state_whether_a_backup_survives_a_fire(safety: str, line: 
     best = bundled_sizer().size(project, DAY, offered_only=True).best
     assert best is not None
     assert best.design is not None
-    assert said in " ".join(map(str, describe_consequences(best.design)))
+    assert said in str(plain_backup(best.design).fire)
 
 
 def test_sold_size_uses_decimal_units() -> None:
@@ -221,9 +215,48 @@ def test_sold_size_uses_decimal_units() -> None:
 
 @pytest.mark.slow
 def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
-    result = choices_for(with_answers(TWELVE, {"budget.net": 20_000})).result
-    cheapest = next(choice.estimate for choice in result.choices if choice.key == "cheapest")
+    selectable = choices_for(with_answers(TWELVE, {"budget.net": 20_000}))
+    result = selectable.result
+    cheapest = result.cheapest
+    raised = estimate_price(SIZER.size(selectable.projects["cheapest"], DAY, offered_only=True))
+    assert raised == replace(cheapest, budget_net=ceil(cheapest.total_net))
     assert cheapest.total_net < result.selected.estimate.total_net
     gap = f"{cheapest.rounded - 20_000:,.0f} EUR"
-    assert str(result.verdict) == f"Your answers need about {gap} more than your budget of 20,000."
+    assert str(result.shortfall) == f"Even with the simplest parts, this choice is about {gap} over your budget."
     assert str(cheapest.budget_note) == f"{gap} over your budget"
+
+
+@pytest.mark.slow
+def test_a_small_practice_chooses_its_size_and_its_backup():
+    first = choices_for(with_staff_size(new_project(), "small", ENGLISH))
+    assert str(first.result.workload).startswith("For up to 25 staff, we assume 3 virtual servers")
+    pair = choices_for(first.projects["takeover"])
+    assert min(other.estimate.rounded for other in pair.result.backups) == 21_900
+    check_selecting_gives_the_shown_price(pair)
+
+
+def test_a_size_replaces_a_count_and_leaves_no_open_question_behind():
+    by_size = with_staff_size(TWELVE, "small", ENGLISH)
+    assert sized_totals(by_size).guests == 3
+    assert with_totals(by_size, WorkloadTotals(12), ENGLISH) == TWELVE
+    assert without_list(by_size, ENGLISH).unknown == ()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("edition", ["bill", "offer"])
+def test_sizes_are_called_assumed_until_they_are_entered(edition):
+    entered = with_totals(TWELVE, WorkloadTotals(12, 30, 100 * GIB, 2000 * GIB), ENGLISH)
+    for project in (TWELVE, entered):
+        text = str(offer_document(Deal(project).offer, ENGLISH, edition=edition).blocks)
+        assert ("assumed size" in text) == (project is TWELVE)
+
+
+@pytest.mark.slow
+def test_the_restart_in_branches_is_bought_and_given_up_at_the_shown_price():
+    deal = deal_of(10, "branches")
+    for _ in range(2):
+        selectable = choices_for(deal.project)
+        after = Deal(selectable.projects["branches"])
+        assert after.total == selectable.result.branch_restart.estimate.total_net
+        assert branches_restart(after.design) != branches_restart(deal.design)
+        deal = after

@@ -149,7 +149,8 @@ BACKUP_PAIRS = [
     *(
         (
             ADVICE,
-            f"Take the {'tapes' if trigger is TAPE else 'removable disks'} off site, and decide who is responsible for that.",
+            f"Take the {'tapes' if trigger is TAPE else 'removable disks'} off site, "
+            "and decide who is responsible for that.",
             trigger,
             BASELINE,
             ("hci-ceph", backup_project(tape=True, offsite="one-way")),

@@ -232,6 +232,9 @@ class Answers(Dialogs):
     def ask_project_save_path(self, parent: Any, proposal: str) -> Path | None:
         return self.saving
 
+    def ask_report_path(self, parent: Any, default_name: str) -> Path | None:
+        return None if self.directory is None else self.directory / default_name
+
     def ask_inventory_files(self, parent: Any, initial: str = "") -> list[Path]:
         return self.importing
 

@@ -35,10 +35,11 @@ from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.flow.project.examples import PROJECT_TEMPLATES, project_from_template, sample_files
-from wizard.flow.project.from_totals import WorkloadTotals, with_totals
 from wizard.flow.quoting import Paper, file_content
+from wizard.flow.self_assessment.result import with_self_assessment
+from wizard.flow.self_assessment.workload import with_staff_size
 from wizard.flow.sizing import bundled_sizer
-from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.persistence.languages import language
 from wizard.ui.prices.tool import PricesTool
@@ -131,6 +132,11 @@ def _example_project(id: str, code: str) -> Project:
     )
 
 
+def _self_assessment(code: str) -> Project:
+    project = with_staff_size(new_project(code), "small", language(code))
+    return with_answers(project, {"budget.net": 40_000, "customer.name": tutorial.COMPANIES[code][0]})
+
+
 def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[GuidePicture]:
     """Yield each guide picture while its widget is on screen."""
     window = _open_window(theme, code, _WINDOW_SIZE)
@@ -142,13 +148,13 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
     window.session.open(_example_project("vmware-replacement", code), None)
     yield GuidePicture("workload", show_step(StepId.WORKLOAD), 530)
     yield from _review_dialog_pictures(window, code)
-    window.session.open(_example_project("two-sites", code), None)
-    yield GuidePicture("sites", show_step(StepId.SITES), 515)
+    window.resize(*_WIDE_WINDOW_SIZE)
+    window.session.open(tutorial.typed_deal(language(code)), None)
+    yield GuidePicture("sites", show_step(StepId.SITES), 560, _WIDE_WINDOW_SIZE[0])
     window.session.set_plain(plain=True)
     wait_for_pending_steps(window)
-    answers = with_totals(new_project(code), WorkloadTotals(12), language(code))
-    window.session.open(with_answer(answers, "budget.net", 40_000), None)
-    yield GuidePicture("plain", show_step(StepId.DESIGN), 590)
+    window.session.open(_self_assessment(code), None)
+    yield GuidePicture("plain", show_step(StepId.DESIGN), 660, _WIDE_WINDOW_SIZE[0])
     dispose_window(window)
     # A closed window may still be writing its cache into the folder.
     temporary = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
@@ -188,6 +194,9 @@ def _tutorial_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path
     yield GuidePicture("recommendation", _show_step(qapp, window, StepId.DESIGN), 720, _WIDE_WINDOW_SIZE[0])
     window.session.open(tutorial.completed(project, sizer, language(code)), None)
     yield GuidePicture("offer", _show_step(qapp, window, StepId.OFFER), 640, _WIDE_WINDOW_SIZE[0])
+    window.findChild(QAbstractButton, "tab-documents").click()
+    wait_for_assessment(qapp, window, _PRICING_TIMEOUT_MS)
+    yield GuidePicture("documents", window.view.stack.currentWidget(), 640, _WIDE_WINDOW_SIZE[0])
     yield from _tender_pictures(window)
     dispose_window(window)
 
@@ -258,6 +267,15 @@ def _save_documents(code: str) -> None:
         for edition, kind in (("bill", "pdf"), ("bill", "xlsx"), ("offer", "pdf"), ("annex", "pdf")):
             sample_file = file_content(typed, kind, locale, paper=Paper(edition=edition))
             (SAMPLES_FOLDER / f"{edition}.{kind}").write_bytes(sample_file)
+        _save_report()
+
+
+def _save_report() -> None:
+    deal = Deal(_self_assessment("en"))
+    offer = build_full_offer(deal.project, deal.complete, deal.sizer.size, on=sample.DAY)
+    offer = with_self_assessment(offer, deal.project, deal.complete, deal.sizer.size)
+    content = file_content(offer, "pdf", language("en"), paper=Paper(edition="self-assessment"))
+    (SAMPLES_FOLDER / "self-assessment.pdf").write_bytes(content)
 
 
 def _save_first_page(content: bytes, name: str) -> None:

@@ -17,6 +17,13 @@ def choose_answer(person: Person, question: str, prefix: str) -> None:
     person.press("Space")
 
 
+def choose_level(person: Person, level: str) -> None:
+    """Click a tile for a server's failure."""
+    person.wait()
+    person.click(person.found(QWidget, f"level-{level}"))
+    person.wait()
+
+
 def enter_server_count(person: Person, count: int) -> None:
     person.found(QLineEdit, "sum-guests").setFocus()
     person.write(str(count))

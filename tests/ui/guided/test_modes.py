@@ -15,6 +15,7 @@ from tests.support.documents import sample
 from tests.support.ui import fakes
 from tests.support.ui.guided import choose_answer, open_with_answers, switch_to_plain_mode, tab_to
 from tests.support.ui.person import Person
+from wizard.app import build_services
 from wizard.flow.guided.questions import is_marked_unknown, selected_option, selected_options, survey_answers
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
 from wizard.model.inputs.answers import with_answer
@@ -52,7 +53,9 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     person = open_window()
     switch_to_plain_mode(person)
     titles = [button.title for button in person.window.view.rail.buttons]
-    assert titles == ["Five questions", "Your result", "Getting an offer"]
+    assert titles == ["Four questions", "Your result"]
+    person.session.open(with_answer(person.session.project, "availability.rto_minutes", 15), None)
+    person.wait()
     person.go(StepId.AVAILABILITY)
     choose_answer(person, "downtime", "an hour")
     person.go(StepId.WORKLOAD)
@@ -60,8 +63,8 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     person.wait()
     choose_answer(person, "growth", "I don’t know")
     assert person.step(StepId.WORKLOAD).note == "1 assumed"
-    person.click(person.found(QPushButton, "usual-programs"))
-    assert person.window.actions_["undo"].toolTip() == "Undo: Common applications (Ctrl+Z)"
+    person.click(person.found(QPushButton, "staff-medium"))
+    assert person.window.actions_["undo"].toolTip() == "Undo: Go by your size (Ctrl+Z)"
     person.press("Ctrl+M")
     person.qtbot.waitUntil(lambda: not person.session.plain)
     person.wait()
@@ -89,20 +92,21 @@ def test_the_partner_opens_the_customers_self_assessment(open_window: OpenWindow
     customer.click(customer.found(QPushButton, "self-assessment"))
     assert customer.session.plain
     customer.go(StepId.WORKLOAD)
+    unknown = ("availability.rto_minutes", "availability.rpo_minutes")
+    customer.session.open(customer.session.project.model_copy(update={"unknown": unknown}), None)
     open_with_answers(customer, people="25")
-    customer.click(customer.found(QPushButton, "usual-programs"))
+    customer.click(customer.found(QPushButton, "staff-medium"))
     for question in ("downtime", "loss"):
         choose_answer(customer, question, "I don’t know")
     customer.wait()
     customer.go(StepId.DESIGN)
     text = customer.words()
-    assert "not an offer" in text
+    assert "An estimate" in text
     assert customer.found(QLabel, "estimated-price").text().startswith("about ")
     assert not {"Ceph", "quorum", "RTO"} & set(text.split())
     customer.go(StepId.OFFER)
     customer.fill("customer.name", "Musterladen e.U.")
-    assert "assumed: half a day" in customer.words()
-    customer.click(customer.found(QPushButton, "hand-over"))
+    customer.window.actions_["answers"].trigger()
     saved = read_project(tmp_path / "self.json")
     assert saved.customer.name == "Musterladen e.U."
 
@@ -127,21 +131,21 @@ def test_the_partner_opens_the_customers_self_assessment(open_window: OpenWindow
 
 def test_the_open_questions_stay_visible_while_they_are_refreshed(open_window: OpenWindow) -> None:
     customer = open_window()
-    customer.session.set_plain(plain=True)
-    customer.rest()
-    choose_answer(customer, "downtime", "I don’t know")
-    customer.go(StepId.OFFER)
+    customer.session.open(customer.session.project.model_copy(update={"unknown": ("availability.rto_minutes",)}), None)
+    customer.wait()
+    customer.go(StepId.WORKLOAD)
     card = customer.found(QWidget, "open-questions")
     card.refresh()
     assert any("assumed: half a day" in label.text() for label in card.findChildren(QLabel) if label.isVisible())
 
 
 def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, tmp_path: Path) -> None:
-    person = open_window(answers=fakes.Answers(saving=tmp_path / "keys.json"))
+    person = open_window(build_services(), fakes.Answers(directory=tmp_path))
     person.window.show_start()
     tab_to(person, "Self-assessment")
     person.press("Space")
     person.qtbot.waitUntil(lambda: person.session.plain and not person.window.at_start)
+    tab_to(person, "Or count servers")
     person.write("12")
     page = person.window.view.stack.currentWidget()
     person.press("Tab")
@@ -164,12 +168,12 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     person.press("Ctrl+2")
     person.wait()
     assert person.window.view.step is StepId.DESIGN
-    assert "not an offer" in person.words()
+    assert "An estimate" in person.words()
     assert person.session.project.survey["special"] == "gpu,dongle"
-    person.press("Alt+Right")
-    tab_to(person, "Save answers")
+    tab_to(person, "Save the report")
     person.press("Space")
-    saved = read_project(tmp_path / "keys.json")
+    person.wait()
+    saved = read_project(tmp_path / "Self-assessment.pdf")
     summary = {str(question): str(answers) for question, answers in survey_answers(saved)}
     dongle_label = "USB keys that an application needs to run (dongles)"
     assert summary["Do you have any special requirements?"] == f"graphics cards, CAD or AI, {dongle_label}"
@@ -181,16 +185,16 @@ def test_an_empty_plain_result_links_to_the_missing_question(open_window: OpenWi
     person.go(StepId.DESIGN)
     page = person.window.view.stack.currentWidget()
     assert isinstance(page, PlainResultPage)
-    assert not page.summary_card.isVisible()
-    assert page.placeholder.button.text() == "Go to “Five questions”"
+    assert not page.total.isVisible()
+    assert page.placeholder.button.text() == "Go to “Four questions”"
     person.click(page.placeholder.button)
     assert person.window.view.step is StepId.WORKLOAD
     assert person.step(StepId.WORKLOAD).note == "Servers: none yet"
-    person.click(person.found(QPushButton, "usual-programs"))
+    person.click(person.found(QPushButton, "staff-medium"))
     person.wait()
     person.go(StepId.DESIGN)
     person.wait()
-    assert page.summary_card.isVisible()
+    assert page.total.isVisible()
     assert not page.placeholder.isVisible()
 
 

@@ -13,11 +13,10 @@ import pytest
 from PySide6.QtCore import QPoint, QRect
 from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QCheckBox, QLabel, QLineEdit, QPushButton, QWidget
-from wizard.ui.guided.choices import ChoiceCard
 
 from tests.support.documents.reading import pdf_text
 from tests.support.ui import fakes
-from tests.support.ui.guided import choose_answer, enter_server_count
+from tests.support.ui.guided import choose_level, enter_server_count
 from tests.support.ui.person import Person
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
@@ -27,7 +26,7 @@ from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.from_totals import WorkloadTotals, with_totals
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
-from wizard.model.values.text import ENGLISH
+from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project
 from wizard.ui.files.dialogs import UnsavedChoice
@@ -70,12 +69,12 @@ def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     assert abs(global_rect(customer.found(QLabel, "so-far")).center().y() - next_rect.center().y()) < 2
     assert re.fullmatch(r"So far: \d new servers, about [\d,]+ EUR", first)
     customer.go(StepId.AVAILABILITY)
-    choose_answer(customer, "downtime", "one or two days")
+    choose_level(customer, "basic")
     cheaper = estimate_text(customer)
     assert cheaper.startswith("So far: 1 new server, ")
     assert cheaper.endswith(", less than before")
     # An answer that does not affect the price is not reported as a change.
-    choose_answer(customer, "loss", "I don’t know")
+    customer.session.apply_change(with_answers(customer.session.project, {"budget.net": 900_000}), Text("Budget"))
     assert estimate_text(customer) == cheaper.removesuffix(", less than before")
     customer.press("Ctrl+Z")
     customer.press("Ctrl+Z")
@@ -105,11 +104,11 @@ def test_status_and_estimate_fit_without_overlap_or_clipping(customer: Person, c
     customer.window.resize(1024, 700)
     customer.rest()
     customer.go(StepId.WORKLOAD)
-    customer.click(customer.found(QPushButton, "usual-programs"))
+    customer.click(customer.found(QPushButton, "staff-medium"))
     customer.wait()
     height = customer.window.view.stack.height()
     customer.go(StepId.AVAILABILITY)
-    choose_answer(customer, "downtime", "one or two days" if code == "en" else "ein bis zwei Tage")
+    choose_level(customer, "basic")
     customer.wait()
     customer.press("Ctrl+Z")
     customer.press("Ctrl+Shift+Z")
@@ -125,7 +124,7 @@ def test_status_and_estimate_fit_without_overlap_or_clipping(customer: Person, c
     accessible = QAccessible.queryAccessibleInterface(estimate)
     assert accessible.text(QAccessible.Text.Name) == estimate.text()
     # The next answer hides the status message.
-    choose_answer(customer, "loss", "15")
+    choose_level(customer, "takeover")
     assert not status.isVisible()
 
 
@@ -134,67 +133,70 @@ def type_into(person: Person, line: QLineEdit, text: str) -> None:
     person.write(text)
 
 
-def show_choices(person: Person) -> list[ChoiceCard]:
-    """Wait until the result page has all its choices."""
+def show_choices(person: Person) -> list[str]:
+    """Wait until the result page has all its choices, and return their prices."""
     person.wait()
     assert wait_while(lambda: person.session.choices_worker.busy)
     person.rest()
-    return [card for card in person.window.view.pages[StepId.DESIGN].choices.cards if card.isVisible()]
+    labels = person.window.view.pages[StepId.DESIGN].columns.findChildren(QLabel)
+    return [label.text() for label in labels if label.property("role") == "column-price"]
+
+
+def save_report(person: Person) -> Path:
+    person.answers.directory.mkdir(exist_ok=True)
+    person.click(person.found(QPushButton, "report"))
+    person.wait()
+    assert person.answers.shown_faults == []
+    (path,) = person.answers.directory.glob("*.pdf")
+    return path
 
 
 def is_in_view(person: Person, widget: QWidget) -> bool:
     return global_rect(person.window.view.stack).contains(global_rect(widget))
 
 
-def test_twelve_vms_with_ha_and_45000_eur_take_nine_inputs_to_a_saved_verdict(customer: Person, tmp_path: Path) -> None:
-    """The fixture's click on the tile is the first input, and confirming the folder is the last."""
+def test_twelve_vms_and_45000_eur_take_eight_inputs_to_a_saved_verdict(customer: Person) -> None:
+    """The fixture's click on the tile is the first input, and confirming the file's name is the last."""
     customer.window.resize(1366, 748)
     customer.rest()
-    minutes = customer.found(QuestionCard, "question-downtime").buttons[0]
     budget = customer.line("budget.net")
-    assert is_in_view(customer, minutes)
     assert is_in_view(customer, budget)
-    customer.write("12")
-    customer.click(minutes)
+    type_into(customer, customer.found(QLineEdit, "sum-guests"), "12")
     type_into(customer, budget, "45,000")
     customer.click(customer.window.view.next_button)
-    cards = show_choices(customer)
-    assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 45,000 EUR is enough."
-    assert [is_in_view(customer, card) for card in cards] == [True] * 3
+    prices = show_choices(customer)
+    assert "within your budget of 45,000" in customer.words()
+    assert len(prices) == 3
+    assert is_in_view(customer, customer.window.view.pages[StepId.DESIGN].backups)
     assert customer.focus().objectName() not in ("choose-basic", "choose-takeover")
-    shown = [label.text() for card in cards for label in (card.title, card.price)]
-    customer.click(customer.window.view.next_button)
-    customer.click(customer.found(QPushButton, "report"))
-    customer.qtbot.waitUntil(lambda: "The report is ready." in customer.words(), timeout=60_000)
-    (path,) = (tmp_path / "out").iterdir()
-    report = " ".join(pdf_text(path.read_bytes()).split())
-    assert all(text in report for text in ("Your budget of 45,000 EUR is enough.", *shown))
-    assert customer.session.project.budget.net == 45_000
+    report = " ".join(pdf_text(save_report(customer).read_bytes()).split())
+    assert all(text in report for text in ("45,000 EUR", "can be clearly higher", *prices))
     assert {button.state for button in customer.window.view.rail.buttons} == {"done"}
 
 
-def test_a_choice_or_a_concession_changes_the_project(customer: Person) -> None:
-    customer.write("12")
+def test_a_choice_changes_the_project(customer: Person) -> None:
+    enter_server_count(customer, 12)
     customer.fill("budget.net", "34000")
     customer.session.open(with_answers(customer.session.project, {"availability.rpo_minutes": 0}), None)
     customer.wait()
     customer.go(StepId.DESIGN)
     before = customer.session.project
-    assert [card.key for card in show_choices(customer)] == ["takeover", "cheapest", "lossless"]
-    assert customer.found(QLabel, "budget-verdict").text().endswith("EUR more than your budget of 34,000.")
+    prices = show_choices(customer)
+    verdict = customer.found(QLabel, "budget-verdict")
+    assert verdict.text().endswith("EUR over your budget.")
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0
-    assert "Accept a little data loss" in customer.words()
-    customer.click(customer.found(QPushButton, "concede-availability.rpo_minutes"))
-    prices = [card.price.text() for card in show_choices(customer)]
-    assert customer.found(QLabel, "budget-verdict").text() == "Your budget of 34,000 EUR is enough."
-    assert "What would lower the price" not in customer.words()
-    customer.click(customer.found(QPushButton, "choose-basic"))
-    assert [card.price.text() for card in show_choices(customer)] == prices
-    assert customer.found(QLabel, "estimated-price").text() == prices[0]
-    assert customer.session.project.availability.ha is False
+    for key, price in zip(("basic", "takeover"), prices, strict=False):
+        customer.click(customer.found(QPushButton, f"choose-{key}"))
+        assert show_choices(customer) == prices
+        assert customer.found(QLabel, "estimated-price").text() == price
+        assert not verdict.isVisible()
     customer.session.undo()
     customer.session.undo()
     assert customer.session.project is before
+    show_choices(customer)
+    customer.click(customer.found(QPushButton, "choose-cheapest"))
+    show_choices(customer)
+    assert 34_000 < customer.session.offer_total() <= customer.session.project.budget.net
 
 
 def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(customer: Person) -> None:
@@ -204,20 +206,20 @@ def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(custo
         empty = (line for line in lines if line.isVisible() and line.placeholderText() and not line.text())
         return {line.accessibleName(): line.placeholderText() for line in empty}
 
-    assert placeholders() == {"Amount": "no limit"}
+    assert placeholders() == {"Budget": "no limit"}
     assert {button.state for button in customer.window.view.rail.buttons} <= {"open", "done"}
-    customer.write("12")
+    enter_server_count(customer, 12)
     customer.click(customer.found(QCheckBox, "layout-branches"))
     for step in list(StepId)[:5]:
         customer.go(step)
     shown = placeholders()
     assessment = customer.session.assessment
     assert (assessment.demand.guests, assessment.budget_net) == (12, None)
-    data = f"assumed: {ENGLISH.size(workload_totals(customer.session.project)['disk'])}"
-    assert shown == {"Data in total (TB)": data, "Amount": "no limit", "How many servers in each?": "0"}
+    data = f"assumed: {ENGLISH.size(workload_totals(customer.session.project)['disk'])}".replace("iB", "B")
+    assert shown == {"Data in total, TB": data, "Budget": "no limit", "How many servers in each?": "0"}
     customer.fill("sites.1.count", "6")
     customer.fill("sites.1.guests", "2")
-    assert placeholders() == {"Data in total (TB)": data, "Amount": "no limit"}
+    assert placeholders() == {"Data in total, TB": data, "Budget": "no limit"}
     assert customer.session.assessment.demand.guests == 24
     assert [cluster.count for cluster in customer.session.assessment.chosen.clusters] == [1, 6]
     assert customer.found(QLineEdit, "sum-guests").text() == "12"
@@ -228,62 +230,45 @@ def test_answers_of_an_earlier_release_are_shown(customer: Person) -> None:
     customer.session.open(Project.model_validate({**dict(customer.session.project), **stored}), None)
     customer.wait()
     page = customer.window.view.pages[StepId.WORKLOAD]
-    assert [card.question.id for card in page.findChildren(QuestionCard)] == ["downtime", "loss", "retention", "when"]
+    assert [card.question.id for card in page.findChildren(QuestionCard)] == ["retention", "when"]
     assert customer.line("budget.net").text() == "50,000.00"
     cards = (customer.found(QuestionCard, f"question-{name}") for name in ("when", "retention"))
     assert [button.text() for card in cards for button in card.buttons if button.isChecked()] == [
         "within six months",
         "I don’t know. Assumed: four weeks",
     ]
-    customer.go(StepId.OFFER)
-    customer.click(next(link for link in customer.window.findChildren(QPushButton) if link.text() == "Answer now"))
-    customer.qtbot.waitUntil(lambda: customer.focus().accessibleName().endswith("four weeks"))
-    customer.qtbot.waitUntil(lambda: is_in_view(customer, customer.focus()))
 
 
-def test_answers_and_report_are_saved_to_files(customer: Person, tmp_path: Path) -> None:
-    customer.go(StepId.OFFER)
+def test_the_report_is_the_one_file_for_the_partner(customer: Person) -> None:
+    customer.click(customer.found(QPushButton, "staff-medium"))
+    estimate = estimate_text(customer)
+    customer.go(StepId.DESIGN)
     customer.fill("customer.name", "Musterbäckerei")
     customer.wait()
-    assert not customer.found(QPushButton, "report").isEnabled()
-    customer.go(StepId.WORKLOAD)
-    customer.click(customer.found(QPushButton, "usual-programs"))
-    customer.wait()
-    estimate = estimate_text(customer)
-    customer.go(StepId.OFFER)
-    text = customer.words()
-    assert "no prices, passwords" in text
-    assert "saved" not in text
-    customer.click(customer.found(QPushButton, "hand-over"))
-    assert read_project(tmp_path / "answers.json").customer.name == "Musterbäckerei"
-    text = customer.words()
-    assert str(tmp_path / "answers.json") in text
-    assert "Now send this file to your partner" in text
-    customer.click(customer.found(QPushButton, "open-folder-answers"))
-    assert customer.answers.folders == [tmp_path]
-
-    customer.click(customer.found(QPushButton, "report"))
-    customer.qtbot.waitUntil(lambda: "The report is ready." in customer.words(), timeout=60_000)
-    assert customer.answers.shown_faults == []
-    (path,) = (tmp_path / "out").iterdir()
-    assert path.name == "Musterbaeckerei_self-assessment.pdf"
-    assert str(path) in customer.words()
+    path = save_report(customer)
+    assert path.name == "Musterbaeckerei-Self-assessment.pdf"
+    assert str(path) in customer.words(customer.window)
     report = pdf_text(path.read_bytes())
-    assert "Initial estimate" in report
-    assert "will run on" in report
     assert re.search(r"[\d,]+(?= EUR)", estimate)[0] in report
     assert not re.search(r"Offer number|AN-2026|Infrastructure offer|\d\.\d\d\s*EUR", report)
+    attached = read_project(path)
+    assert attached.customer.name == "Musterbäckerei"
+    assert attached.workload.groups == customer.session.project.workload.groups
 
-    customer.fill("customer.contact", "Eva")
-    customer.go(StepId.OFFER)
-    assert "save it again before sending" in customer.words()
-    customer.click(customer.found(QPushButton, "hand-over"))
-    assert "Now send this file to your partner" in customer.words()
+
+def test_without_a_design_the_answers_are_saved(customer: Person, tmp_path: Path) -> None:
+    customer.go(StepId.DESIGN)
+    customer.fill("customer.name", "Musterbäckerei")
+    customer.wait()
+    customer.click(customer.found(QPushButton, "report"))
+    assert read_project(tmp_path / "answers.json").customer.name == "Musterbäckerei"
+    customer.click(customer.found(QPushButton, "open-folder-export"))
+    assert customer.answers.folders == [tmp_path]
 
 
 def test_the_partner_file_contains_no_prices_of_a_sent_offer(customer: Person, tmp_path: Path) -> None:
     customer.go(StepId.WORKLOAD)
-    customer.click(customer.found(QPushButton, "usual-programs"))
+    customer.click(customer.found(QPushButton, "staff-medium"))
     customer.wait()
     session = customer.session
     project = change_terms(session.project, discount_percent=Decimal("7.77"), mode="indication", vendor="Muster IT KG")
@@ -294,13 +279,12 @@ def test_the_partner_file_contains_no_prices_of_a_sent_offer(customer: Person, t
     assert "7.77" in project_path.read_text(encoding="utf-8")
     customer.wait()
     customer.go(StepId.OFFER)
-    assert "Now send this file" not in customer.words()
     # The project keeps its own file, so its offer is not overwritten.
-    customer.click(customer.found(QPushButton, "hand-over"))
+    customer.window.actions_["answers"].trigger()
     assert "choose another file" in customer.answers.shown_faults[-1][1][0]
     customer.answers.saving = tmp_path / "partner.json"
-    customer.click(customer.found(QPushButton, "hand-over"))
-    assert str(tmp_path / "partner.json") in customer.words()
+    customer.window.actions_["answers"].trigger()
+    assert str(tmp_path / "partner.json") in customer.words(customer.window)
     content = (tmp_path / "partner.json").read_text(encoding="utf-8")
     assert not re.search(r"_net|percent.*7\.77|revisions", content)
     partner_project = read_project(tmp_path / "partner.json")
@@ -314,15 +298,14 @@ def test_a_plain_answer_survives_saving_and_reopening(customer: Person, tmp_path
     customer.go(StepId.WORKLOAD)
     enter_server_count(customer, 4)
     customer.go(StepId.AVAILABILITY)
-    choose_answer(customer, "downtime", "a few minutes")
+    choose_level(customer, "takeover")
     customer.press("Ctrl+S")
     customer.answers.opening = tmp_path / "answers.json"
     customer.press("Ctrl+O")
     customer.wait()
     customer.go(StepId.AVAILABILITY)
     assert "A different answer is set in expert mode" not in customer.words()
-    card = customer.found(QuestionCard, "question-downtime")
-    assert [button.text() for button in card.buttons if button.isChecked()] == ["a few minutes"]
+    assert customer.found(QPushButton, "level-takeover").isChecked()
 
 
 def test_the_files_of_an_unsaved_self_assessment_follow_the_language(customer: Person, tmp_path: Path) -> None:
@@ -343,4 +326,4 @@ def test_the_partner_sees_that_sizes_were_assumed(open_window) -> None:
         person.session.open(with_totals(answered, WorkloadTotals(9, 20, memory, 2000 * GIB), ENGLISH), None)
         person.wait()
         person.go(StepId.WORKLOAD)
-        assert ("typical sizes assumed for 9 VMs" in person.words()) == (memory is None)
+        assert ("sizes assumed for 9 VMs" in person.words()) == (memory is None)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QComboBox, QPushButton
+from PySide6.QtWidgets import QApplication, QComboBox, QPushButton, QRadioButton
 
 from tests.support.days import DAY
 from tests.support.ui import fakes
@@ -58,7 +58,7 @@ def test_plan_two_sites(newcomer: Person) -> None:
     newcomer.go(StepId.WORKLOAD)
     newcomer.press("Ctrl+V")
     newcomer.go(StepId.SITES)
-    newcomer.click(newcomer.found(QPushButton, "layout-rooms"))
+    newcomer.click(newcomer.found(QRadioButton, "layout-rooms"))
     newcomer.fill("site_links.rooms.rtt_ms", "2")
     newcomer.wait()
     assert newcomer.session.assessment is not None

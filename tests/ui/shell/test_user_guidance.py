@@ -88,10 +88,11 @@ def test_the_plain_questions_end_with_two_ways_to_an_offer(open_window: OpenWind
     person.session.open(sample.project(), None)
     person.wait()
     person.go(StepId.OFFER)
-    assert person.found(QPushButton, "hand-over").isVisible()
-    person.click(person.found(QPushButton, "make-offer"))
+    assert person.found(QPushButton, "report").isEnabled()
+    person.press("Ctrl+M")
     person.qtbot.waitUntil(lambda: not person.session.plain and not person.window.view.scheduler.busy)
     person.rest()
+    person.go(StepId.OFFER)
     assert isinstance(person.window.view.stack.currentWidget(), OfferPage)
     assert person.session.project.workload == sample.project().workload
 

@@ -269,7 +269,7 @@ def test_typed_totals_replace_assumed_applications_without_a_button(open_window)
     person.session.set_plain(plain=True)
     person.rest()
     person.go(StepId.WORKLOAD)
-    person.click(person.found(QPushButton, "usual-programs"))
+    person.click(person.found(QPushButton, "staff-medium"))
     for name, text in (("sum-disk", "20 TB"), ("sum-guests", "30")):
         person.found(QLineEdit, name).setFocus()
         person.write(text)
