@@ -1,12 +1,12 @@
 """A customer's report names imported VMs and hosts only if the customer attaches the list."""
 
 import pytest
-from wizard.cli.main import main
 
 from tests.support.days import DAY
 from tests.support.documents.reading import pdf_text
 from tests.support.importers.cluster_files import write_json_files
 from tests.support.importers.imported_projects import draft_project
+from wizard.cli import main
 from wizard.importers.read_inventory import import_files
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.stored_inventory import ImportChoices
