@@ -69,4 +69,20 @@ def price_with_budget(pricer: ChangePricer, key: str, title: Text, total: Decima
     if priced.total_net != total and priced.assessment is not None and needs_new_search(priced.assessment):
         budgeted = priced.project
         priced = pricer.price(replace(change, apply=lambda _: searched_again(budgeted, pricer.size, pricer.on)))
+        priced = with_searched_subscription(priced, total, pricer)
     return priced if meets_budget(priced) else None
+
+
+def with_searched_subscription(priced: PricedChange, total: Decimal, pricer: ChangePricer) -> PricedChange:
+    """State the subscription level that belongs to a total. A level that was sent would otherwise stay."""
+    if priced.total_net == total or priced.design is None or not priced.project.revisions:
+        return priced
+    searched = size_again(priced.project, pricer.size, pricer.on).chosen
+    clusters = () if searched is None else searched.configuration.clusters
+    levels = [group.subscription.part.level for cluster in clusters for group in cluster.groups if group.subscription]
+    for level in dict.fromkeys(levels):
+        project = with_answers(priced.project, {"preferences.subscription": level})
+        stated = pricer.price(Change.to(project, priced.key, priced.title))
+        if stated.total_net == total:
+            return stated
+    return priced
