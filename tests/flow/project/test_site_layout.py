@@ -73,8 +73,9 @@ def test_layouts_are_added_and_removed_without_touching_the_other_sites(start, o
 
 
 def test_cleared_targets_and_moved_vms_are_named():
-    standby = STARTS["standby"]
+    standby = with_answer(STARTS["standby"], "availability.site_rto_minutes", 60)
     shops = STARTS["branches"]
+    assert with_main_layout(standby, "rooms", ENGLISH).availability.site_rto_minutes == 60
     assert "were cleared" in str(describe_removed_input(standby, with_site_layout(standby, "single", ENGLISH)))
     assert "6 VMs now run" in str(describe_removed_input(shops, with_site_layout(shops, "single", ENGLISH)))
 

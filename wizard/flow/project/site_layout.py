@@ -111,6 +111,9 @@ def with_main_layout(project: Project, layout: MainLayout, language: Language) -
     for other in ("rooms", "standby"):
         if other != layout and other in layouts:
             result = with_site_layout(result, other, language, wanted=False)
+    restart_minutes = get_answer(project, SITE_RTO_PATH)
+    if layout != "single" and restart_minutes is not None:
+        result = with_answer(result, SITE_RTO_PATH, restart_minutes)
     if layout == "single" or layout in layouts:
         return result
     result = with_site_layout(result, layout, language)
@@ -225,7 +228,10 @@ def list_removed_input(before: Project, after: Project) -> list[Text]:
     """Return a sentence for each kind of input that a change of layout removed."""
     kept = {site.name for site in after.sites} or {main_site_name(before) or ""}
     parts = []
-    if removed := [site.name for site in before.sites if site.name not in kept]:
+    removed = [site.name for site in before.sites if site.name not in kept]
+    if removed and removed == list(site_names(before, "witness")):
+        parts.append(Text("The witness’s site was removed: {names}.", names=abbreviate_names(removed)))
+    elif removed:
         parts.append(Text("Sites removed, with their links: {names}.", names=abbreviate_names(removed)))
     if moved := sum(group.count for group in before.workload.groups if group.site in removed):
         parts.append(Text("{n:VM now runs|VMs now run} at the main site.", n=moved))
