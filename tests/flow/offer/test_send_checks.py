@@ -92,7 +92,7 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     # --- prices that are not firm
     (
         "blocker",
-        f"{ITEM} (price on request): enter the price under Items.",
+        f"{ITEM} (price on request): enter the price under Prices.",
         case_with_assessment(UNPRICED),
         case_with_assessment(UNPRICED, edits=({"key": KEY, "unit_net": "5.00"},)),
     ),

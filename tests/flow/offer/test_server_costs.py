@@ -79,7 +79,7 @@ def test_a_typed_margin_is_shown_as_typed_and_the_estimate_is_named(listed):
     deal = binding(sizer=listed)
     assert nodes(deal).margin_percent == Decimal("15.3")  # 18 / 118 = 15.254
     row = enter(deal, "margin_percent", "24.75")
-    assert (row.margin_percent, str(row.cost_gap)) == (Decimal("24.75"), "1,250.00 of the cost is estimated")
+    assert (row.margin_percent, str(row.cost_gap)) == (Decimal("24.75"), "1,250.00 of each server’s cost is estimated")
 
 
 def test_only_the_known_costs_block_while_many_parts_have_none():
@@ -151,3 +151,9 @@ def test_freight_is_named_once_its_servers_are_gone(tmp_path):
     assert not any("Freight" in str(remark.text) for remark in deal.offer.remarks)
     deal.apply(with_recommended_hardware(deal.project))
     assert any("“Freight and insurance” comes from" in str(remark.text) for remark in deal.offer.remarks)
+
+
+def test_a_typed_cost_without_a_margin_names_the_estimate_that_has_no_cost():
+    deal = binding()
+    assert str(enter(deal, "purchase_net", 9000).cost_gap).startswith("1,250.00 of the price has no cost")
+    assert nodes(deal.terms(margin_percent=18)).cost_gap is None

@@ -86,7 +86,7 @@ def test_a_bid_has_the_design_and_the_total_of_the_window_and_asks_about_the_est
     budgetary = offer_for(PROJECT)
     firm = offer_for(position_edits.change_terms(PROJECT, mode="tender"))
     assert (firm.design.configuration, firm.total_net) == (budgetary.design.configuration, budgetary.total_net)
-    assert any("Do your prices include accessories" in str(remark.text) for remark in firm.remarks)
+    assert any("Keep the estimate for accessories" in str(remark.text) for remark in firm.remarks)
 
 
 def test_the_estimate_follows_the_servers_the_rules_and_the_currency():

@@ -32,7 +32,7 @@ class ServerCost:
             return None
         if self.net is None or self.net == self.known_net:
             return Text("costs at least {known:money}; some parts have no cost", known=self.known_net)
-        return Text("{amount:money} of the cost is estimated", amount=self.net - self.known_net)
+        return Text("{amount:money} of each server’s cost is estimated", amount=self.net - self.known_net)
 
 
 def server_cost(parts: Sequence[PricedPart], accessories_net: Decimal = ZERO) -> ServerCost:
