@@ -41,7 +41,7 @@ def _describe_end(prices: Iterable[Price], needed_until: date) -> Text | None:
     if last_day >= needed_until:
         return None
     return Text(
-        "Last day of the bundled Proxmox prices: {day:date}. Type new ones under Prices, or in Prices and parts.",
+        "Last day of the bundled Proxmox prices: {day:date}. Type new ones into the offer, under Prices.",
         day=last_day,
     )
 
