@@ -7,11 +7,12 @@ from tests.support.documents.reading import pdf_text
 from tests.support.importers.cluster_files import write_json_files
 from tests.support.importers.imported_projects import draft_project
 from wizard.cli import main
+from wizard.flow.project.opening import open_project
 from wizard.importers.read_inventory import import_files
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.stored_inventory import ImportChoices
 from wizard.model.values.units import GIB
-from wizard.persistence.projects import project_text, read_project
+from wizard.persistence.projects import project_text
 
 
 @pytest.mark.slow
@@ -23,7 +24,7 @@ def test_the_names_of_proxmox_nodes_need_the_tick(tmp_path, is_attached):
     project = draft_project(import_files(write_json_files(tmp_path, resources=rows)), ImportChoices())
     path = tmp_path / "answers.rackwright"
     path.write_text(project_text(with_answer(project, "offer.attach_vm_list", is_attached)), encoding="utf-8")
-    assert main(["quote", str(path), "--out", str(tmp_path), "--edition", "self-assessment", "--on", str(DAY)]) == 0
+    assert main(["quote", str(path), "--out", str(tmp_path), "--document", "self-assessment", "--on", str(DAY)]) == 0
     (report,) = tmp_path.glob("*.pdf")
-    content = pdf_text(report.read_bytes()) + project_text(read_project(report))
+    content = pdf_text(report.read_bytes()) + project_text(open_project(report))
     assert ("cellar" in content, "payroll" in content) == (is_attached, is_attached)

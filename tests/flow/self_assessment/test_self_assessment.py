@@ -104,7 +104,8 @@ def test_the_choices_stay_the_same_whichever_is_selected() -> None:
     for key in ("basic", "takeover"):
         after = choices_for(first.projects[key]).result
         assert (after.selected.key, after.choices) == (key, first.result.choices)
-        assert further_answered_questions(first.projects[key]) == [], "the tile shows the whole answer"
+        cards = [question.id for question in further_answered_questions(first.projects[key])]
+        assert cards == ([] if key == "basic" else ["downtime"]), "no tile shows the stated 15 minutes"
 
 
 @pytest.mark.slow
@@ -222,7 +223,11 @@ def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
     assert raised == replace(cheapest, budget_net=ceil(cheapest.total_net))
     assert cheapest.total_net < result.selected.estimate.total_net
     gap = f"{cheapest.rounded - 20_000:,.0f} EUR"
-    assert str(result.shortfall) == f"Even with the simplest parts, this choice is about {gap} over your budget."
+    assert str(result.shortfall) == (
+        f"Even “Automatic restart, little data lost” with the simplest parts is about {gap} over your budget."
+    )
+    other_backup = choices_for(selectable.projects["cheapest"]).projects["backup-hosted"]
+    assert str(choices_for(other_backup).result.selected.note) == "Smaller reserves, because of your budget"
     assert str(cheapest.budget_note) == f"{gap} over your budget"
 
 
@@ -248,7 +253,7 @@ def test_sizes_are_called_assumed_until_they_are_entered(edition):
     entered = with_totals(TWELVE, WorkloadTotals(12, 30, 100 * GIB, 2000 * GIB), ENGLISH)
     for project in (TWELVE, entered):
         text = str(offer_document(Deal(project).offer, ENGLISH, edition=edition).blocks)
-        assert ("assumed size" in text) == (project is TWELVE)
+        assert ("we assumed the sizes of the VMs" in text) == (project is TWELVE)
 
 
 @pytest.mark.slow

@@ -135,17 +135,19 @@ def describe_branch_failure(design: Design) -> Text | None:
         return None
     failure = ServerFailure.of(design, branches)
     if not failure.has_reserve and failure.lost_minutes:
-        return Text("Waits for the repair; {time} lost.", time=failure.lost_work)
+        return Text("Work stops until the repair. Work lost: {time}.", time=failure.lost_work)
     return join_texts((failure.work_stops, failure.data_loss), " ")
 
 
 def describe_site_failure(design: Design) -> Text | None:
     """Return what the loss of a site does, if another one takes over."""
     for failover in site_failovers(design):
-        text = Text("Someone switches over in {time}. {loss}")
+        text = Text("Your IT staff moves the work to the other site in {time}. {loss}")
         if failover.is_automatic:
             text = Text("The other takes over in {time}. {loss}")
         loss = describe_lost_work(failover.rpo_minutes or 0)
+        if not failover.is_automatic and design.standby is not None and design.standby.method == "backup-sync":
+            loss = join_texts((Text("It starts from the last backup."), loss), " ")
         return text.filled(time=approximate_duration(failover.rto_minutes), loss=loss)
     return None
 
@@ -186,7 +188,9 @@ def plain_backup(design: Design) -> PlainBackup:
             else Text("{place}, and to a provider", place=place)
         )
     if copies is not None and copies.offsite:
-        upload = None if line is None else Text("Needs {mbps:number} Mbit/s of upload.", mbps=line.mbps_needed)
+        upload = (
+            None if line is None else Text("Your Internet line must send {mbps:number} Mbit/s.", mbps=line.mbps_needed)
+        )
         return PlainBackup(place, Text("The backups survive a fire or theft."), True, upload, restore)
     if copies is not None and copies.has_portable_media:
         place = Text("{place}, and to tapes or disks", place=place)

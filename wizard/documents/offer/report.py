@@ -67,7 +67,10 @@ def report_first_page(source: DocumentSource, crowding: Crowding) -> Iterator[Bl
         yield from picture_blocks(source)
     yield estimated_price_box(source)
     yield from caveat_blocks(source)
-    yield Paragraph(render(estimate_notice(offer)), "small")
+    notices = [estimate_notice(offer)]
+    if Crowding.LISTS_ON_NEXT_PAGE in crowding:
+        notices.append(Text("Tax is extra, as is all under “Not included”."))
+    yield Paragraph(" ".join(map(render, notices)), "small")
     if (result := offer.assessed_choices) is not None:
         yield from _budget_notes(source, result)
         yield Heading(2, render(Text("Your choices")), "design-choices", front_matter=True, kept_blocks=1)
@@ -100,15 +103,15 @@ def _describe_design(design: Design) -> Iterator[Text]:
     if design.has_nodes:
         main = design.clusters[design.main_index].design
         failure = ServerFailure.of(design)
-        text = Text("The software Proxmox VE runs your virtual servers on {n:physical server|physical servers}.")
-        yield text.filled(n=sum(nodes.count for nodes in design.active_nodes))
+        text = Text("Your programs run in virtual servers, which the software Proxmox VE provides on {servers}.")
+        yield text.filled(servers=Text("{n:physical server|physical servers}", n=design.node_count))
         event = Text("If one fails at the main site") if design.is_fleet else Text("If a server fails")
         text = Text("{event}, work stops {duration}.")
         if failure.restarts:
             text = Text("{event}, another takes over, and work stops {duration}.")
         yield design.recovery.shortfall or text.filled(event=event, duration=failure.duration)
         if main.quorum.qdevice or main.quorum.tie_breaker:
-            yield Text("A small device, the witness, confirms the failure.")
+            yield Text("A further machine, the witness, decides which server carries on.")
     yield plain_backup(design).fire
 
 
@@ -120,7 +123,7 @@ def _budget_notes(source: DocumentSource, result: SelfAssessment) -> Iterator[Bl
         return
     texts = []
     if result.cheapest is not None and result.cheapest.total_net < result.selected.estimate.total_net:
-        texts.append(Text("With those parts, it costs {price}.", price=result.cheapest.price))
+        texts.append(Text("It costs {price}.", price=result.cheapest.price))
     for way in result.concessions:
         texts.append(Text("“{title}”: {price}.", title=way.text, price=way.estimate.price))
         texts += filter(None, [way.consequence])
@@ -151,7 +154,7 @@ def _choice_facts(choice: DesignChoice) -> dict[Text, Text | None]:
     can_promise = design.has_nodes and not design.blockers and design.recovery.shortfall is None
     failure = ServerFailure.of(design) if can_promise else None
     return {
-        Text("Physical servers"): Text("{n}", n=design.node_count),
+        Text("Servers, without backup"): Text("{n}", n=design.node_count),
         Text("If one fails, work stops"): None if failure is None else failure.duration,
         Text("Work that is lost"): None if failure is None else failure.lost_work,
         Text("In a branch"): None if failure is None else describe_branch_failure(design),
@@ -186,6 +189,8 @@ def _answers(source: DocumentSource) -> Iterator[tuple[Text, Text]]:
         yield Text("If a server fails"), result.failure_answer
     backup = plain_backup(design)
     yield Text("Backups"), join_texts(filter(None, (backup.place, backup.upload)), ". ")
+    if design.outside_backup is not None and design.outside_backup.target == "hosted" and backup.restore is not None:
+        yield Text("Note"), backup.restore
     budget = price_estimate(source).budget_net
     amount = Text("{amount:number} {currency}", amount=budget, currency=offer.currency)
     yield Text("Budget"), Text("no limit") if budget is None else amount

@@ -60,7 +60,7 @@ class ServerFailure:
         if self.is_manual:
             return Text("An administrator starts its VMs on another server; this takes {time}.", time=time)
         if self.spans_sites:  # The time is that of a whole site.
-            return Text("Its VMs restart on another server, after {time} at the latest.", time=time)
+            return Text("Its VMs restart on another server within {time}.", time=time)
         if self.has_reserve:
             return Text("Its VMs restart on another server in {time}.", time=time)
         return Text("It is repaired, and work resumes after {time}.", time=time)
@@ -93,4 +93,4 @@ class ServerFailure:
             return Text("all since the last backup") if self.has_backup else Text("possibly all")
         if self.lost_minutes:
             return Text("up to {time}", time=lost_time(self.lost_minutes))
-        return Text("none that was saved")
+        return Text("only what was not saved")

@@ -74,7 +74,7 @@ class BranchFields(QWidget):
             lambda project: site_guest_count(project, name) or None,
             partial(_with_guest_count, row),
         )
-        label = Text("How many servers in each?")
+        label = Text("Virtual servers in each?")
         hint = Text("Besides those at the main site. A branch without any needs no hardware.")
         yield LineField(
             session, f"sites.{row}.guests", label, NumberCodec(whole=True), hint=hint, placeholder="0", accessor=guests

@@ -115,7 +115,7 @@ class ChoiceColumns(ColumnTable):
             self._add_cell(_SITE, number, [_create_line(site)])
 
     def _create_branch_tick(self, design: Design) -> QWidget:
-        self.branch_tick = QCheckBox(tr("Automatic restart there too"))
+        self.branch_tick = QCheckBox(tr("Add servers for a restart"))
         self.branch_tick.setObjectName("choose-branches")
         self.branch_tick.setAccessibleName(self.branch_tick.text())
         self.branch_tick.setChecked(branches_restart(design))
