@@ -15,6 +15,8 @@ _MACHINE_HEIGHT = 15.0
 _GAP = 4.0
 _SITE_GAP = 12.0
 _TIGHT_SITE_GAP = 5.0
+_MAX_MACHINES = 10
+"""More do not fit on a tile."""
 _MAX_LOOSE_SITES = 3
 """Gap between sites, which is tighter if there are many."""
 _NETWORK_Y = 3.0
@@ -35,7 +37,8 @@ def pictogram_scene(node_counts: Sequence[int], extra: PictogramExtra = "") -> S
     shapes: list[Shape] = []
     site_xs: list[list[float]] = []
     x = 0.5
-    for machines in node_counts:
+    for count in node_counts:
+        machines = min(count, _MAX_MACHINES)
         site_xs.append([x + number * (_MACHINE_WIDTH + _GAP) for number in range(machines)])
         shapes += (shape for left in site_xs[-1] for shape in _draw_machine(left))
         x = site_xs[-1][-1] + _MACHINE_WIDTH + site_gap

@@ -62,7 +62,7 @@ PROJECT_TEMPLATES: Final = (
         "storage",
     ),
     ProjectTemplate(
-        "data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (10,)
+        "data-centre", Text("Data centre"), Text("750 VMs; tolerates two simultaneous node failures."), (17,)
     ),
     ProjectTemplate(
         "two-sites",

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Literal
 
-from wizard.model.labels.names import TOPOLOGY_LABELS, join_texts, join_with_and
+from wizard.model.labels.names import TOPOLOGY_LABELS, join_with_and
 from wizard.model.parts.node_group import NodeGroup, is_quoted
+from wizard.model.parts.topology import Topology
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.values.text import Text
 
@@ -19,9 +20,12 @@ def side_changes(before: Design | None, after: Design | None) -> dict[SideChange
         return {}
     changes: dict[SideChange, Text] = {}
     pairs = list(_same_clusters(before, after))
-    rebuilt = [TOPOLOGY_LABELS[new.topology] for old, new in pairs if new.topology is not old.topology]
-    if rebuilt:
-        changes["topology"] = Text("changes to “{topology}”", topology=join_texts(dict.fromkeys(rebuilt), "; "))
+    rebuilt = [(old.topology, new.topology) for old, new in pairs if new.topology is not old.topology]
+    if rebuilt == [(Topology.HCI_CEPH_MESH, Topology.HCI_CEPH)]:
+        changes["topology"] = Text("changes Ceph from direct cables to switches")
+    elif rebuilt:
+        names = dict.fromkeys(Text("“{words}”", words=TOPOLOGY_LABELS[new]) for _, new in rebuilt)
+        changes["topology"] = Text("changes to {topologies}", topologies=join_with_and(list(names)))
     if any(old.design.storage.existing and not new.design.storage.existing for old, new in pairs):
         changes["array"] = Text("leaves the existing storage system unused")
     elif any(new.design.storage.existing and not old.design.storage.existing for old, new in pairs):

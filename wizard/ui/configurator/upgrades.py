@@ -24,7 +24,7 @@ class UpgradeRow(QWidget):
         super().__init__()
         self._session = session
         self.change: PricedChange | None = None
-        self.title = create_label("")
+        self.title = create_label("", wrap=True)
         self.benefit = create_label("", "caption", wrap=True)
         self.button = create_button("", "link")
         self.button.clicked.connect(self._on_add)

@@ -218,7 +218,7 @@ class StepRail(QWidget):
         """Return whether a step's note comes from the sizing; it is too faint already to be dimmed."""
         if problems:
             return _follow_from_sizing(step, problems)
-        return step.id in (StepId.DESIGN, StepId.OFFER) and not self._session.plain
+        return step.id in (StepId.DESIGN, StepId.OFFER)
 
     def _is_untouched(self, step: WizardStep) -> bool:
         """Return whether the project is new, and so must not greet the user with an error."""

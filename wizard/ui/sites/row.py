@@ -73,6 +73,7 @@ class SiteRowView(QFrame):
     def show_selected(self, *, is_selected: bool) -> None:
         """Mark the row as the project's choice, or not."""
         set_checked_silently(self.radio, is_selected)
+        self.radio.setProperty("other_choice", not is_selected)
         set_style_property(self, "chosen", is_selected)
 
     def show_pending(self, price: str = "…") -> None:
