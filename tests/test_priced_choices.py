@@ -59,7 +59,7 @@ def applied(deal, choice):
 
 def check_side_changes(words, before, after):
     if main_site_design(before).topology is not main_site_design(after).topology:
-        assert "changes to" in words
+        assert "changes to" in words or "from direct cables to switches" in words
     if before.uses_owned_storage and not after.uses_owned_storage:
         assert "unused" in words
     quoted = {name for name, part in before.configuration.parts().items() if isinstance(part, ConfiguredPlatform)}

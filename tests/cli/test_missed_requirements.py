@@ -59,7 +59,7 @@ def test_self_assessment_states_the_miss_before_any_figure(project):
     blocks = offer_document(offer, ENGLISH, edition="self-assessment").blocks
     first = next(block for block in blocks if isinstance(block, NoteBlock | KeyFigures))
     if project is OVER_BUDGET:
-        assert (first.tone, first.label.endswith("EUR more than your budget of 3,000.")) == ("warning", True)
+        assert (first.tone, first.label.endswith("EUR over your budget.")) == ("warning", True)
     else:
         assert (first.label, first.text.replace("\xa0", " ")) == ("Requirement not met", expected_miss(project))
 
@@ -69,7 +69,7 @@ def test_budget_that_the_discounted_offer_meets_is_not_reported():
         OVER_BUDGET, {"budget.net": offer_of(with_answers(OVER_BUDGET, {"budget.net": None})).total_net}
     )
     assert "Not met" not in terminal_text(project)
-    assert "EUR is enough." in str(offer_document(offer_of(project), ENGLISH, edition="self-assessment").blocks)
+    assert "within your budget" in str(offer_document(offer_of(project), ENGLISH, edition="self-assessment").blocks)
 
 
 def test_sellers_offer_neither_prints_the_budget_nor_claims_to_meet_it():

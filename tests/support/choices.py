@@ -58,7 +58,8 @@ def site_choices(deal):
     *_, rows = price_site_rows(deal.pricer, ENGLISH)
     # Where the line is too slow, a row shows another project than its click gives.
     possible = [row for row in rows.values() if row and row.obstacle is None and row.change.project is row.project]
-    return _listed("sites", (row.change for row in possible if row.project is not deal.project))
+    others = {key: row for key, row in rows.items() if row in possible and row.project is not deal.project}
+    return [Choice("sites", key, row.project, row.change.total_net, row.change) for key, row in others.items()]
 
 
 def today_choices(deal):

@@ -14,14 +14,13 @@ from pathlib import Path
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAccessible
-from PySide6.QtWidgets import QAbstractScrollArea, QLineEdit, QPlainTextEdit, QTextBrowser
+from PySide6.QtWidgets import QAbstractScrollArea, QLineEdit, QPlainTextEdit, QPushButton, QTextBrowser
 from pytestqt.qtbot import QtBot
 
 from tests.support.heavy_tools import need_screen_reader
 from tests.support.paths import DEALS, SUPPORT
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
-from wizard.ui.guided.question import QuestionCard
 from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
 
 EXAMPLE = DEALS / "vmware-replacement.json"
@@ -97,12 +96,13 @@ def test_plain_mode_answer_can_be_selected_without_a_click(open_window: OpenWind
     person.session.set_plain(plain=True)
     person.rest()
     person.go(StepId.AVAILABILITY)
-    card = next(question_card for question_card in person.window.view.pages[StepId.WORKLOAD].findChildren(QuestionCard))
-    before = person.session.project
-    unchecked = next(button for button in card.buttons if not button.isChecked())
-    unchecked.toggle()
-    assert person.session.project != before
-    assert unchecked.isChecked()
+    for name in ("level-basic", "staff-small", "layout-standby"):
+        before = person.session.project
+        unchecked = person.found(QPushButton, name)
+        unchecked.toggle()
+        person.wait()
+        assert person.session.project != before
+        assert unchecked.isChecked()
 
 
 @pytest.mark.slow

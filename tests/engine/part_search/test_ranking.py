@@ -118,7 +118,7 @@ CASES = [
         (make_offer(CEPH, 100, both_sites=True, misses=True),),
         {"lost": True},
         CEPH,
-        "This design comes closest, but misses a requirement for the loss of a site. Its reason.",
+        "This design comes closest with these sites, but misses a requirement for the loss of a site. Its reason.",
     ),
 ]
 

@@ -125,8 +125,9 @@ def test_runways_cover_the_planning_period_and_the_expansion_is_priced():
 def test_runway_ends_in_the_month_when_demand_reaches_capacity():
     for runway in build_offer_for(project_with_growth(20)).expansion.runways:
         if runway.months is not None:
-            demand = [runway.needed * 1.2 ** ((month / 12) - 3) for month in (runway.months, runway.months + 1)]
-            assert demand[0] <= runway.available < demand[1]
+            growth = [1.2 ** ((month / 12) - 3) for month in (runway.months, runway.months + 1)]
+            # The month follows from the exact need, and `needed` is rounded up.
+            assert (runway.needed - 1) * growth[0] < runway.available < runway.needed * growth[1]
 
 
 @pytest.mark.slow

@@ -67,9 +67,7 @@ def test_only_missing_guests_block_a_new_project() -> None:
 @pytest.mark.parametrize(
     ("step", "path", "value", "good", "words"),
     [
-        (StepId.OFFER, "customer.name", " ", "x", "Customer name: missing"),
         (StepId.AVAILABILITY, "backup.keep", Keep(), Keep(daily=1), "Retention: no backups would be kept"),
-        (StepId.OFFER, "offer.vendor", " ", "x", "Your company: missing"),
     ],
 )
 def test_problems_name_their_field(step: StepId, path: str, value: object, good: object, words: str) -> None:

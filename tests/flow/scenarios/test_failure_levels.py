@@ -24,7 +24,9 @@ def test_each_card_is_another_design_that_does_what_its_title_says(vms):
     assert totals == sorted(set(totals))
     for level, card in choices.cards.items():
         assert achieved_failure_level(card.design) == level
-        assert ("No data is lost." in str(describe_failure(card.design))) == (card.design.recovery.rpo_minutes == 0)
+        assert ("No saved data is lost." in str(describe_failure(card.design))) == (
+            card.design.recovery.rpo_minutes == 0
+        )
 
 
 def test_after_a_change_by_hand_the_cheaper_cards_stay_and_reset_the_servers():

@@ -184,7 +184,7 @@ def test_answers_are_saved_separately_from_the_offer(open_window: OpenWindow, tm
     person = open_window(answers=fakes.Answers(saving=offer_path))
     person.session.open(discounted, offer_path)
     saved: list[object] = []
-    person.window.exports.answers_saved.connect(saved.append)
+    person.window.exports.exported.connect(saved.extend)
     person.window.exports.save_answers()
     assert [title for title, _ in person.answers.shown_faults] == ["offer.json cannot be saved."]
     person.answers.saving = tmp_path / "answers"

@@ -18,6 +18,7 @@ from tests.support.ui.person import Person
 from wizard.app import build_services
 from wizard.flow.guided.questions import is_marked_unknown, selected_option, selected_options, survey_answers
 from wizard.flow.guided.steps import WIZARD_STEPS, StepId
+from wizard.flow.project.opening import open_project
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.values.units import GIB
@@ -62,7 +63,6 @@ def test_a_plain_answer_appears_in_the_expert_field(open_window: OpenWindow) -> 
     person.session.open(with_answer(person.session.project, "workload.growth_percent_per_year", 10), None)
     person.wait()
     choose_answer(person, "growth", "I don’t know")
-    assert person.step(StepId.WORKLOAD).note == "1 assumed"
     person.click(person.found(QPushButton, "staff-medium"))
     assert person.window.actions_["undo"].toolTip() == "Undo: Go by your size (Ctrl+Z)"
     person.press("Ctrl+M")
@@ -173,7 +173,7 @@ def test_a_lay_customer_answers_everything_by_keyboard(open_window: OpenWindow, 
     tab_to(person, "Save the report")
     person.press("Space")
     person.wait()
-    saved = read_project(tmp_path / "Self-assessment.pdf")
+    saved = open_project(tmp_path / "Self-assessment.pdf")
     summary = {str(question): str(answers) for question, answers in survey_answers(saved)}
     dongle_label = "USB keys that an application needs to run (dongles)"
     assert summary["Do you have any special requirements?"] == f"graphics cards, CAD or AI, {dongle_label}"

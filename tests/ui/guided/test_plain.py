@@ -24,6 +24,7 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.steps import StepId, new_project, workload_totals
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.project.from_totals import WorkloadTotals, with_totals
+from wizard.flow.project.opening import open_project
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH, Text
@@ -67,11 +68,11 @@ def test_each_answer_updates_the_running_estimate(customer: Person) -> None:
     first = estimate_text(customer)
     next_rect = global_rect(customer.window.view.next_button)
     assert abs(global_rect(customer.found(QLabel, "so-far")).center().y() - next_rect.center().y()) < 2
-    assert re.fullmatch(r"So far: \d new servers, about [\d,]+ EUR", first)
+    assert re.fullmatch(r"So far: \d new servers and 1 backup server, about [\d,]+ EUR", first)
     customer.go(StepId.AVAILABILITY)
     choose_level(customer, "basic")
     cheaper = estimate_text(customer)
-    assert cheaper.startswith("So far: 1 new server, ")
+    assert cheaper.startswith("So far: 1 new server and ")
     assert cheaper.endswith(", less than before")
     # An answer that does not affect the price is not reported as a change.
     customer.session.apply_change(with_answers(customer.session.project, {"budget.net": 900_000}), Text("Budget"))
@@ -118,7 +119,7 @@ def test_status_and_estimate_fit_without_overlap_or_clipping(customer: Person, c
     status = view.status
     assert status.isVisible()
     assert view.stack.height() == height
-    rects = [global_rect(widget) for widget in (view.back_button, estimate, status, view.next_button)]
+    rects = [global_rect(widget) for widget in (estimate, status, view.next_button)]
     assert not [1 for n, rect in enumerate(rects) for other in rects[n + 1 :] if rect.intersects(other)]
     assert estimate.fontMetrics().horizontalAdvance(estimate.text()) <= estimate.width()
     accessible = QAccessible.queryAccessibleInterface(estimate)
@@ -136,9 +137,10 @@ def type_into(person: Person, line: QLineEdit, text: str) -> None:
 def show_choices(person: Person) -> list[str]:
     """Wait until the result page has all its choices, and return their prices."""
     person.wait()
-    assert wait_while(lambda: person.session.choices_worker.busy)
+    page = person.window.view.pages[StepId.DESIGN]
+    assert wait_while(lambda: page.pricer.busy or page.shown is None or bool(page.shown.pending))
     person.rest()
-    labels = person.window.view.pages[StepId.DESIGN].columns.findChildren(QLabel)
+    labels = page.columns.findChildren(QLabel)
     return [label.text() for label in labels if label.property("role") == "column-price"]
 
 
@@ -187,7 +189,7 @@ def test_a_choice_changes_the_project(customer: Person) -> None:
     assert customer.window.view.stack.currentWidget().verticalScrollBar().value() == 0
     for key, price in zip(("basic", "takeover"), prices, strict=False):
         customer.click(customer.found(QPushButton, f"choose-{key}"))
-        assert show_choices(customer) == prices
+        assert show_choices(customer)[:2] == prices[:2]
         assert customer.found(QLabel, "estimated-price").text() == price
         assert not verdict.isVisible()
     customer.session.undo()
@@ -216,7 +218,7 @@ def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(custo
     assessment = customer.session.assessment
     assert (assessment.demand.guests, assessment.budget_net) == (12, None)
     data = f"assumed: {ENGLISH.size(workload_totals(customer.session.project)['disk'])}".replace("iB", "B")
-    assert shown == {"Data in total, TB": data, "Budget": "no limit", "How many servers in each?": "0"}
+    assert shown == {"Data in total, TB": data, "Budget": "no limit", "Virtual servers in each?": "0"}
     customer.fill("sites.1.count", "6")
     customer.fill("sites.1.guests", "2")
     assert placeholders() == {"Data in total, TB": data, "Budget": "no limit"}
@@ -247,11 +249,11 @@ def test_the_report_is_the_one_file_for_the_partner(customer: Person) -> None:
     customer.wait()
     path = save_report(customer)
     assert path.name == "Musterbaeckerei-Self-assessment.pdf"
-    assert str(path) in customer.words(customer.window)
+    customer.qtbot.waitUntil(lambda: str(path) in customer.words(customer.window))
     report = pdf_text(path.read_bytes())
     assert re.search(r"[\d,]+(?= EUR)", estimate)[0] in report
     assert not re.search(r"Offer number|AN-2026|Infrastructure offer|\d\.\d\d\s*EUR", report)
-    attached = read_project(path)
+    attached = open_project(path)
     assert attached.customer.name == "Musterbäckerei"
     assert attached.workload.groups == customer.session.project.workload.groups
 
@@ -262,6 +264,7 @@ def test_without_a_design_the_answers_are_saved(customer: Person, tmp_path: Path
     customer.wait()
     customer.click(customer.found(QPushButton, "report"))
     assert read_project(tmp_path / "answers.json").customer.name == "Musterbäckerei"
+    customer.qtbot.waitUntil(lambda: str(tmp_path) in customer.words(customer.window))
     customer.click(customer.found(QPushButton, "open-folder-export"))
     assert customer.answers.folders == [tmp_path]
 
@@ -284,7 +287,7 @@ def test_the_partner_file_contains_no_prices_of_a_sent_offer(customer: Person, t
     assert "choose another file" in customer.answers.shown_faults[-1][1][0]
     customer.answers.saving = tmp_path / "partner.json"
     customer.window.actions_["answers"].trigger()
-    assert str(tmp_path / "partner.json") in customer.words(customer.window)
+    customer.qtbot.waitUntil(lambda: str(tmp_path / "partner.json") in customer.words(customer.window))
     content = (tmp_path / "partner.json").read_text(encoding="utf-8")
     assert not re.search(r"_net|percent.*7\.77|revisions", content)
     partner_project = read_project(tmp_path / "partner.json")

@@ -116,7 +116,7 @@ def test_f1_opens_the_guide_for_the_current_page(open_window: OpenWindow) -> Non
     person.rest()
     person.window.actions_["help"].trigger()
     german_guide = person.window.guide
-    assert "Weiß ich nicht" in german_guide.browser.toPlainText()
+    assert "Kunden legen ihr System" in german_guide.browser.toPlainText()
     german_guide.close()
 
 

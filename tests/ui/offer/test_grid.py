@@ -128,9 +128,11 @@ def test_costs_leave_the_screen_with_one_switch_and_never_reach_an_export(person
     open_documents(person)
     for key, button, is_internal in (("documents", "save-draft", False), ("prices", "export-costing", True)):
         click_tab(person, key)
-        person.click(person.found(QPushButton, button))
+        with person.qtbot.waitSignal(person.window.exports.exported, timeout=60_000, check_params_cb=bool) as exported:
+            person.click(person.found(QPushButton, button))
         person.wait()
-        (path,) = person.window.exports.written_files
+        (path,) = exported.args[0]
+        assert (path in person.window.exports.written_files) != is_internal, "Documents names no costing"
         assert ("777.77" in " ".join(extract_all_texts(path.name, path.read_bytes()))) == is_internal
     person.click(person.found(QPushButton, "more-margin"))
     person.click(person.found(QCheckBox, "show-costs"))

@@ -103,7 +103,7 @@ def test_drill_simulates_the_chosen_design(show: Show, case: str) -> None:
 
 def test_plain_result_describes_the_chosen_design(show: Show) -> None:
     for case, statement in (
-        ("server-check", "If a server fails, work resumes"),
+        ("server-check", "Work stops for"),
         ("backup-only", "Your existing servers stay as they are"),
         ("nothing", "Recovery depends on your existing backup"),
         ("little-memory", "cannot be promised"),
@@ -112,6 +112,6 @@ def test_plain_result_describes_the_chosen_design(show: Show) -> None:
         person.session.set_plain(plain=True)
         person.wait()
         assert statement in person.words()
-        assert ("work resumes" in person.words()) == (case == "server-check")
+        assert ("Work stops for" in person.words()) == (case == "server-check")
         person.session.set_plain(plain=False)
         person.wait()

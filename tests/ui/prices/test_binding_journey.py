@@ -254,7 +254,7 @@ def select_row(tool, number):
 def test_only_ticked_rows_are_imported(person, tmp_path):
     tool = open_list(person, write_distributor_list(tmp_path / "list.csv"))
     assert {outcome for _, outcome in report_rows(tool)} == {"Proposed", "Unknown part"}
-    assert "19 of 19 rows ticked for import · 30 rows match no part" in tool.price_list.report.summary.text()
+    assert "19 of 49 rows will be used · 30 rows match no part" in tool.price_list.report.summary.text()
     table = select_row(tool, part_number("9454P"))
     assert [table.currentIndex().siblingAtColumn(n).data() for n in (2, 3)] == ["AMD EPYC 9454P 48C tray", "3,107.29"]
     box = table.visualRect(table.currentIndex().siblingAtColumn(0))

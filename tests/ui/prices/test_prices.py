@@ -87,7 +87,7 @@ def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWin
         ("boot-m2-480gb", "Unknown currency"),
         ("ssd-sata-ri-0.96tb", "Unreadable"),
     ]
-    assert tool.price_list.report.summary.text().startswith("1 part is imported · 1 price changes")
+    assert tool.price_list.report.summary.text().startswith("1 of 6 rows will be used · 1 price changes")
     choose_by_data(tool.price_list.report.kind_combo, "unknown-part")
     assert report_rows(tool) == [("4711", "Unknown part")]
     choose_by_data(tool.price_list.report.kind_combo, "")

@@ -16,6 +16,7 @@ from PySide6.QtWidgets import (
     QComboBox,
     QLabel,
     QLineEdit,
+    QRadioButton,
     QScrollBar,
     QTableView,
     QToolButton,
@@ -108,6 +109,8 @@ def test_every_control_has_a_name_and_can_be_reached(open_window: OpenWindow) ->
                     assert control.accessibleName(), (step.id, control)
                     if control.objectName().startswith(("minus-", "plus-")):
                         continue  # the field between them is the Tab stop, and the arrow keys step
+                    if isinstance(control, QRadioButton) and control.group() and not control.isChecked():
+                        continue  # the checked one is the Tab stop, and the arrow keys choose
                     if isinstance(control, DeviceButton):
                         continue  # the picture is the Tab stop, and the arrow keys select a device
                     assert control.focusPolicy() & Qt.FocusPolicy.TabFocus, (step.id, control.accessibleName())
@@ -162,9 +165,10 @@ def test_navigation_buttons_align_with_the_page_edges(open_window: OpenWindow) -
             view = person.window.view
             cards = [card for card in view.stack.currentWidget().findChildren(Card) if card.isVisible()]
             lefts, rights = zip(*map(_horizontal_extent, cards), strict=True)
-            assert min(lefts) == _horizontal_extent(view.back_button)[0], (plain, step)
-            if plain:  # In expert mode, Next stands below the panel.
+            if plain:  # The questions have no Back. In expert mode, Next stands below the panel.
                 assert max(rights) == _horizontal_extent(view.next_button)[1], step
+            else:
+                assert min(lefts) == _horizontal_extent(view.back_button)[0], step
 
 
 def _horizontal_extent(widget: QWidget) -> tuple[int, int]:

@@ -166,4 +166,4 @@ def test_plain_mode_explains_how_to_count_virtual_servers(open_window: OpenWindo
     person.session.set_plain(plain=True)
     person.rest()
     person.go(StepId.WORKLOAD)
-    assert "one machine with 14 virtual servers counts as 14" in person.words()
+    assert "Count each virtual server, not the machines" in person.words()
