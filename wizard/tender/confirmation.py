@@ -6,6 +6,7 @@ An answer that is written in the buyer's list gets an entry in the project that 
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable
 from hashlib import sha256
 from typing import Final
@@ -23,8 +24,11 @@ from wizard.model.inputs.tender import (
 )
 from wizard.model.parts.configuration import NO_HARDWARE, Configuration
 from wizard.model.results.design import Design
+from wizard.tender.feature_statements import statement_facts
 
 _DIGEST_LENGTH: Final = 16
+_DECIMAL_SIZE: Final = re.compile(r" \([\d.,]+ TB\)")
+"""As in “17.63 TiB (19.3 TB)”. Stored digests were taken without it."""
 
 
 def hardware_digest(configuration: Configuration) -> str:
@@ -39,14 +43,15 @@ def design_digest(design: Design | None) -> str:
 
 def record_figures(proofs: Iterable[Proof]) -> tuple[CopiedFigure, ...]:
     """Return figures with the digests of their values. Some change without the hardware, such as the retention."""
-    digests = {proof.key: sha256(str(proof.value).encode()).hexdigest()[:_DIGEST_LENGTH] for proof in proofs}
+    values = {proof.key: _DECIMAL_SIZE.sub("", str(proof.value)) for proof in proofs}
+    digests = {key: sha256(value.encode()).hexdigest()[:_DIGEST_LENGTH] for key, value in values.items()}
     return tuple(CopiedFigure(key=key, digest=digest) for key, digest in sorted(digests.items()))
 
 
 def copied_proofs(stored: TenderAnswer | None, proofs: Iterable[Proof]) -> tuple[Proof, ...]:
     """Return an answer's copied figures as the design has them now."""
     keys = set() if stored is None else {figure.key for figure in stored.copied}
-    return tuple({proof.key: proof for proof in proofs if proof.key in keys}.values())
+    return tuple({proof.key: proof for proof in (*statement_facts(), *proofs) if proof.key in keys}.values())
 
 
 def _canonical_text(value: object) -> str:

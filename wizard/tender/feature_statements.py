@@ -10,7 +10,7 @@ from functools import cache
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.offer.source_urls import source_url
-from wizard.model.inputs.tender import Requirement
+from wizard.model.inputs.tender import STATEMENT_SUBJECT, Proof, Requirement
 from wizard.model.values.text import Text
 
 
@@ -27,6 +27,17 @@ class Statement:
     def evidence(self) -> str:
         """The source with its URL."""
         return f"{self.source} ({source_url(self.source)})"
+
+    @property
+    def fact(self) -> Proof:
+        """The statement as a fact to cite. Its label is its evidence, since no chapter of the bid has it."""
+        return Proof(STATEMENT_SUBJECT, "", Text("{text}", text=self.evidence), self.text, key=f"statement/{self.key}")
+
+
+@cache
+def statement_facts() -> tuple[Proof, ...]:
+    """Return all statements as facts."""
+    return tuple(statement.fact for statement in bundled_statements().values())
 
 
 @cache

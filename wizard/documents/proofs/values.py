@@ -7,7 +7,7 @@ from typing import Any
 
 from wizard.model.inputs.tender import Amount, AmountBound, AmountScope, Proof
 from wizard.model.values.text import Text
-from wizard.model.values.units import MINUTES_PER_HOUR, SECONDS_PER_MINUTE
+from wizard.model.values.units import MINUTES_PER_HOUR, SECONDS_PER_MINUTE, TB
 
 CLUSTER_SCOPES: tuple[AmountScope, ...] = ("total", "failed", "guests")
 
@@ -28,7 +28,11 @@ def count_proof(
 
 
 def size_proof(subject: str, chapter: str, label: Text, size: int, **extra: Any) -> Proof:
-    return Proof(subject, chapter, label, Text("{size:size}", size=size), Amount("bytes", size), **extra)
+    value = Text("{size:size}", size=size)
+    if subject in ("capacity", "raw", "backup space"):
+        # Buyers mostly ask for TB. Rounding up could reach their figure.
+        value = Text("{size:size} ({n:number} TB)", size=size, n=Fraction(size * 10 // TB, 10))
+    return Proof(subject, chapter, label, value, Amount("bytes", size), **extra)
 
 
 def duration_proof(subject: str, chapter: str, label: Text, minutes: int | Fraction, **extra: Any) -> Proof:
