@@ -95,6 +95,16 @@ class Settings(BaseModel):
     machine_lists: tuple[MachineMapping, ...] = Field(default=(), max_length=MAX_SAVED_MAPPINGS)
     """Saved column mappings for customers' machine lists, most recent first."""
 
+    tender_lists: tuple[tuple[str, str], ...] = ()
+    """The paths of a project and of its buyer's list, most recent first."""
+
+    def with_tender_list(self, project: Path, requirements: Path) -> Settings:
+        """Return settings that remember a project's list."""
+        name = str(project.absolute())
+        others = [pair for pair in self.tender_lists if pair[0] != name]
+        lists = ((name, str(requirements.absolute())), *others)
+        return self.model_copy(update={"tender_lists": lists[:MAX_SAVED_MAPPINGS]})
+
     def with_mapping(self, mapping: PriceMapping | RequirementMapping | MachineMapping) -> Settings:
         """Return settings with this mapping saved, replacing one of the same kind with the same headings."""
         field_name = _MAPPING_FIELDS[type(mapping)]

@@ -75,6 +75,8 @@ class BidDraft:
     """The project that was sized."""
     hardware: str
     """Digest of the offered hardware."""
+    internal: Offer | None = None
+    """The bidder's view of the offer."""
 
     def is_current(self, project: Project) -> bool:
         """Return whether a project differs from the sized one in nothing but its answers and offer number."""
@@ -173,9 +175,11 @@ class TenderService:
 
         bid = change_terms(project, mode="tender")
         usual = usual_particulars(project.customer.language, order)
-        offer = offer_with_drill_results(make_offer(bid, self._size(bid, on), on=on, usual=usual, size=self._size))
+        assessment = self._size(bid, on)
+        offer = offer_with_drill_results(make_offer(bid, assessment, on=on, usual=usual, size=self._size))
+        internal = make_offer(bid, assessment, on=on, view="internal", usual=usual)
         proposed = propose_answers(requirement_list, offer)
-        return BidDraft(offer, proposed, collect_proofs(offer), project, design_digest(offer.design))
+        return BidDraft(offer, proposed, collect_proofs(offer), project, design_digest(offer.design), internal)
 
     def refresh_answers(self, project: Project, draft: BidDraft) -> tuple[Answer, ...]:
         """Return the answers after the bidder has edited one; the draft of another design proves nothing."""
@@ -185,6 +189,21 @@ class TenderService:
         if not draft.is_current(project):
             return apply_bidder_answers([Answer(answer.requirement, None) for answer in draft.proposed], project)
         return apply_bidder_answers(draft.proposed, project, draft.proofs, draft.hardware)
+
+    def remember_list(self, project: Path, requirements: Path) -> None:
+        """Note a saved project's list in the settings; the project itself goes to other computers."""
+        from wizard.persistence.faults import SaveFault
+        from wizard.persistence.settings import update_settings
+
+        with suppress(SaveFault):
+            update_settings(lambda settings: settings.with_tender_list(project, requirements))
+
+    def remembered_list(self, project: Path) -> Path | None:
+        """Return the list that was last open with a saved project."""
+        from wizard.persistence.settings import read_settings
+
+        name = dict(read_settings().tender_lists).get(str(project.absolute()))
+        return None if name is None else Path(name)
 
     def earlier_answers(self) -> tuple[EarlierAnswer, ...]:
         """Return the manual answers of earlier tenders, newest first."""
