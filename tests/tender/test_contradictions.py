@@ -21,17 +21,16 @@ from wizard.model.inputs.tender import ManualEntry, Requirement
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.tender.answers import (
-    answer_as_shown,
     change_bidder_answer,
     check_answers,
     confirm_answers,
     copy_shown_figures,
     describe_unread_parts,
 )
-from wizard.tender.limits import describe_limits
+from wizard.tender.citing import with_status
 from wizard.tender.parsing.rows import parse_requirement_row
 from wizard.tender.service import TenderService
-from wizard.tender.unprinted import describe_unprinted
+from wizard.tender.tasks import limit_tasks, price_tasks
 
 SERVICE = TenderService(SIZER.size)
 
@@ -42,7 +41,11 @@ def answered_with_yes(tmp_path, text, **answers):
     listed = SERVICE.open_list(write_workbook(tmp_path / "buyer.xlsx", sheets)).requirement_list
     project = deal_of(30, **{"offer__warranty": "3 years", **answers}).project
     draft = SERVICE.draft_answers(project, listed, DAY)
-    return answer_as_shown(project, draft.proposed[0], draft.hardware, is_met=True), draft, listed
+    return with_status(project, draft.proposed[0], draft.hardware, "fulfilled"), draft, listed
+
+
+def checklist_of(offer):
+    return [task.line for task in (*limit_tasks(offer, ENGLISH), *price_tasks(offer, ENGLISH))]
 
 
 @pytest.mark.slow
@@ -116,7 +119,7 @@ def test_only_the_checklist_has_reservations_and_no_file_a_default_date():
     sheet = openpyxl.load_workbook(BytesIO(price_sheet(offer, ENGLISH))).active
     documents = [offer_document(offer, ENGLISH, edition=edition).blocks for edition in ("offer", "annex")]
     printed = repr((documents, list(sheet.values))).replace("\\xa0", " ")
-    checklist = " ".join(map(str, describe_unprinted(offer, ENGLISH)))
+    checklist = " ".join(map(str, checklist_of(offer)))
     for reservation in ("Training", "we recommend at most", "Changes since"):
         assert reservation in checklist
         assert reservation not in printed
@@ -133,7 +136,7 @@ def test_a_suppliers_shorter_service_moves_to_the_checklist():
     line = replace(line, article=replace(line.article, contents=contents))
     offer = replace(offer, groups=(replace(offer.groups[0], lines=(line,)),))
     assert printed_contents(line, offer) == [contents[0]]
-    assert any("on-site service" in str(text) for text in describe_unprinted(offer, ENGLISH))
+    assert any("on-site service" in str(text) for text in checklist_of(offer))
 
 
 @pytest.mark.slow
@@ -166,7 +169,7 @@ def test_a_copied_figure_in_a_filled_list_is_no_explanation(tmp_path):
 
 def test_the_checklist_has_limits_and_response_times():
     offer = deal_of(30, preferences__topology="hci-ceph", preferences__nodes_per_site=3).offer
-    checklist = " ".join(map(str, describe_limits(offer)))
+    checklist = " ".join(map(str, checklist_of(offer)))
     assert "does not rebuild" in checklist
     assert "Proxmox support responds within" in checklist
 

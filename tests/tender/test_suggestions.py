@@ -3,7 +3,7 @@
 import pytest
 
 from tests.support.engine.projects import make_project
-from wizard.model.inputs.tender import Answer, Requirement
+from wizard.model.inputs.tender import Answer, EarlierAnswer, Requirement
 from wizard.persistence import tender_history
 from wizard.tender.answers import set_bidder_answer
 from wizard.tender.service import TenderService
@@ -14,6 +14,7 @@ SERVICE = TenderService(size=None)
 
 def answered(*texts, **fields):
     project = make_project()
+    fields.setdefault("comment", "Enclosed.")
     for row, text in enumerate(texts, 1):
         project = set_bidder_answer(project, Requirement(row, "", text, "exclusion"), status="fulfilled", **fields)
     return project
@@ -73,3 +74,12 @@ def test_only_the_latest_pasted_lists_are_kept():
     paths = [tender_history.store_pasted_list(f"- {n} servers") for n in range(tender_history.MAX_PASTED_LISTS + 2)]
     assert paths[-1].exists()
     assert sum(path.exists() for path in paths) == tender_history.MAX_PASTED_LISTS
+
+
+@pytest.mark.parametrize(
+    ("words", "is_suggested"), [("Two days on site.", True), ("At Northfield’s town hall.", False), (None, False)]
+)
+def test_only_words_without_the_other_buyers_name_are_suggested(words, is_suggested):
+    (stored,) = answered("Training for three administrators, at least two days", comment=words).tender
+    history = [EarlierAnswer(answer=stored, source="Northfield Council")]
+    assert bool(suggest(make_project(), "Hands-on administrator training for four staff", history)) == is_suggested

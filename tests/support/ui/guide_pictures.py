@@ -25,6 +25,7 @@ from tests.support.ui import fakes
 from tests.support.ui.person import displayed_text, wait_for_pending_steps
 from tests.support.ui.screenshots import dispose_window, wait_for_assessment
 from tests.support.ui.tool_scenes import wait_for_tool
+from tests.support.ui.waiting import wait_while
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
@@ -227,11 +228,11 @@ def _price_list_pictures(window: MainWindow) -> Iterator[GuidePicture]:
 def _tender_pictures(window: MainWindow) -> Iterator[GuidePicture]:
     window.tools.open_tender()
     tool = cast("TenderTool", window.tools.current)
-    tool.resize(_TOOL_WIDTH, 520)
     wait_for_tool(tool)
     tool.handle_files([sample_files()["sample-requirements.csv"]])
+    wait_while(lambda: tool.busy or tool.waiting, _PRICING_TIMEOUT_MS)
     wait_for_tool(tool)
-    yield GuidePicture("tender", tool, 520, _TOOL_WIDTH)
+    yield GuidePicture("tender", tool, tool.height(), tool.width())
     tool.reject()
     wait_for_tool(tool)
 

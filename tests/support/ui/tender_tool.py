@@ -9,9 +9,8 @@ from pathlib import Path
 from typing import cast
 
 import pytest
-from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QComboBox, QPushButton
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.paths import DEALS
 from tests.support.tender.bids import write_buyer_workbook
@@ -20,12 +19,11 @@ from tests.support.ui.person import Person
 from tests.support.ui.tool_scenes import wait_for_tool
 from wizard.app import build_services
 from wizard.persistence.projects import read_project
-from wizard.ui.tender.answers import answer_columns
 from wizard.ui.tender.tool import TenderTool
 
 OpenWindow = Callable[..., Person]
 EXAMPLE = DEALS / "vmware-replacement.json"
-COLUMN_KEYS = [column.key for column in answer_columns()]
+COLUMN_KEYS = ["id", "text", "klass", "status", "offered"]
 
 
 @pytest.fixture
@@ -58,23 +56,40 @@ def wait_until_idle(person: Person) -> None:
 
 
 def open_requirement_list(person: Person) -> TenderTool:
-    person.click(cast("QPushButton", current_tool(person).findChild(QPushButton, "open-list")))
+    person.click(current_tool(person).open_button)
     wait_until_idle(person)
     return current_tool(person)
 
 
 def cell_text(tool: TenderTool, row: int, key: str) -> str:
-    return str(tool.model.index(row, COLUMN_KEYS.index(key)).data())
+    """Return a cell of the table, not counting the headings."""
+    model = tool.answers.table.rows
+    return model.index(model.all_records().index(tool.shown.answers[row]), COLUMN_KEYS.index(key)).data()
+
+
+def select_row(tool: TenderTool, row: int) -> None:
+    tool.show_page(0)
+    tool.answers.table.select_where(lambda answer: answer == tool.shown.answers[row])
+
+
+def blockers(tool: TenderTool) -> str:
+    tool.show_page(1)
+    return "\n".join(f"{line.title} {line.text}" for line in tool.checklist.blockers.lines)
+
+
+def click_button(person: Person, name: str) -> None:
+    person.rest()
+    person.click(person.found(QPushButton, name))
+    wait_until_idle(person)
+
+
+def write_draft(person: Person) -> None:
+    tool = current_tool(person)
+    tool.show_page(1)
+    person.click(tool.draft_button)
 
 
 def choose_status(person: Person, row: int, status: str) -> None:
     tool = current_tool(person)
-    tool.view.setFocus()
-    tool.view.setCurrentIndex(tool.model.index(row, COLUMN_KEYS.index("status")))
-    QTest.keyClick(tool.view, Qt.Key.Key_F2)
-    # The editor of the previous cell is only deleted in the next event-loop iteration.
-    (combo,) = [box for box in tool.view.findChildren(QComboBox) if box.isVisible()]
-    labels = [combo.itemText(index) for index in range(combo.count())]
-    for _ in range(labels.index(status) - combo.currentIndex()):
-        QTest.keyClick(combo, Qt.Key.Key_Down)
-    person.press("Return")
+    select_row(tool, row)
+    QTest.keyClick(tool.answers.table, {"fulfilled": "y", "not": "n"}[status])

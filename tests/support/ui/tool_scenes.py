@@ -128,13 +128,10 @@ def _tender_states(window: MainWindow) -> Iterator[tuple[str, ToolDialog]]:
         tool.handle_files([path])
         wait_for_tool(tool)
         yield "tender", tool
-        tool.columns_fold.button.setChecked(True)
-        index = tool.model.index(3, 4)
-        tool.model.setData(index, "W" * 1001)
+        tool.columns_button.click()
         wait_for_tool(tool)
-        yield "tender-columns", tool
-        tool.session.drop_drafts(tool.model.path)
-        tool.columns_fold.button.setChecked(False)
+        yield "tender-columns", tool.columns
+        tool.columns.accept()
         tool.show_page(1)
         wait_for_tool(tool)
         yield "tender-checklist", tool

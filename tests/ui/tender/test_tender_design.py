@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from tests.support.days import DAY
 from tests.support.importers.books import write_workbook
@@ -14,7 +15,17 @@ from tests.support.tender.answers import PROJECT
 from tests.support.tender.fitting import EMPTY, PRESCRIBED, write_list
 from tests.support.ui import fakes
 from tests.support.ui.person import Person
-from tests.support.ui.tender_tool import cell_text, choose_status, current_tool, open_requirement_list, wait_until_idle
+from tests.support.ui.tender_tool import (
+    blockers,
+    cell_text,
+    choose_status,
+    click_button,
+    current_tool,
+    open_requirement_list,
+    select_row,
+    wait_until_idle,
+    write_draft,
+)
 from wizard.app import build_services
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
@@ -47,13 +58,13 @@ def open_tool(
 def test_one_click_turns_the_list_into_hardware(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
     write_list(tmp_path, *PRESCRIBED)
     tool = current_tool(person := open_tool(EMPTY))
-    assert "2 processors per node, 512 GiB of memory" in tool.advisor.proposal.label.text()
-    assert (cell_text(tool, 3, "status"), tool.draft_button.isEnabled()) == ("not answered", False)
-    person.click(tool.advisor.proposal.buttons[0])
+    assert "2 processors per node, 512 GiB of memory" in tool.answers.strip.label.text()
+    assert (cell_text(tool, 3, "status"), tool.draft_button.isEnabled()) == ("Still open", False)
+    person.click(person.found(QPushButton, "apply-requirements"))
     wait_until_idle(person)
-    assert [cell_text(tool, row, "status") for row in range(4)] == ["fulfilled"] * 4
-    assert not tool.advisor.proposal.isVisible()
-    person.click(tool.draft_button)
+    assert [cell_text(tool, row, "status") for row in range(4)] == ["Proven"] * 4
+    assert not tool.answers.strip.isVisible()
+    write_draft(person)
     wait_until_idle(person)
     (filled,) = (tmp_path / "bid" / "draft").glob("*.csv")
     assert filled.read_text("utf-8").count(";fulfilled;") == 4
@@ -62,16 +73,19 @@ def test_one_click_turns_the_list_into_hardware(open_tool: Callable[[Project], P
 def test_a_missed_requirement_shows_its_fix(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
     write_list(tmp_path, "At least 6 servers", "Redundant fans", klass="B")
     tool = current_tool(person := open_tool(PROJECT))
-    assert [cell_text(tool, row, "status") for row in range(2)] == ["not met", "not answered"]
-    assert not tool.advisor.proposal.isVisible()
-    tool.view.setCurrentIndex(tool.model.index(0, 0))
-    assert "6 nodes per site. Extra cost" in tool.advisor.selected.label.text()
-    person.click(tool.advisor.selected.buttons[0])
-    wait_until_idle(person)
-    assert cell_text(tool, 0, "status") == "fulfilled"
+    assert [cell_text(tool, row, "status") for row in range(2)] == ["Not met", "Still open"]
+    assert not tool.answers.strip.isVisible()
+    select_row(tool, 0)
+    assert "6 nodes per site" in tool.answers.card.strip.label.text()
+    shown = tool.answers.card.strip.amount.text()
+    before = tool.draft.offer.total_net
+    click_button(person, "apply-fix")
+    assert shown == f"+{tool.draft.offer.total_net - before:,.0f} EUR"
+    assert person.focus() is tool.answers.table
+    assert cell_text(tool, 0, "status") == "Proven"
     person.press("Ctrl+Z")
     wait_until_idle(person)
-    assert cell_text(tool, 0, "status") == "not met"
+    assert cell_text(tool, 0, "status") == "Not met"
 
 
 def test_manual_answers_are_confirmed_again_after_a_fix(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
@@ -80,18 +94,16 @@ def test_manual_answers_are_confirmed_again_after_a_fix(open_tool: Callable[[Pro
     tool = current_tool(person := open_tool(PROJECT))
     choose_status(person, 1, "fulfilled")
     wait_until_idle(person)
-    assert not tool.unconfirmed.isVisible()
-    person.click(tool.advisor.proposal.buttons[0])
+    assert cell_text(tool, 1, "status") == "Yes"
+    person.click(person.found(QPushButton, "apply-requirements"))
     wait_until_idle(person)
-    assert [cell_text(tool, row, "status") for row in (1, 2)] == ["fulfilled (to be confirmed)"] * 2
-    assert not tool.write_button.isEnabled()
-    tool.view.setCurrentIndex(tool.model.index(1, 0))
-    person.click(tool.actions_panel.confirm_button)
-    wait_until_idle(person)
-    assert "answered requirement 3." in tool.unconfirmed.label.text()
-    person.click(tool.unconfirmed.buttons[0])
-    wait_until_idle(person)
-    assert [cell_text(tool, row, "status") for row in range(3)] == ["fulfilled"] * 3
+    assert [cell_text(tool, row, "status") for row in (1, 2)] == ["To check"] * 2
+    assert "2 answers were given for another design" in blockers(tool)
+    select_row(tool, 1)
+    click_button(person, "confirm-answer")
+    assert "answered requirement 3." in tool.answers.strip.label.text()
+    click_button(person, "confirm-answers")
+    assert [cell_text(tool, row, "status") for row in range(3)] == ["Proven", "Yes", "Yes"]
 
 
 def test_an_answer_without_hardware_notices_a_change_before_the_tool_opens(
@@ -100,7 +112,7 @@ def test_an_answer_without_hardware_notices_a_change_before_the_tool_opens(
     write_list(tmp_path, "Redundant fans")
     old = with_answer(PROJECT, "tender", (TenderAnswer(row=2, requirement="Redundant fans", status="fulfilled"),))
     tool = current_tool(person := open_tool(old))
-    assert cell_text(tool, 0, "status") == "fulfilled"
+    assert cell_text(tool, 0, "status") == "Yes"
     tool.reject()
     person.session.open(old, None)
     person.wait()
@@ -108,25 +120,23 @@ def test_an_answer_without_hardware_notices_a_change_before_the_tool_opens(
     person.wait()
     person.press("Ctrl+Shift+T")
     tool = open_requirement_list(person)
-    assert cell_text(tool, 0, "status") == "fulfilled (to be confirmed)"
+    assert cell_text(tool, 0, "status") == "To check"
     person.press("Ctrl+Z")
     wait_until_idle(person)
-    assert cell_text(tool, 0, "status") == "fulfilled"
+    assert cell_text(tool, 0, "status") == "Yes"
 
 
 def test_the_bidder_decides_an_open_scope(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
     write_list(tmp_path, "At least 1 TB RAM")
     tool = current_tool(person := open_tool(PROJECT))
-    assert (cell_text(tool, 0, "status"), tool.advisor.proposal.buttons[0].isVisible()) == (
-        "per server or in total?",
-        False,
-    )
-    tool.view.setCurrentIndex(tool.model.index(0, 0))
-    for button, status in zip(tool.advisor.scope.buttons, ("not met", "fulfilled"), strict=True):
-        person.click(button)
-        wait_until_idle(person)
-        assert cell_text(tool, 0, "status") == status
-        assert tool.advisor.proposal.buttons[0].isVisible() == (status == "not met")
+    assert (cell_text(tool, 0, "offered"), tool.answers.strip.isVisible()) == ("per server or in total?", False)
+    click_button(person, "scope-each")
+    assert (cell_text(tool, 0, "status"), tool.answers.strip.isVisible()) == ("Not met", True)
+    menu = tool.answers.card.menu
+    menu.aboutToShow.emit()
+    next(action for action in menu.actions() if action.text() == "In total").trigger()
+    wait_until_idle(person)
+    assert (cell_text(tool, 0, "status"), tool.answers.strip.isVisible()) == ("Proven", False)
 
 
 def test_every_sheet_is_answered_and_an_unclear_one_is_decided_once(
@@ -135,15 +145,15 @@ def test_every_sheet_is_answered_and_an_unclear_one_is_decided_once(
     rows = [["No.", "Requirement", "Type", "Answer"], [1, "At least 8 cores", "A"], [2, "At least 64 GB RAM", "A"]]
     write_workbook(tmp_path / "list.csv", {"Cover": [["Tender 17"]], "Servers": rows, "HCI appliance": rows})
     tool = current_tool(person := open_tool(PROJECT))
-    assert [cell_text(tool, row, "status") for row in range(4)] == ["fulfilled"] * 2 + ["which machine?"] * 2
-    assert tool.view.columnWidth(0) > tool.view.fontMetrics().horizontalAdvance("HCI appliance/1")
-    person.click(tool.advisor.section.buttons[0])
-    wait_until_idle(person)
-    assert [cell_text(tool, row, "status") for row in range(4)] == ["fulfilled"] * 4
-    choose_status(person, 2, "fulfilled")
+    assert [cell_text(tool, row, "status") for row in range(4)] == ["Proven"] * 2 + ["Still open"] * 2
+    assert "HCI appliance" in tool.answers.table.rows.all_records()
+    click_button(person, "machine-node")
+    assert [cell_text(tool, row, "status") for row in range(4)] == ["Proven"] * 4
+    choose_status(person, 2, "not")
     wait_until_idle(person)
     assert [(answer.sheet, answer.row) for answer in person.session.project.tender] == [("HCI appliance", 2)]
-    tool.columns_fold.select_sheet(2)
-    tool.columns_fold.form.assign_column("Requirement", "")
+    tool.columns.select_sheet(2)
+    tool.columns.form.assign_column("Requirement", "")
     wait_until_idle(person)
-    assert "they were not read: Cover, HCI appliance." in tool.counts_label.text()
+    click_button(person, "tab-checklist")
+    assert "they were not read: Cover, HCI appliance." in person.words(tool.checklist.files)

@@ -4,10 +4,20 @@ from __future__ import annotations
 
 import pytest
 from PySide6.QtGui import QGuiApplication
+from PySide6.QtTest import QTest
 
 from tests.support.tender.links import link_to
 from tests.support.ui.person import Person
-from tests.support.ui.tender_tool import cell_text, choose_status, current_tool, person, short_debounce, wait_until_idle  # noqa: F401 - a fixture
+from tests.support.ui.tender_tool import (  # noqa: F401 - a fixture
+    cell_text,
+    choose_status,
+    current_tool,
+    person,
+    select_row,
+    short_debounce,
+    wait_until_idle,
+    write_draft,
+)
 from wizard.model.values.text import Text
 from wizard.tender.answers import change_bidder_answer
 from wizard.ui.tender.tool import TenderTool
@@ -17,7 +27,7 @@ pytestmark = pytest.mark.slow
 
 def paste(person: Person, text: str) -> TenderTool:  # noqa: F811
     QGuiApplication.clipboard().setText(text)
-    person.click(current_tool(person).paste_button)
+    current_tool(person).paste_button.click()
     wait_until_idle(person)
     return current_tool(person)
 
@@ -25,39 +35,41 @@ def paste(person: Person, text: str) -> TenderTool:  # noqa: F811
 def test_a_linked_row_is_rechecked_when_the_design_changes(person: Person) -> None:  # noqa: F811
     guests = sum(group.count for group in person.session.project.workload.groups)
     tool = paste(person, f"Mandatory requirements\n- Frobnicates at least {guests} VMs\n- ISO 9001")
-    assert "answer sheet" in tool.counts_label.text()
+    assert str(tool.bundle.files[-1].title) == "Answer sheet"
     link = link_to(next(proof for proof in tool.draft.proofs if proof.subject == "guests"), "at least", guests)
     linked = change_bidder_answer(person.session.project, tool.draft.proposed[0].requirement, link=link)
     person.session.apply_change(linked, Text("Answer"))
     wait_until_idle(person)
-    assert cell_text(tool, 0, "status") == "fulfilled (linked)"
+    assert cell_text(tool, 0, "status") == "Proven"
     project = person.session.project
     workload = project.workload.model_copy(update={"groups": project.workload.groups[1:]})
     person.session.apply_change(project.model_copy(update={"workload": workload}), Text("Answer"))
     wait_until_idle(person)
-    assert cell_text(tool, 0, "status") == "not fulfilled (linked)"
-    assert f"at least {guests} required" in tool.actions_panel.link_label.text()
-    person.click(tool.actions_panel.unlink_button)
+    assert cell_text(tool, 0, "status") == "Not met"
+    assert f"at least {guests} required" in tool.answers.card.strip.label.text()
+    menu = tool.answers.card.menu
+    menu.aboutToShow.emit()
+    next(action for action in menu.actions() if action.text() == "Remove link").trigger()
     assert person.session.project.tender == ()
 
 
 def test_an_earlier_answer_is_applied_only_on_request_and_can_be_forgotten(person: Person) -> None:  # noqa: F811
     tool = paste(person, "- Certified to ISO 9001\n- Certified to ISO 27001")
+    tool.columns.accept()
+    QTest.keyClicks(tool.answers.card.fields["comment"], "Enclosed.")
     choose_status(person, 0, "fulfilled")
-    tool.view.setCurrentIndex(tool.model.index(1, 0))
-    assert cell_text(tool, 1, "status") == "not answered; see earlier answer"
-    assert "“9001” then, “27001” now" in tool.actions_panel.notice.accessibleName()
-    person.click(tool.actions_panel.use_button)
-    assert cell_text(tool, 1, "status") == "fulfilled"
-    person.click(tool.draft_button)
+    assert "“9001” then, “27001” now" in person.words(tool.answers.card)
+    QTest.keyClick(tool.answers.table, "e")
+    assert [cell_text(tool, 1, key) for key in ("status", "offered")] == ["Still open", "“Enclosed.”"]
+    write_draft(person)
     wait_until_idle(person)
     person.session.apply_change(person.session.project.model_copy(update={"tender": ()}), Text("Answer"))
     paste(person, "- ISO 27001 certified")
-    assert cell_text(tool, 0, "status") == "not answered; see earlier answer"
+    assert tool.answers.card.earlier.isVisible()
     person.answers.agrees = True
-    person.click(tool.actions_panel.forget_button)
+    tool.forget_action.trigger()
     wait_until_idle(person)
-    assert cell_text(tool, 0, "status") == "not answered"
+    assert not tool.answers.card.earlier.isVisible()
     paste(person, " ")
     assert person.answers.shown_faults
-    assert tool.model.rowCount() == 1
+    assert len(tool.shown.answers) == 1

@@ -159,7 +159,7 @@ def test_a_list_dropped_while_the_tender_tool_is_built_is_read(open_window: Open
     drop_file(tool, path)
     person.qtbot.waitUntil(lambda: tool.opened_list is not None, timeout=20_000)
     person.rest()
-    assert tool.model.rowCount() == 5
+    assert len(tool.shown.answers) == 5
     tool.cancel()
 
 

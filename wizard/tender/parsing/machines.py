@@ -114,3 +114,8 @@ def of_backup_server(
         is_certain = condition.is_certain and condition.subject != "drives"
         renamed.append(replace(condition, subject=backup_subject(condition.subject), is_certain=is_certain))
     return tuple(renamed), chapters
+
+
+def names_site(text: str) -> bool:
+    """Return whether a text mentions a site, or its loss."""
+    return bool(_NAMES_SITE.search(text)) or any(word in text.casefold() for word in ("disaster", "katastroph"))

@@ -1,79 +1,230 @@
-"""The bid checklist: blockers and the bidder's remaining tasks."""
+"""The Checklist page: what blocks the bid, what to compare and to price, its terms and its files."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Final
 
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFrame, QVBoxLayout, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QBoxLayout, QCheckBox, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
+from wizard.documents.formatting import truncate_line
+from wizard.flow.guided.steps import StepId
+from wizard.flow.offer.bid_terms import BID_TERMS, check_binding_date
+from wizard.flow.offer.open_points import open_points
+from wizard.flow.offer.order_checks import GENERIC_PRODUCT
+from wizard.model.inputs.tender import Answer, Requirement
+from wizard.model.labels.names import abbreviate_names
+from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
-from wizard.ui.runtime.scheduler import WorkSteps
+from wizard.tender.products import ProductName, propose_products
+from wizard.tender.row_states import row_state, short_facts
+from wizard.tender.tasks import BidTask, TaskPlace
+from wizard.ui.offer.documents.confirmation import PriceConfirmation
+from wizard.ui.state.session import Session
+from wizard.ui.tender.action_row import Action
+from wizard.ui.tender.design import DesignAdvisor
+from wizard.ui.tender.facts import SIDE_WIDTH, describe_fact
+from wizard.ui.tender.line_card import CheckLine, LineCard, create_blocker_mark
+from wizard.ui.tender.products import ProductForm
+from wizard.ui.tender.shown_bid import ShownBid
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import clear_layout, create_label, not_none, suspend_layout_and_painting
-from wizard.ui.widgets.scroll import ScrollArea
+from wizard.ui.widgets.base import create_label, create_separator, set_style_property
+from wizard.ui.widgets.fields.project_fields import create_field
+from wizard.ui.widgets.scroll import ScrollPage
 
-if TYPE_CHECKING:
-    from wizard.tender.bid_files import BidBundle
+_PLACES: Final[dict[TaskPlace, tuple[Text, StepId]]] = {
+    "support": (Text("Change level"), StepId.BUDGET),
+    "backup": (Text("Change backup"), StepId.AVAILABILITY),
+    "design": (Text("Open Design"), StepId.DESIGN),
+    "prices": (Text("Open Prices"), StepId.OFFER),
+}
+_VENDOR_PATH: Final = "offer.vendor"
+_MAX_MISSED_LINES: Final = 30
 
 
-_SECTION_SPACING = 12
-_LINES_PER_STEP = 8
-_ChecklistLine = tuple[str, str, str]
-"""Text, style role and severity level."""
+class BidChecklist(ScrollPage):
+    """Each line leads to the place where it is settled."""
 
+    row_requested = Signal(object)
+    step_requested = Signal(object)
+    documents_requested = Signal()
+    columns_requested = Signal()
+    confirmation_requested = Signal()
 
-class BidChecklist(ScrollArea):
-    """Checklist lines with a symbol each, grouped under headings."""
-
-    def __init__(self) -> None:
+    def __init__(self, session: Session, advisor: DesignAdvisor) -> None:
         super().__init__()
-        self.setObjectName("checklist")
-        self.setWidgetResizable(True)
-        self.setFrameShape(QFrame.Shape.NoFrame)
-        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self._session = session
+        self._advisor = advisor
         self.setAccessibleName(tr("Bid checklist"))
-        inner = QWidget()
-        inner.setObjectName("page")
-        self._rows = QVBoxLayout(inner)
-        self._rows.setContentsMargins(0, 6, 0, 6)
-        self._rows.setSpacing(4)
-        self.setWidget(inner)
-        self._lines: list[_ChecklistLine] = []
+        self.blockers = self._build_blockers()
+        self.compare = LineCard(tr("Compare with your answers"), tr("no figure checks these"))
+        self.price = LineCard(tr("Check your price"), tr("only you see this; a yes adds no item"))
+        self.files = LineCard(tr("Files to upload"), tr("without your own terms"))
+        self.annex = QCheckBox(tr("With technical annex"))
+        self.annex.setObjectName("with-annex")
+        self.annex.setAccessibleName(self.annex.text())
+        self.annex.setChecked(session.bid is not None and session.bid.with_annex)
+        self.files.add(self.annex)
+        self.enclosed = LineCard(tr("Usually enclosed"), tr("you add these"))
+        self._enclosures = create_label("", wrap=True)
+        self.enclosed.add(self._enclosures)
+        self._side = _stacked(self._build_terms(), self.files, self.enclosed)
+        content = QWidget()
+        self._columns = QHBoxLayout(content)
+        self._columns.setContentsMargins(0, 0, 0, 0)
+        self._columns.setSpacing(10)
+        self._columns.addWidget(_stacked(self.blockers, self.compare, self.price), 1)
+        self._columns.addWidget(self._side)
+        self.setWidget(content)
 
-    def refresh_steps(self, bundle: BidBundle | None, blockers: Sequence[Text]) -> WorkSteps:
-        """Show the checklist, a few lines per step: blockers at once, the rest once the documents are built."""
-        if (lines := _checklist_lines(bundle, blockers)) == self._lines:
-            return
-        self._lines = []
-        with suspend_layout_and_painting(not_none(self.widget())):
-            clear_layout(self._rows)
-            for number, line in enumerate(lines, start=1):
-                self._add_line(*line)
-                if number % _LINES_PER_STEP == 0:
-                    yield
-            self._rows.addStretch(1)
-            # The last labels become visible in the next event-loop iteration.
-            yield
-        self._lines = lines
+    def _build_blockers(self) -> LineCard:
+        card = LineCard("", has_blockers=True)
+        self.products = ProductForm(self._session)
+        self.confirmation = PriceConfirmation(self._session)
+        self._question = QWidget()
+        grid = QGridLayout(self._question)
+        grid.setContentsMargins(0, 0, 0, 4)
+        grid.setHorizontalSpacing(10)
+        grid.addWidget(create_separator(), 0, 0, 1, 2)
+        grid.addWidget(create_blocker_mark(), 1, 0, Qt.AlignmentFlag.AlignVCenter)
+        grid.addWidget(self.confirmation, 1, 1)
+        card.add(self.products)
+        card.add(self._question)
+        return card
 
-    def _add_line(self, text: str, role: str, level: str) -> None:
-        if role == "heading" and self._rows.count():
-            self._rows.addSpacing(_SECTION_SPACING)
-        line_label = create_label(text, role, wrap=True)
-        if level:
-            line_label.setProperty("level", level)
-        self._rows.addWidget(line_label)
+    def _build_terms(self) -> LineCard:
+        card = LineCard(tr("Terms"))
+        self.fields = {path: create_field(self._session, path) for path in (_VENDOR_PATH, *BID_TERMS)}
+        vendor, day, years, warranty = self.fields.values()
+        row = QHBoxLayout()
+        for field in (day, years):
+            row.addWidget(field, 1, Qt.AlignmentFlag.AlignTop)
+        card.add(vendor)
+        card.body.addLayout(row)
+        card.add(warranty)
+        return card
+
+    def set_narrow(self, *, is_narrow: bool) -> None:
+        """Put the right column below the left one, or beside it."""
+        self._columns.setDirection(QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight)
+        self._side.setMinimumWidth(SIDE_WIDTH)
+        self._side.setMaximumWidth(self.maximumWidth() if is_narrow else SIDE_WIDTH)
+
+    def show_bid(self, bid: ShownBid) -> None:
+        """Show the blockers at once, and the rest when the documents are built."""
+        for field in self.fields.values():
+            field.refresh()
+        self._show_blockers(bid)
+        tasks = () if bid.bundle is None else bid.bundle.tasks
+        for card, key in ((self.compare, "compare"), (self.price, "price")):
+            card.show_lines([self._task_line(task) for task in tasks if task.card == key])
+            card.setVisible(bool(card.lines))
+        notes = [self._task_line(task) for task in tasks if task.card == "files"]
+        self.files.show_lines([*_file_lines(bid), *notes])
+        self._enclosures.setText("\n".join(f"•  {localise(task.text)}" for task in tasks if task.card == "enclosed"))
+        self.enclosed.setVisible(bool(self._enclosures.text()))
+
+    def _show_blockers(self, bid: ShownBid) -> None:
+        offer = None if bid.draft is None else bid.draft.internal
+        lines = list(self._answer_blockers(bid.answers))
+        products: Sequence[ProductName] = ()
+        if offer is None:
+            action = Action(tr("Open Workload"), "open-workload", partial(self.step_requested.emit, StepId.WORKLOAD))
+            lines.append(CheckLine(tr("The bid has no design yet."), "", [action]))
+        else:
+            products = propose_products(offer, self._session.services.language(offer.project.customer.language))
+            lines += self._offer_blockers(offer)
+        if products:
+            title = tr("{n:part has|parts have} no product name or part number.", n=len(products))
+            hint = tr("These are the catalogue’s examples. Correct them to what you will deliver.")
+            action = Action(tr("Offer these products"), "offer-products", self.products.offer_products)
+            lines.append(CheckLine(title, hint, [action]))
+        self.blockers.show_lines(lines)
+        self.products.show_products(products)
+        self.confirmation.show_offer(offer)
+        self.confirmation.setEnabled(not bid.is_outdated)
+        self._question.setHidden(self.confirmation.isHidden())
+        count = len(lines) + (not self.confirmation.isHidden())
+        heading = tr("{n:thing blocks|things block} the bid", n=count) if count else tr("✓ Nothing blocks the bid")
+        self.blockers.heading.setText(heading)
+        set_style_property(self.blockers.heading, "level", "" if count else "good")
+
+    def _answer_blockers(self, answers: Sequence[Answer]) -> Iterator[CheckLine]:
+        blocking = [answer for answer in answers if answer.blocks or answer.is_contradicted]
+        missed = [answer for answer in blocking if row_state(answer) == "missed"]
+        yield from map(self._missed_line, missed[:_MAX_MISSED_LINES])
+        others = [answer for answer in blocking if row_state(answer) != "missed"]
+        still_open = [answer for answer in others if answer.status is None]
+        refused = [answer for answer in others if answer.status is not None] + missed[_MAX_MISSED_LINES:]
+        unconfirmed = [answer for answer in answers if answer.is_unconfirmed]
+        unclear = [answer for answer in answers if answer.requirement.klass == "unknown"]
+        confirm = Action(tr("Confirm all …"), "confirm-answers", self.confirmation_requested.emit)
+        classify = Action(tr("Columns and marks …"), "classify", self.columns_requested.emit)
+        for rows, title, actions in (
+            (still_open, Text("{n:must row is|must rows are} still open."), ()),
+            (refused, Text("{n:row is|rows are} not met, which can exclude the bid."), ()),
+            (unconfirmed, Text("{n:answer was|answers were} given for another design."), (confirm,)),
+            (unclear, Text("It is unclear whether {n:row is|rows are} a must."), (classify,)),
+        ):
+            if rows:
+                names = tr("Requirement {names}", names=abbreviate_names([row.requirement.name for row in rows]))
+                show = self._show_row(rows[0].requirement)
+                yield CheckLine(localise(title.filled(n=len(rows))), names, (show, *actions))
+
+    def _missed_line(self, answer: Answer) -> CheckLine:
+        row = answer.requirement
+        fix = self._advisor.fix_for(answer)
+        title = tr("{name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
+        text = ". ".join((*map(describe_fact, short_facts(answer)), fix.text))
+        return CheckLine(title, text, (self._show_row(row), *(fix.actions or [self._open("design")])), fix.amount)
+
+    def _offer_blockers(self, offer: Offer) -> Iterator[CheckLine]:
+        date_reasons = tuple(check_binding_date(offer))
+        # The form for the products and the question on prices stand for their own remarks.
+        remarks = (remark for remark in offer.remarks if remark.text.template != GENERIC_PRODUCT.template)
+        others = tuple(remark for remark in remarks if not remark.asks_confirmation)
+        for point in open_points(replace(offer, remarks=others)):
+            path = {"seller": _VENDOR_PATH, "warranty": "offer.warranty"}.get(point.subject)
+            if date_reasons and point.reasons == date_reasons:
+                path = "offer.binding_until"
+            action = Action(tr("Open Documents"), "open-documents", self.documents_requested.emit)
+            if path is not None:
+                action = Action(tr("Go to the field"), f"enter-{point.subject}", self.fields[path].setFocus)
+            elif point.subject == "prices":
+                action = self._open("prices")
+            elif point.subject == "design":
+                action = self._open("design")
+            yield CheckLine(localise(point.action), " ".join(map(localise, point.reasons)), [action])
+
+    def _task_line(self, task: BidTask) -> CheckLine:
+        actions = [] if task.place is None else [self._open(task.place)]
+        if task.row is not None:
+            actions.append(self._show_row(task.row))
+        return CheckLine(localise(task.title), localise(task.text), actions)
+
+    def _show_row(self, requirement: Requirement) -> Action:
+        return Action(tr("Show row"), "show-row", partial(self.row_requested.emit, requirement))
+
+    def _open(self, place: TaskPlace) -> Action:
+        text, step = _PLACES[place]
+        return Action(localise(text), f"open-{place}", partial(self.step_requested.emit, step))
 
 
-def _checklist_lines(bundle: BidBundle | None, blockers: Sequence[Text]) -> list[_ChecklistLine]:
-    all_blockers = bundle.blockers if bundle is not None else blockers
-    lines = [(tr("Blocks submission:"), "heading", "")]
-    lines += [(f"✕ {localise(text)}", "", "blocker") for text in all_blockers] or [(tr("✓ nothing"), "", "good")]
-    if bundle is None:
-        return [*lines, (tr("Checking what is left to do …"), "caption", "")]
-    lines.append((tr("Still to do:"), "heading", ""))
-    lines += [(f"☐ {localise(text)}", "", "") for text in bundle.missing]
-    lines.append((tr("Files (without your own terms):"), "heading", ""))
-    return lines + [(f"{file.name} · {len(file.content) // 1024 + 1} KiB", "", "") for file in bundle.files]
+def _file_lines(bid: ShownBid) -> Iterator[CheckLine]:
+    for file in () if bid.bundle is None else bid.bundle.files:
+        if file.title is not None:
+            yield CheckLine("", localise(file.title), amount=file.name.rpartition(".")[2].upper())
+
+
+def _stacked(*cards: QWidget) -> QWidget:
+    box = QWidget()
+    column = QVBoxLayout(box)
+    column.setContentsMargins(0, 0, 0, 0)
+    column.setSpacing(10)
+    for card in cards:
+        column.addWidget(card)
+    column.addStretch(1)
+    return box

@@ -1,20 +1,24 @@
-"""The column mapping of the buyer's list, one sheet at a time."""
+"""The column mapping of the buyer's list, one sheet at a time, and the meaning of its marks and sections."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from itertools import zip_longest
 from typing import Final
 
-from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QHBoxLayout, QWidget
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QDialog, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.model.inputs.tender import RequirementField, RequirementList
 from wizard.model.values.text import Text
 from wizard.tender.service import OpenedRequirementList
 from wizard.ui.inventory.column_mapping import MappableFields
+from wizard.ui.tender.action_row import ActionRow, Prompt
 from wizard.ui.text.i18n import tr
+from wizard.ui.theme import apply_style_sheet
 from wizard.ui.tools.column_mapping import ColumnMappingForm
-from wizard.ui.widgets.base import ComboBox, create_button, create_label
-from wizard.ui.widgets.collapsible import CollapsibleSection
+from wizard.ui.widgets.base import ComboBox, create_button, create_label, not_none
+from wizard.ui.widgets.scroll import ScrollPage
 
 _FIELD_LABELS: Final[dict[RequirementField, Text]] = {
     "text": Text("Requirement"),
@@ -28,13 +32,18 @@ _FIELD_LABELS: Final[dict[RequirementField, Text]] = {
 }
 
 
-class SheetColumns(CollapsibleSection):
+class ColumnsDialog(QDialog):
     """``mapped`` carries the index of a sheet and the heading of each of its fields."""
 
     mapped = Signal(int, dict)
 
-    def __init__(self) -> None:
-        super().__init__(tr("Map columns"), name="tender-columns")
+    def __init__(self, parent: QWidget) -> None:
+        super().__init__(parent)
+        apply_style_sheet(self)
+        self.setWindowTitle(tr("Columns and marks"))
+        self.setAccessibleName(self.windowTitle())
+        self._choice_rows: list[ActionRow] = []
+        self.body = self._build_frame()
         self._opened: OpenedRequirementList | None = None
         self.body.addWidget(self._build_sheet_row())
         self.form = ColumnMappingForm(MappableFields(_FIELD_LABELS, numeric=("weight",)))
@@ -42,7 +51,7 @@ class SheetColumns(CollapsibleSection):
         self.body.addWidget(self.form)
         # Only the bidder can confirm that a list has no classes; every requirement is then an exclusion criterion.
         self.no_class_prompt = QWidget()
-        none_button = create_button(tr("None: all are exclusion criteria"), name="no-classes")
+        none_button = create_button(tr("None: every row is a must"), name="no-classes")
         none_button.clicked.connect(lambda: self.form.assign_column("", "class"))
         row = QHBoxLayout(self.no_class_prompt)
         row.setContentsMargins(0, 0, 0, 0)
@@ -50,6 +59,33 @@ class SheetColumns(CollapsibleSection):
         row.addWidget(self.class_question, 1)
         row.addWidget(none_button)
         self.body.addWidget(self.no_class_prompt)
+        self.body.addStretch(1)
+
+    def _build_frame(self) -> QVBoxLayout:
+        content = QWidget()
+        body = QVBoxLayout(content)
+        page = ScrollPage()
+        page.setWidget(content)
+        close_button = create_button(tr("Close"), "primary", name="close-columns")
+        close_button.clicked.connect(self.accept)
+        frame = QVBoxLayout(self)
+        frame.addWidget(page, 1)
+        frame.addWidget(close_button, 0, Qt.AlignmentFlag.AlignRight)
+        return body
+
+    def open(self) -> None:
+        """Show the dialog, a little smaller than the tool."""
+        tool = not_none(self.parentWidget())
+        self.resize(tool.width() * 7 // 8, tool.height() * 2 // 3)
+        super().open()
+
+    def show_choices(self, prompts: Sequence[Prompt]) -> None:
+        """Show the marks and sections, each with the buttons that change its meaning."""
+        while len(self._choice_rows) < len(prompts):
+            self._choice_rows.append(ActionRow())
+            self.body.insertWidget(self.body.count() - 1, self._choice_rows[-1])
+        for row, prompt in zip_longest(self._choice_rows, prompts):
+            row.show_prompt(prompt)
 
     def _build_sheet_row(self) -> QWidget:
         self._sheet_row = QWidget()
@@ -66,7 +102,7 @@ class SheetColumns(CollapsibleSection):
         return self._sheet_row
 
     def show_list(self, opened: OpenedRequirementList, *, corrected: bool) -> None:
-        """Show a list. A new one starts at the first sheet that needs attention, and unfolds if there is one."""
+        """Show a list. A new one starts at the first sheet that needs attention, and opens if there is one."""
         self._opened, shown = opened, self.sheets.currentIndex()
         lists = [opened.list_on(table) for table in opened.tables]
         self.sheets.clear()
@@ -75,9 +111,8 @@ class SheetColumns(CollapsibleSection):
             self.sheets.addItem(f"{table.name} ({state})")
         self._sheet_row.setVisible(len(lists) > 1)
         is_unclear = opened.requirement_list is None or any(map(_has_unknown_class, lists))
-        self.setVisible(is_unclear or any(table.columns for table in opened.tables))
-        if is_unclear:
-            self.button.setChecked(True)
+        if is_unclear and not self.isVisible():
+            self.open()
         if corrected:
             self.sheets.setCurrentIndex(shown)
             self._show_sheet()
@@ -101,12 +136,11 @@ class SheetColumns(CollapsibleSection):
         table = self._opened.tables[self.sheets.currentIndex()]
         columns = self._opened.columns_of(table)
         self.form.show_table(table, columns)
-        for widget in (self.form, self.button):
-            widget.setVisible(bool(table.columns))
+        self.form.setVisible(bool(table.columns))
         self.class_question.setText(
-            tr("Which column shows whether a requirement is an exclusion criterion? Select “Class” above it.")
+            tr("Which column shows whether a row is a must? Select “Class” above it.")
             if table.columns
-            else tr("What marks the exclusion criteria? Add a heading such as “Mandatory requirements” to the text.")
+            else tr("Which rows are a must? Add a heading such as “Mandatory requirements” to the text.")
         )
         self.no_class_prompt.setVisible(self._opened.list_on(table) is not None and "class" not in columns)
 

@@ -1,75 +1,63 @@
-"""The questions about a buyer's list as a whole: what a mark means, and what its empty column is for."""
+"""The questions about a buyer's list as a whole: its marks, its empty column and its unclear sections."""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import get_args
 
-from PySide6.QtCore import Signal
-
-from wizard.model.inputs.tender import MarkClass
+from wizard.model.inputs.tender import MarkClass, RequirementField, SectionMachine
 from wizard.model.values.text import Text
-from wizard.tender.answers import REQUIREMENT_CLASS_LABELS, describe_proposed_column
-from wizard.tender.marks import choose_mark_class, mark_questions, open_mark_questions
+from wizard.tender.answers import describe_proposed_column
+from wizard.tender.marks import choose_mark_class, mark_questions
+from wizard.tender.row_states import CLASS_NAMES
+from wizard.tender.sections import MACHINE_LABELS, UnclearSection, choose_machine, describe_section
 from wizard.tender.service import OpenedRequirementList
 from wizard.ui.state.session import Session
-from wizard.ui.tender.design import ActionRow
+from wizard.ui.tender.action_row import Action, Prompt
 from wizard.ui.text.i18n import localise, tr
 
 
-class MarkQuestion(ActionRow):
-    """Asks for the class of one unknown mark at a time."""
+def mark_prompts(session: Session, opened: OpenedRequirementList, *, with_decided: bool = False) -> Iterator[Prompt]:
+    """Ask for the class of each unknown mark."""
 
-    def __init__(self, session: Session) -> None:
-        buttons = []
-        for klass in get_args(MarkClass):
-            label = tr("{text:title}", text=REQUIREMENT_CLASS_LABELS[klass])
-            buttons.append((label, f"mark-{klass}", partial(self._choose, klass)))
-        super().__init__(*buttons)
-        self._session = session
-        self._mark = ""
+    def choose(mark: str, klass: MarkClass) -> None:
+        session.apply_change(choose_mark_class(session.project, mark, klass), Text("Marks in the buyer’s list"))
 
-    def show_list(self, opened: OpenedRequirementList | None, selected_mark: str) -> None:
-        """Ask about the selected mark, so that a choice can be changed, or else about the first open one."""
-        listed = None if opened is None else opened.requirement_list
-        requirements = () if listed is None else listed.all_requirements
-        self._mark = selected_mark or next(iter(open_mark_questions(requirements, self._session.project)), "")
-        question = mark_questions(requirements).get(self._mark)
-        self.show_text("" if question is None else localise(question))
-
-    def _choose(self, klass: MarkClass) -> None:
-        project = choose_mark_class(self._session.project, self._mark, klass)
-        self._session.apply_change(project, Text("Marks in the buyer’s list"))
+    listed = opened.requirement_list
+    names = {klass: tr("{text:title}", text=CLASS_NAMES[klass]) for klass in get_args(MarkClass)}
+    for mark, question in mark_questions(() if listed is None else listed.all_requirements).items():
+        chosen = session.project.tender_marks.get(mark)
+        if with_decided or chosen is None:
+            actions = [Action(name, f"mark-{klass}", partial(choose, mark, klass)) for klass, name in names.items()]
+            yield Prompt(localise(question), actions, lead=names.get(chosen, ""))
 
 
-class ColumnQuestion(ActionRow):
-    """Proposes a sheet's only empty column. ``mapped`` carries the sheet's index and the field's heading."""
+def column_prompts(
+    opened: OpenedRequirementList, map_columns: Callable[[int, dict[RequirementField, str]], None]
+) -> Iterator[Prompt]:
+    """Propose each sheet's only empty column."""
+    for index, table in enumerate(opened.tables):
+        listed = opened.list_on(table)
+        if listed is not None and listed.proposed_field is not None and not opened.is_pasted:
+            fill = partial(map_columns, index, {listed.proposed_field: listed.empty_columns[0]})
+            leave = partial(map_columns, index, {listed.proposed_field: ""})
+            actions = Action(tr("Fill it in"), "fill-column", fill), Action(tr("Leave it empty"), "leave-column", leave)
+            yield Prompt(localise(describe_proposed_column(listed)), actions)
 
-    mapped = Signal(int, dict)
 
-    def __init__(self) -> None:
-        super().__init__(
-            (tr("Fill it in"), "fill-column", lambda: self._map(self._heading)),
-            (tr("Leave it empty"), "leave-column", lambda: self._map("")),
-        )
-        self._sheet = 0
-        self._field = ""
-        self._heading = ""
+def section_prompts(
+    session: Session, sections: Iterable[UnclearSection], *, with_decided: bool = False
+) -> Iterator[Prompt]:
+    """Ask which machine each unclear section describes."""
 
-    def show_list(self, opened: OpenedRequirementList | None) -> None:
-        """Ask about the first sheet that has such a column."""
-        if opened is None or opened.is_pasted:
-            self.show_text("")
-            return
-        for index, table in enumerate(opened.tables):
-            listed = opened.list_on(table)
-            if listed is not None and listed.proposed_field is not None:
-                self._sheet = index
-                self._field = listed.proposed_field
-                self._heading = listed.empty_columns[0]
-                self.show_text(localise(describe_proposed_column(listed)))
-                return
-        self.show_text("")
+    def choose(section: UnclearSection, machine: SectionMachine) -> None:
+        session.apply_change(choose_machine(session.project, section, machine), Text("Machine of a section"))
 
-    def _map(self, heading: str) -> None:
-        self.mapped.emit(self._sheet, {self._field: heading})
+    for section in sections:
+        if section.is_understood and (with_decided or section.is_open):
+            actions = [
+                Action(localise(label), f"machine-{machine}", partial(choose, section, machine))
+                for machine, label in MACHINE_LABELS.items()
+            ]
+            yield Prompt(localise(describe_section(section)), actions)

@@ -1,0 +1,95 @@
+"""Cite facts of the bid in an answer. A cited fact follows the design, and answers nothing by itself."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.tender import MAX_CITED_FACTS, MET_STATUSES, Answer, AnswerStatus, Proof
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.tender.answers import change_bidder_answer
+from wizard.tender.confirmation import record_figures
+from wizard.tender.feature_statements import bundled_statements, find_statement
+
+_MAX_HINTS = 3
+
+
+def has_fixed_facts(answer: Answer) -> bool:
+    """Return whether the design decides a row, and with that its facts."""
+    return answer.link is not None or (answer.status is not None and not answer.own)
+
+
+def hinted_facts(answer: Answer) -> tuple[Proof, ...]:
+    """Return the facts that may bear on a row, the statement first."""
+    if has_fixed_facts(answer):
+        return ()
+    statement = find_statement(answer.requirement)
+    facts = answer.hinted if statement is None else (statement.fact, *answer.hinted)
+    return _distinct(facts)[:_MAX_HINTS]
+
+
+def ticked_facts(project: Project, answer: Answer) -> tuple[Proof, ...]:
+    """Return the facts that an answer cites. An open row starts with its statement."""
+    stored = answer.requirement.own_answer(project.tender)
+    statement = None
+    if stored is not None and stored.statement is not None:
+        statement = bundled_statements().get(stored.statement)
+    elif answer.status is None:
+        statement = find_statement(answer.requirement)
+    return _distinct(answer.proofs if statement is None else (statement.fact, *answer.proofs))
+
+
+def toggle_fact(project: Project, answer: Answer, fact: Proof) -> Project:
+    """Cite a fact, or no longer.
+
+    Raises
+    ------
+    InputFault
+        If the row has too many facts.
+    """
+    ticked = ticked_facts(project, answer)
+    others = [other for other in ticked if other.key != fact.key]
+    if len(others) == len(ticked):
+        others.append(fact)
+    if len(others) > MAX_CITED_FACTS:
+        raise InputFault(Text("A row can cite {n:fact|facts} at most.", n=MAX_CITED_FACTS))
+    return _with_facts(project, answer, others)
+
+
+def with_status(project: Project, answer: Answer, hardware: str, status: AnswerStatus) -> Project:
+    """Answer a row with its ticked facts. Only a yes keeps a statement, and a no gets the figures that miss the row."""
+    facts: Sequence[Proof] = ticked_facts(project, answer)
+    if status not in MET_STATUSES:
+        facts = [fact for fact in facts if not fact.is_statement and not has_fixed_facts(answer)]
+        # For a requirement that was not parsed, the figures only share a word with it.
+        if not facts and answer.is_understood:
+            facts = answer.hinted
+    copied = record_figures(facts[:MAX_CITED_FACTS])
+    return change_bidder_answer(project, answer.requirement, hardware=hardware, status=status, copied=copied)
+
+
+def with_words(project: Project, answer: Answer, hardware: str, field: str, words: str) -> Project:
+    """Set the bidder's ``comment``, ``value`` or ``evidence``. That confirms no answer for a changed design."""
+    requirement = answer.requirement
+    if answer.status is not None and answer.link is None:
+        project = _with_facts(project, answer, ticked_facts(project, answer)[:MAX_CITED_FACTS])
+    is_in_list = requirement.written is not None and field in requirement.written.words
+    changes = {field: words if words or is_in_list else None}
+    if not answer.is_unconfirmed:
+        changes["hardware"] = hardware
+    return change_bidder_answer(project, requirement, **changes)
+
+
+def _with_facts(project: Project, answer: Answer, facts: Sequence[Proof]) -> Project:
+    stored = answer.requirement.own_answer(project.tender)
+    # A fact that has changed keeps its old digest, so that the answer still has to be confirmed.
+    recorded = {} if stored is None else {figure.key: figure for figure in stored.copied}
+    copied = tuple(recorded.get(figure.key, figure) for figure in record_figures(facts))
+    # The empty key keeps an open row from starting with its statement again.
+    statement = None if find_statement(answer.requirement) is None else ""
+    return change_bidder_answer(project, answer.requirement, copied=copied, figures=None, statement=statement)
+
+
+def _distinct(facts: Sequence[Proof]) -> tuple[Proof, ...]:
+    return tuple({fact.key: fact for fact in facts}.values())

@@ -1,0 +1,66 @@
+"""How a row of the buyer's list stands, and what it offers, in a few words."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Final, Literal
+
+from wizard.model.inputs.tender import MET_STATUSES, Answer, Proof, RequirementClass
+from wizard.model.labels.names import join_texts
+from wizard.model.values.text import Text
+from wizard.tender.answers import describe_answer_status
+from wizard.tender.citing import has_fixed_facts
+from wizard.tender.fact_card import brief_fact
+
+RowState = Literal["proven", "yes", "no", "check", "missed", "open"]
+STATE_LABELS: Final[Mapping[RowState, Text]] = {
+    "proven": Text("Proven"),
+    "yes": Text("Yes"),
+    "no": Text("No"),
+    "check": Text("To check"),
+    "missed": Text("Not met"),
+    "open": Text("Still open"),
+}
+CLASS_NAMES: Final[Mapping[RequirementClass, Text]] = {
+    "exclusion": Text("must"),
+    "evaluated": Text("scored"),
+    "information": Text("info"),
+    "unknown": Text("unclear"),
+}
+
+
+def row_state(answer: Answer) -> RowState:
+    """Return a row's state. Only a person gives a yes or a no."""
+    if answer.is_contradicted:
+        return "missed"
+    if answer.is_unconfirmed:
+        return "check"
+    if answer.status is None:
+        return "missed" if answer.is_missed or answer.falls_short else "open"
+    if has_fixed_facts(answer):
+        return "proven" if answer.status in MET_STATUSES else "missed"
+    return "yes" if answer.status in MET_STATUSES else "no"
+
+
+def short_facts(answer: Answer) -> tuple[Proof, ...]:
+    """Return the figures that contradict a yes."""
+    if not (answer.is_missed or answer.falls_short):
+        return ()
+    sizes = tuple(fact for fact in answer.hinted if fact.amount and fact.amount.unit in ("bytes", "gigahertz"))
+    return answer.short_cited or (sizes if not answer.is_missed else ()) or answer.hinted
+
+
+def describe_offered(answer: Answer) -> Text:
+    """Return the cited values, or else the bidder's words. An unusual answer or a question comes first."""
+    facts = answer.proofs
+    if row_state(answer) == "missed":
+        facts = short_facts(answer) or facts
+    texts = list(dict.fromkeys(map(brief_fact, facts)))
+    if not texts and answer.own_words:
+        texts = [Text("“{words}”", words=answer.own_words)]
+    elif not texts:
+        texts = list(filter(None, (answer.value, answer.comment)))
+    is_written = answer.status is None and "answer" in answer.kept
+    if answer.status not in (None, "fulfilled", "not") or is_written or answer.asks_scope or answer.asks_machine:
+        texts.insert(0, describe_answer_status(answer))
+    return join_texts(texts, "; ")

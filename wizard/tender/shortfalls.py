@@ -1,0 +1,87 @@
+"""Find the figures of a bid that are below those which a row names. They contradict a yes, and never prove one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Final
+
+from wizard.model.inputs.tender import Amount, Proof
+from wizard.model.values.units import SECONDS_PER_DAY
+from wizard.tender.parsing.parser import stated_minimums
+
+_NUMBER_WORDS: Final = {
+    word: number
+    for words in ("two three four five six seven eight nine ten", "zwei drei vier fünf sechs sieben acht neun zehn")
+    for number, word in enumerate(words.split(), start=2)
+}
+_COUNT: Final = re.compile(
+    r"(?P<limit>(?:at most|not? more than|up to|max\S*(?: of)?|höchstens|nicht mehr als|bis zu|[<≤]=?) ?)?"
+    rf"(?<![\w.,+])(?P<number>\d{{1,6}}|{'|'.join(_NUMBER_WORDS)}) (?:(?:physi|identi|baugleich)\w* )?(?:cpu[- ])?"
+    r"(?:(?P<cores>cores|kernen?)|nodes|hosts|knoten)\b"
+)
+"""As in “32 physical cores” or “höchstens vier Knoten”."""
+
+
+def smaller_figures(text: str, figures: Sequence[Proof]) -> dict[Proof, Amount]:
+    """Return the sizes or clock rates, each with the row's smallest such amount, if all of them are below it."""
+    short: dict[Proof, Amount] = {}
+    for unit in ("bytes", "gigahertz"):
+        comparable = [proof for proof in figures if proof.amount is not None and proof.amount.unit == unit]
+        if comparable:
+            short |= _all_below(comparable, [amount for amount, _ in stated_minimums(text) if amount.unit == unit])
+    return short
+
+
+def smaller_counts(text: str, cited: Sequence[Proof]) -> dict[Proof, Amount]:
+    """Return the cited cores or nodes, if all of them are below the number before that word."""
+    asked_cores: list[Amount] = []
+    asked_nodes: list[Amount] = []
+    for match in _COUNT.finditer(" ".join(text.lower().split())):
+        if not match["limit"]:
+            asked = asked_cores if match["cores"] else asked_nodes
+            asked.append(Amount("count", _NUMBER_WORDS.get(match["number"]) or int(match["number"])))
+    cores = [proof for proof in cited if proof.subject.endswith("cores")]
+    nodes = [proof for proof in cited if proof.subject == "servers"]
+    return _all_below(cores, asked_cores) | _all_below(nodes, asked_nodes)
+
+
+def _all_below(figures: Sequence[Proof], asked: Sequence[Amount]) -> dict[Proof, Amount]:
+    least = min(asked, key=lambda amount: amount.number, default=None)
+    if least is None or any(proof.amount is None or proof.amount.number >= least.number for proof in figures):
+        return {}
+    return dict.fromkeys(figures, least)
+
+
+def shorter_periods(text: str, subjects: Sequence[str], proofs: Sequence[Proof]) -> tuple[Proof, ...]:
+    """Return the figures that contradict a yes. The row need not be understood as a whole, so this proves nothing."""
+    terms = {"warranty", "subscription", "support"}.intersection(subjects)
+    if terms == {"support"}:
+        if "hardware" not in text.casefold():
+            terms.add("subscription")
+        elif all(proof.subject != "support" for proof in proofs):
+            terms.add("warranty")
+    if not terms and "kept" not in subjects:
+        return ()
+    minimums = list(stated_minimums(text))
+    short = []
+    # Of several periods, the longer ones may be an option or belong to another subject.
+    months = min((amount.number for amount, _ in minimums if amount.unit == "months"), default=0)
+    for proof in proofs:
+        if proof.subject in terms and proof.amount is not None and proof.amount.number < months:
+            short.append(proof)
+    if "kept" in subjects and not all(_is_kept(amount, kinds, proofs) for amount, kinds in minimums):
+        short += (proof for proof in proofs if proof.subject in ("kept", "oldest"))
+    return tuple(short)
+
+
+def _is_kept(amount: Amount, kinds: set[str], proofs: Sequence[Proof]) -> bool:
+    """Return False if fewer daily or monthly backups are kept than an amount asks for, or none is that old."""
+    kept = {proof.key: proof.amount.number for proof in proofs if proof.amount is not None}
+    if amount.unit == "seconds":
+        return kept.get("kept/daily" if "daily" in kinds else "oldest", 0) >= amount.number
+    if amount.unit == "count" and "daily" in kinds:
+        return kept.get("kept/daily", 0) >= amount.number * SECONDS_PER_DAY
+    if amount.unit in ("count", "months") and "monthly" in kinds:
+        return kept.get("kept/monthly", 0) >= amount.number
+    return True

@@ -1,0 +1,116 @@
+"""What the bidder checks before submitting: the bid's limits, which no figure checks, and what its price lacks."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Literal, NamedTuple
+
+from wizard.documents.blocks import Paragraph, Table
+from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.prerequisites import prerequisite_blocks
+from wizard.documents.offer.scope import excluded_items
+from wizard.documents.offer.server_contents import shorter_warranties
+from wizard.flow.offer.send_checks import describe_binding_examples
+from wizard.model.inputs.tender import MET_STATUSES, Answer, Requirement
+from wizard.model.labels.names import abbreviate_names, join_texts
+from wizard.model.sales.offer import Offer
+from wizard.model.values.judgement import Level
+from wizard.model.values.text import Language, Text
+
+TaskPlace = Literal["support", "backup", "design", "prices"]
+
+
+class BidTask(NamedTuple):
+    """A line of the checklist that blocks nothing."""
+
+    card: Literal["compare", "price", "files", "terms", "enclosed"]
+    text: Text
+    title: Text | None = None
+    place: TaskPlace | None = None
+    """Where it is changed."""
+    row: Requirement | None = None
+
+    @property
+    def line(self) -> Text:
+        """The task as the checklist's file words it."""
+        if self.card == "enclosed":
+            return Text("To enclose: {name}", name=self.text)
+        text = self.text if self.title is None else Text("{label}: {text}", label=self.title, text=self.text)
+        return Text("Compare with your answers: {text}", text=text) if self.card == "compare" else text
+
+
+def limit_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
+    """Yield the response times, the design's limits and deviations, what the buyer provides, and the changes."""
+    yield from (BidTask("compare", text, Text("Support"), "support") for text in _response_times(offer))
+    limits = dict.fromkeys(offer.design.missed_requirements, "")
+    for finding in (*offer.findings, *(acceptance.finding for acceptance in offer.accepted)):
+        if finding.role == "limit" or finding.level is Level.WARNING:
+            limits[finding.text] = finding.key
+    for text, key in limits.items():
+        if key.startswith("backup."):
+            yield BidTask("compare", text, Text("Backup"), "backup")
+        else:
+            yield BidTask("compare", text, Text("Design"), "design")
+    if provided := " ".join(_provided_by_buyer(offer, language)):
+        yield BidTask("compare", Text("{text}", text=provided), Text("The buyer provides"))
+    for deviation in offer.sized.deviations:
+        yield BidTask("compare", deviation.text, Text("Deviation"), "design")
+    changes = [*offer.changed_answers]
+    changes += (Text("{label}: {text}", label=change.cause, text=change.effect) for change in offer.changes)
+    if changes:
+        title = Text("Changes since revision {label}", label=offer.changes_since)
+        yield BidTask("compare", join_texts(changes, "; "), title)
+
+
+def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
+    """Yield each explained yes against a figure, and the scored rows without a yes."""
+    without_yes = defaultdict[Text, list[Requirement]](list)
+    for answer in answers:
+        row = answer.requirement
+        if answer.status in MET_STATUSES and answer.is_explained and (answer.is_missed or answer.falls_short):
+            text = Text("In {name}, the bid has “{figure}”.", name=row.name, figure=answer.hint or "")
+            yield BidTask("compare", text, Text("You explained a yes"), row=row)
+        if row.klass not in ("evaluated", "unknown"):
+            continue
+        if answer.status in ("not", "partly"):
+            without_yes[Text("You answered no or partly")].append(row)
+        elif answer.status is None and "answer" not in answer.kept:
+            without_yes[Text("Still open")].append(row)
+    for title, rows in without_yes.items():
+        text = Text("Requirement {names}. A scored row does not exclude the bid.")
+        yield BidTask("compare", text.filled(names=abbreviate_names([row.name for row in rows])), title, row=rows[0])
+
+
+def price_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
+    """Yield what other offers print and a bid does not, because a buyer could read it as a reservation."""
+    for item in excluded_items(offer_source(offer, language)):
+        yield BidTask("price", item, Text("Not included"), "prices")
+    for line in offer.lines:
+        for row in shorter_warranties(line, offer):
+            text = Text("{item}: your supplier quotes “{stated}”. Check that your price covers the promised warranty.")
+            yield BidTask("price", text.filled(item=line.text, stated=row), Text("Warranty"), "prices")
+    for text in describe_binding_examples(offer):
+        yield BidTask("price", text, Text("Example prices"), "prices")
+
+
+def _provided_by_buyer(offer: Offer, language: Language) -> Iterator[str]:
+    for block in prerequisite_blocks(offer_source(offer, language)):
+        if isinstance(block, Paragraph):
+            yield block.text
+        elif isinstance(block, Table):
+            for row in block.rows:
+                label, *needs = row.cells
+                yield f"{label}: {'; '.join(needs).removesuffix('.')}."
+
+
+def _response_times(offer: Offer) -> Iterator[Text]:
+    items = defaultdict[Text, list[Text]](list)
+    for line in offer.lines:
+        if line.counted and line.article.response and line.article.promise is not None:
+            items[line.article.promise].append(line.text)
+    for promise, names in items.items():
+        if len(items) == 1:
+            yield promise
+        else:
+            yield Text("{promise} ({items}).", promise=promise, items=join_texts(dict.fromkeys(names), "; "))

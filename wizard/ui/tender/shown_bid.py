@@ -1,0 +1,32 @@
+"""What the pages of the tender tool show."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from wizard.model.inputs.tender import Answer, Proof
+from wizard.tender.confirmation import design_digest
+from wizard.tender.service import BidDraft, OpenedRequirementList
+
+if TYPE_CHECKING:
+    from wizard.tender.bid_files import BidBundle
+
+
+class ShownBid(NamedTuple):
+    """A list with its answers. There is no draft without a design, and no bundle until the documents are built."""
+
+    opened: OpenedRequirementList | None = None
+    answers: tuple[Answer, ...] = ()
+    draft: BidDraft | None = None
+    bundle: BidBundle | None = None
+    is_outdated: bool = False
+    """Whether the project has changed in more than its answers, and is being sized again."""
+
+    @property
+    def hardware(self) -> str:
+        """The digest of the hardware for which an answer is given."""
+        return design_digest(None) if self.draft is None else self.draft.hardware
+
+    @property
+    def proofs(self) -> tuple[Proof, ...]:
+        return () if self.draft is None else self.draft.proofs
