@@ -20,8 +20,11 @@ def project_for_report(project: Project) -> Project:
     if inventory is None or project.offer.attach_vm_list or not project.existing.runs_proxmox:
         return project
     imported = {vm.host for vm in inventory.vms}
-    for hosts in inventory.hosts:
-        imported.update(hosts.server.name.split(NAME_SEPARATOR))
+    # A node without VMs is named only among the servers.
+    servers = [hosts.server for hosts in inventory.hosts] or list(project.existing.servers)
+    servers += (server for cluster in inventory.clusters for server in cluster.servers)
+    for server in servers:
+        imported.update(server.name.split(NAME_SEPARATOR))
     aliases = {name: f"Host {number}" for number, name in enumerate(sorted(imported - {""}), start=1)}
 
     def rename(kind: str, name: str) -> str:
