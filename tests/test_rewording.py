@@ -15,12 +15,12 @@ from tests.support.reworded import stored_states
 from tests.support.tender.links import link_to
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.export.revisions import freeze_revision
-from wizard.flow.guided.questions import load_questionnaire
 from wizard.flow.offer.accepted_warnings import accept_warning
 from wizard.flow.offer.remedy_options import with_remedy_option
 from wizard.flow.offers import make_offer
 from wizard.flow.project.applications import with_default_applications
 from wizard.flow.project.from_totals import WorkloadTotals, with_totals
+from wizard.flow.project.presets import load_presets
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.tender import Requirement
 from wizard.model.values.text import ENGLISH
@@ -98,8 +98,7 @@ def test_rewording_every_sentence_changes_nothing_that_is_stored(tmp_path):
 @pytest.mark.parametrize("code", LANGUAGES)
 def test_the_names_of_guided_groups_are_recorded(code):
     """A group is recognised by its name, which the user may change; ``stored_as`` keeps the earlier ones."""
-    questionnaire = load_questionnaire()
-    for app in questionnaire.applications:
+    for app in load_presets().applications:
         assert app.text.render(language(code)) in app.stored_as
     average = with_totals(project_with(), WorkloadTotals(guests=60), language(code)).workload.groups[-1]
-    assert average.name in questionnaire.totals["stored_as"]
+    assert average.name in load_presets().totals["stored_as"]

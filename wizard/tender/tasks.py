@@ -101,7 +101,7 @@ def _provided_by_buyer(offer: Offer, language: Language) -> Iterator[str]:
         elif isinstance(block, Table):
             for row in block.rows:
                 label, *needs = row.cells
-                yield f"{label}: {'; '.join(needs).removesuffix('.')}."
+                yield f"{label}: {'; '.join(map(str, needs)).removesuffix('.')}."
 
 
 def _response_times(offer: Offer) -> Iterator[Text]:

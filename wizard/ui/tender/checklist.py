@@ -214,7 +214,9 @@ class BidChecklist(ScrollPage):
 
 
 def _file_lines(bid: ShownBid) -> Iterator[CheckLine]:
-    for file in () if bid.bundle is None else bid.bundle.files:
+    if bid.bundle is None:
+        return
+    for file in bid.bundle.files:
         if file.title is not None:
             yield CheckLine("", localise(file.title), amount=file.name.rpartition(".")[2].upper())
 

@@ -125,7 +125,8 @@ class RowCard(Card):
             line.returnPressed.connect(self.applied)
             self.fields[field] = line
             row.addWidget(line, stretch)
-        for text, status in ((tr("Yes (Y)"), "fulfilled"), (tr("No (N)"), "not")):
+        texts: dict[AnswerStatus, str] = {"fulfilled": tr("Yes (Y)"), "not": tr("No (N)")}
+        for status, text in texts.items():
             button = create_button(text, name=f"answer-{status}")
             button.clicked.connect(partial(self.answer, status))
             row.addWidget(button)
