@@ -157,3 +157,34 @@ def test_a_pasted_list_is_asked_about_too():
     pasted = PastedTable(lines, {"name": (), "count": (), "vcpus": ()})
     assert [question.field for question in pasted.as_machine_list(ENGLISH).open_questions] == ["multiples"]
     assert pasted.map_rows({"multiples": "several"}).cells == (("web01-10", 10, 2), ("db", 1, 8))
+
+
+@pytest.mark.parametrize(
+    ("headings", "disk_gib", "is_marked"),
+    [
+        ("OS Disk,App Disk", 1040, True),
+        ("Disk OS,Disk Data", 1040, True),
+        ("OS Disk,File shares", 1040, True),
+        ("OS Disk,Backup Disk", 1040, True),
+        ("System,Daten", 1040, True),
+        ("Systemplatte,Dateifreigaben", 1040, True),
+        ("OS Disk,Backup", 140, True),
+        ("OS Disk,Quota", 140, True),
+        ("Disk,File shares", 140, True),
+        ("OS Disk,Free disk", 140, False),
+        ("Disk,Backup", 140, False),
+    ],
+)
+def test_only_disks_and_shares_are_added_to_a_system_disk(read, headings, disk_gib, is_marked):
+    machines = read(f"Name,vCPU,RAM GB,{headings}\nweb,2,8,60 GB,200 GB\ndb,8,64,80 GB,700 GB\n")
+    assert totals_of(machines) == (2, 10, 72, disk_gib)
+    assert (f"“{headings.partition(',')[2]}”" in notes_of(machines)) == is_marked
+
+
+def test_a_column_of_notes_and_sizes_under_disks_stop_nothing(read):
+    machines = read(
+        "Role,vCPU,RAM per node,Disks,Notes\nWeb,2,8 GB,100 GB SSD,In the DMZ\nSQL,8,64 GB,500 GB NVMe,Busy\n"
+    )
+    assert totals_of(machines) == PLAIN
+    assert [guest.name for guest in machines.inventory.guests] == ["Web", "SQL"]
+    assert "rest of the cell" not in notes_of(machines)

@@ -16,12 +16,13 @@ from wizard.model.imported.column_meanings import SumCompared, TableInterpretati
 from wizard.model.inputs.stored_inventory import StoredInventory
 from wizard.ui.inventory.column_mapping import VM_MAPPABLE_FIELDS, ColumnMappingView
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import clear_layout, create_button, create_label, set_style_property
 
 _MIN_WIDTH: Final = 720
+_MAX_ANSWER_WIDTH = 240
 _BUTTONS_PER_ROW: Final = 3
 """Up to this many answers fit next to their question; more go below it."""
 
@@ -187,6 +188,9 @@ class ImportReviewDialog(QDialog):
                 row = QHBoxLayout()
                 column.addLayout(row)
             answer_button = create_button(text, name=f"{name}-{number}")
+            answer_button.setText(self.fontMetrics().elidedText(text, Qt.TextElideMode.ElideMiddle, _MAX_ANSWER_WIDTH))
+            if answer_button.text() != text:
+                answer_button.setToolTip(escape_tooltip(text))
             answer_button.setAccessibleDescription(question)
             answer_button.clicked.connect(on_click)
             row.addWidget(answer_button)
