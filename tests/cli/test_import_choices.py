@@ -2,7 +2,10 @@
 
 import pytest
 
+from tests.support.days import DAY
+from tests.support.importers.cluster_files import write_json_files
 from wizard.cli import main
+from wizard.flow.sizing import bundled_sizer
 from wizard.persistence.projects import read_project
 
 ROWS = """VM,Powerstate,CPUs,Memory,Provisioned MiB,Datacenter,Cluster
@@ -77,3 +80,13 @@ def test_an_impossible_plan_names_its_cause(run, tmp_path, capsys, options, caus
     assert run(*options) != 0
     assert cause in capsys.readouterr().err
     assert not (tmp_path / "p.json").exists()
+
+
+def test_new_hardware_replaces_proxmox_hosts(tmp_path):
+    rows = [{"type": "node", "node": f"pve{n}", "maxcpu": 48, "maxmem": 2**38} for n in range(3)]
+    rows.append({"type": "qemu", "node": "pve1", "vmid": 100, "maxcpu": 2, "maxmem": 2**32, "maxdisk": 2**36})
+    (path,) = write_json_files(tmp_path, resources=rows)
+    for way in ("keep", "new"):
+        out = tmp_path / f"{way}.rackwright"
+        assert main(["import", str(path), "--hardware", way, "--out", str(out)]) == 0
+        assert bundled_sizer().size(read_project(out), DAY, design_only=True).chosen.keeps_servers == (way == "keep")
