@@ -147,7 +147,8 @@ def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding
 def _check_unusable_space(figures: CephFigures) -> Iterator[RawFinding]:
     cap = figures.ideal // figures.placement.data
     unused = sum(max(0, sum(host) - cap) for host in all_hosts(figures.sites))
-    if unused:
+    # Drives of one nominal size differ by less than a percent, which nobody can act on.
+    if 100 * unused > cap:
         text = Text(
             "{unused:size} can never be used: a host stores one replica of each block, at most {cap:size}",
             unused=unused,

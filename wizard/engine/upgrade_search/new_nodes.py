@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from bisect import bisect_left
 from collections.abc import Sequence
 from itertools import islice
@@ -27,7 +28,19 @@ def configure_new_nodes(plan: ExtensionPlan, variants: Sequence[PlatformVariant]
     """Choose chassis, processors and memory for the new nodes; None if nothing suffices below ``limit`` cents.
 
     The nodes first cover only the missing totals. If a guest then cannot be placed, a few larger ones are tried.
+    Existing hosts mostly stand in a rack, so a tower is taken only if no rack server suffices at any price.
     """
+    towers = [variant for variant in variants if variant.platform.form == "tower"]
+    racks = [variant for variant in variants if variant.platform.form != "tower"]
+    if (in_rack := _cheapest_of(plan, racks, limit)) is not None:
+        return in_rack
+    as_tower = _cheapest_of(plan, towers, limit)
+    if as_tower is None or _cheapest_of(plan, racks, sys.maxsize) is not None:
+        return None
+    return as_tower
+
+
+def _cheapest_of(plan: ExtensionPlan, variants: Sequence[PlatformVariant], limit: int) -> ExtensionPlan | None:
     best = None
     catalogue = plan.context.catalogue
     by_options: dict[object, list[PlatformVariant]] = {}
