@@ -24,8 +24,10 @@ def check_array_expansion(cluster: ResolvedCluster, context: Context) -> Iterato
     if not missing:
         return
     until = array_runway(existing_capacity(array, context).usable_bytes, context).until
-    if until is not None:
-        when = Text("its datastores last until {day:month}", day=until)
+    if until is not None and reserve_on_disks(context.answers):
+        when = Text("its datastores hold the data and the planned reserve until {day:month}", day=until)
+    elif until is not None:
+        when = Text("its datastores last until {day:month}, without a reserve", day=until)
     elif reserve_on_disks(context.answers):
         when = Text("its datastores hold today’s data, but already lack part of the planned reserve")
     else:

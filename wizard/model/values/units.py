@@ -273,3 +273,8 @@ def months_between(start: date, end: date) -> int:
 def rounded_up_to_tenths(value: Fraction) -> Fraction:
     """Round up to one decimal, so that a need is never understated."""
     return Fraction(ceil_exact(value * 10), 10)
+
+
+def whole_tib(size: int) -> int:
+    """Round a size up to whole TiB, in which an array's capacity is ordered [bytes]."""
+    return (size + TIB - 1) // TIB * TIB
