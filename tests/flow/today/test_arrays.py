@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from decimal import Decimal
 
 import pytest
 
 from tests.support.days import DAY
-from tests.support.deals import Deal
+from tests.support.deals import Deal, deal_of
 from tests.support.estates import estate_of_clusters, example_estate, inventory_of, vm
 from tests.support.estates import hosts as example_hosts
 from tests.support.features import SIZER
@@ -160,7 +161,40 @@ def test_the_offer_excludes_what_an_imported_array_lacks_but_a_typed_size_is_a_l
     project = with_ways(growing_on(12), {MAIN_PLACE: way})
     offer = Deal(project).offer
     assert (offer.design.storage.usable_bytes, offer.design.blockers) == (12 * TIB, ())
-    lacking = f"1.31 TiB more capacity on your storage system: its datastores last until {offer.lasts_until:%B %Y}"
-    assert lacking in [" ".join(str(text).split()) for text in offer.exclusions]
+    (lacking,) = (" ".join(str(text).split()) for text in offer.exclusions if "capacity" in str(text))
+    assert lacking.startswith("2 TiB more capacity on your storage system"), "1.31 TiB are missing"
+    assert f"until {offer.lasts_until:%B %Y}" in lacking
+    assert "reserve" in lacking
+    assert offer.design.array_expansion_bytes == 2 * TIB
+    assert not any(" free, " in str(finding.text) for finding in offer.design.findings)
     typed = with_answers(project, {"existing.storage.0.usable": 13 * TIB})
     assert not SIZER.size(typed, DAY, design_only=True).chosen.uses_owned_storage
+
+
+@pytest.mark.slow
+def test_rack_hosts_get_a_rack_server():
+    hosts = {"count": 2, "sockets": 2, "cores": 24, "memory": "256 GiB", "drives": [{"count": 4, "size": "1.92 TB"}]}
+    existing = {"servers": [{**hosts, "name": "PowerEdge R740"}], "keep_nodes": True, "hypervisor": "vmware"}
+    groups = [{"name": "Apps", "count": 14, "vcpus": 4, "memory": "16 GiB", "disk": "200 GiB"}]
+    deal = deal_of(14, existing=existing, workload={"groups": groups}, availability={"rpo_minutes": 0})
+    assert [group.chassis.part.form for group in deal.hardware.clusters[0].groups if not group.owned] == ["rack"]
+    assert not any("never be used" in str(finding.text) for finding in deal.design.findings)
+
+
+@pytest.mark.slow
+def test_an_array_that_loses_on_price_is_not_called_impossible():
+    project = with_ways(growing_on(30), {MAIN_PLACE: "new-servers"})
+    project = with_answers(project, {"existing.storage.0.kind": "fc"})
+    catalogue = SIZER.catalogue
+    dear_cards = tuple(
+        card.model_copy(update={"price": card.price.model_copy(update={"net": Decimal(90_000)})})
+        if "fc" in card.id
+        else card
+        for card in catalogue.adapters
+    )
+    sizer = replace(SIZER, catalogue=catalogue.replaced({"adapters": dear_cards}))
+    [cluster] = clusters_to_decide(project)
+    price = price_way(project, cluster, "new-servers", sizer.size, DAY)
+    assert price.is_alternative
+    assert str(price.obstacle).startswith("New storage costs less")
+    assert not price_way(project, cluster, "new-servers", SIZER.size, DAY).is_alternative

@@ -21,6 +21,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.today.controls import GAP, DecisionCard
 from wizard.ui.widgets.base import (
     ComboBox,
+    create_button,
     set_checked_silently,
 )
 from wizard.ui.widgets.priced_choices import PricedTile, format_against_offer
@@ -54,6 +55,10 @@ class HardwareWays(DecisionCard):
             tile.toggled.connect(self._on_toggled)
             self._columns.add(tile)
         self.add(self._columns)
+        self.array_link = create_button(tr("Show the design on the array"), "link", name="array-alternative")
+        self.array_link.clicked.connect(self._open_array_design)
+        self.array_link.hide()
+        self.body.addWidget(self.array_link, 0, Qt.AlignmentFlag.AlignLeft)
 
     @property
     def cluster(self) -> PlannedCluster | None:
@@ -89,6 +94,7 @@ class HardwareWays(DecisionCard):
     def show_prices(self, prices: TodayPrices) -> None:
         """Show each way with its price, if that is known."""
         cluster = self.cluster
+        self.array_link.setVisible(cluster is not None and any(price.is_alternative for price in prices.ways.values()))
         if cluster is None:
             return
         for way in cluster.ways:
@@ -103,10 +109,15 @@ class HardwareWays(DecisionCard):
             self._drawn_for[way] = cluster.place
             tile.set_picture(equipment_scene(*way_hardware(cluster, way, price)))
         tile.set_description("…" if price is None else localise(describe_way(cluster, way, price)))
-        if price is None or (way == cluster.way and price.total_net is not None):
+        if price is None or price.is_alternative or (way == cluster.way and price.total_net is not None):
             tile.show_price("")
         else:
             tile.show_price(format_against_offer(price.total_net, self._session))
+
+    def _open_array_design(self) -> None:
+        # Only with this way do the alternatives include the array.
+        self.tiles["new-servers"].setChecked(True)
+        self._session.alternatives_requested.emit()
 
     def _forget_pictures(self) -> None:
         self._drawn_for.clear()
