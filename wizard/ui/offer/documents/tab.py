@@ -190,7 +190,7 @@ class DocumentsTab(OfferTab):
         if problems := step_status.blocking_problems(session):
             yield OpenPoint("inputs", Text("Check your answers"), problems)
         if reasons := self._tender_blockers():
-            yield OpenPoint("tender", Text("Answer the requirements"), reasons)
+            yield OpenPoint("tender", Text("Settle the requirements"), reasons)
         if (missing := describe_missing_offer(session.offer_order)) is not None:
             yield OpenPoint("files", Text("Choose a format"), (missing,))
 
@@ -230,7 +230,7 @@ class DocumentsTab(OfferTab):
         set_button_text(self.footer.main_button, action)
         self.footer.main_button.setEnabled(can_write and not self.points)
         set_button_text(self.footer.draft_button, tr("Save a copy …") if is_sent else tr("Save a draft …"))
-        self.footer.draft_button.setVisible(self._is_offer)
+        self.footer.draft_button.setVisible(self._is_offer and not self._is_renewal)
         self.footer.draft_button.setEnabled(can_write)
         self.footer.show_points(self.points, hint)
 
