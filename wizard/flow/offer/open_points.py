@@ -57,7 +57,7 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
     if not offer.project.customer.name.strip():
         yield OpenPoint("customer", Text("Enter the customer"))
     for reason in check_binding_date(offer):
-        yield OpenPoint("terms", Text("Enter the bid’s date"), (reason,))
+        yield OpenPoint("terms", Text("Enter the binding date"), (reason,))
     blockers = [remark for remark in offer.remarks if remark.level == "blocker"]
     for subject, (row, action) in _ACTIONS.items():
         remarks = [remark for remark in blockers if remark.subject == subject and not remark.asks_confirmation]

@@ -190,6 +190,7 @@ def find_alternatives(
         if _is_new(other, designs):
             designs.append(_with_distinct_name(other, designs))
     leading = _leading_designs(designs, before, printed)
+    leading += _on_unused_array(designs)[:1]
     ordered = {design.key: design for design in (*leading, *_cheapest_of_other_storage(designs), *designs)}
     yield Alternatives(tuple(ordered.values()), printed, impossible, is_complete=True, sized=(*sized, *others))
 
@@ -353,6 +354,16 @@ def _leading_designs(
     leading += (design for design in designs if design.compared in printed)
     leading += (design for design in designs if design.option is not None or design.key == "economy")
     return list({design.key: design for design in leading}.values())
+
+
+def _on_unused_array(designs: Sequence[Alternative]) -> list[Alternative]:
+    """Return the topologies on the customer's array, if the offered design leaves it unused."""
+    on_array = [
+        other for other in designs if other.change.design is not None and other.change.design.uses_owned_storage
+    ]
+    if any(other is designs[0] for other in on_array):
+        return []
+    return [other for other in on_array if other.origin == "topology"]
 
 
 def _storage_kind(design: Design) -> str:
