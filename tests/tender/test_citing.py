@@ -30,6 +30,7 @@ FACTS = {
         size_proof("backup space", "backup", Text("Usable backup"), 28_600 * GB),
         count_proof("cores", "compute", Text("Cores"), 48, scopes=("each",)),
         count_proof("servers", "compute", Text("Nodes"), 5),
+        count_proof("failures", "failure", Text("Failures"), 2),
         Proof("clock", "compute", Text("Base clock"), Text("3 GHz"), Amount("gigahertz", 3)),
         Proof("restart", "failure", Text("Restart"), Text("5 min"), Amount("seconds", 300)),
     )
@@ -62,9 +63,11 @@ class Row:
     [
         ("Usable capacity of at least {} TB, without counting deduplication or compression.", None, 19, 20),
         ("A separate backup server with at least {} TB of usable capacity, hardened.", None, 28, 30),
-        ("Current chips that never drop below {} GHz", "clock", 3, 3.1),
+        ("Current-generation chips running at {} GHz or higher", "clock", 3, 3.1),
         ("Current-generation chips, {} physical cores each", "cores", 48, 49),
         ("Ein erprobter Verbund aus {} baugleichen Knoten", "servers", "fünf", "sechs"),
+        ("The backup repository should hold {} TB net.", None, 28, 60),
+        ("A cluster of four nodes shall ride out the simultaneous failure of {} nodes", "failures", "two", "three"),
         ("For licensing reasons, {} 64 cores", "cores", "no more than", "at least"),
     ],
 )
@@ -79,8 +82,8 @@ def test_a_yes_beside_a_smaller_figure_needs_words(text, cited, met, missed):
 
 
 def test_storage_has_tb_rounded_down_and_its_earlier_digest():
-    assert str(FACTS["capacity"].value) == "17.64 TiB (19.3 TB)"
-    assert record_figures([FACTS["capacity"]])[0].digest == sha256(b"17.64 TiB").hexdigest()[:16]
+    assert str(FACTS["capacity"].value) == "17.63 TiB (19.3 TB)"
+    assert record_figures([FACTS["capacity"]])[0].digest == sha256(b"17.63 TiB").hexdigest()[:16]
 
 
 @pytest.mark.parametrize("text", ["Site RTO of 2 hours", "RTO bei Standortausfall: 4 Stunden, getestet"])

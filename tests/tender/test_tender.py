@@ -204,8 +204,9 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     to_do = [line[6:] for line in checklist.splitlines() if line.startswith("  [ ] ")]
     limits = [line for line in to_do if line.startswith("Mit Ihren Antworten abgleichen")]
     assert limits
-    to_do = [line for line in to_do if line not in limits]
-    assert to_do.pop(1).startswith("Hierfür hat das Angebot keine Position")
+    unpriced = [line for line in to_do if line.startswith("Nicht enthalten")]
+    assert unpriced
+    to_do = [line for line in to_do if line not in limits + unpriced]
     assert to_do[:5] == [
         "Prüfen Sie, ob Ihre Antworten für diese Hardware gelten: Anforderung 3.",
         "Anforderung 2: nicht beantwortet",

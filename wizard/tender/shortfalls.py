@@ -17,6 +17,7 @@ _NUMBER_WORDS: Final = {
 }
 _COUNT: Final = re.compile(
     r"(?P<limit>(?:at most|not? more than|up to|max\S*(?: of)?|höchstens|nicht mehr als|bis zu|[<≤]=?) ?)?"
+    r"(?P<failed>(?:failure|loss) of (?:any |up to )?|ausfall (?:von )?(?:bis zu )?)?"
     rf"(?<![\w.,+])(?P<number>\d{{1,6}}|{'|'.join(_NUMBER_WORDS)}) (?:(?:physi|identi|baugleich)\w* )?(?:cpu[- ])?"
     r"(?:(?P<cores>cores|kernen?)|nodes|hosts|knoten)\b"
 )
@@ -34,16 +35,19 @@ def smaller_figures(text: str, figures: Sequence[Proof]) -> dict[Proof, Amount]:
 
 
 def smaller_counts(text: str, cited: Sequence[Proof]) -> dict[Proof, Amount]:
-    """Return the cited cores or nodes, if all of them are below the number before that word."""
-    asked_cores: list[Amount] = []
-    asked_nodes: list[Amount] = []
+    """Return the cited cores, nodes or tolerated failures, if all of them are below the number before that word."""
+    asked: dict[str, list[Amount]] = {"cores": [], "servers": [], "failures": []}
     for match in _COUNT.finditer(" ".join(text.lower().split())):
+        subject = "failures" if match["failed"] else "servers"
+        if match["cores"]:
+            subject = "cores"
         if not match["limit"]:
-            asked = asked_cores if match["cores"] else asked_nodes
-            asked.append(Amount("count", _NUMBER_WORDS.get(match["number"]) or int(match["number"])))
-    cores = [proof for proof in cited if proof.subject.endswith("cores")]
-    nodes = [proof for proof in cited if proof.subject == "servers"]
-    return _all_below(cores, asked_cores) | _all_below(nodes, asked_nodes)
+            asked[subject].append(Amount("count", _NUMBER_WORDS.get(match["number"]) or int(match["number"])))
+    short: dict[Proof, Amount] = {}
+    for subject, amounts in asked.items():
+        counts = [proof for proof in cited if proof.subject.endswith(subject) and proof.subject != "backup servers"]
+        short |= _all_below(counts, amounts)
+    return short
 
 
 def _all_below(figures: Sequence[Proof], asked: Sequence[Amount]) -> dict[Proof, Amount]:

@@ -53,7 +53,10 @@ def limit_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
         else:
             yield BidTask("compare", text, Text("Design"), "design")
     if provided := " ".join(_provided_by_buyer(offer, language)):
-        yield BidTask("compare", Text("{text}", text=provided), Text("The buyer provides"))
+        yield BidTask("compare", Text("“{words}”", words=provided), Text("The buyer provides"))
+    if offer.project.offer.payment or offer.project.offer.delivery:
+        text = Text("The bid leaves out your delivery time and payment terms. Those of the tender apply.")
+        yield BidTask("compare", text, Text("Terms"))
     for deviation in offer.sized.deviations:
         yield BidTask("compare", deviation.text, Text("Deviation"), "design")
     changes = [*offer.changed_answers]
