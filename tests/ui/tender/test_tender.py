@@ -72,7 +72,7 @@ def test_answers_already_in_the_list_are_shown_as_the_bidders(person: Person, tm
     statuses = [cell_text(tool, row, "status") for row in range(4)]
     assert statuses == ["Yes", "No", "Still open", "Still open"]
     assert [cell_text(tool, row, "offered") for row in (0, 3)] == ["“liegt bei”", "“Frau Muster”"]
-    assert "1 row is not met" in blockers(tool)
+    assert "1 must row has no yes" in blockers(tool)
     choose_status(person, 1, "fulfilled")
     assert cell_text(tool, 1, "status") == "Yes"
 
@@ -242,9 +242,12 @@ def test_any_fact_is_cited_by_keyboard_in_a_narrow_window(person: Person) -> Non
     assert not tool.answers.facts.isVisible()
     select_row(tool, 4)
     person.write("f")
-    person.write("total threads")
+    person.write("threads")
     person.press("Return")
-    assert cell_text(tool, 4, "offered").startswith("Total threads: ")
+    person.qtbot.waitUntil(lambda: person.focus() is tool.answers.facts.ticks[0].box)
+    assert cell_text(tool, 4, "offered") == ""
+    person.press("Return")
+    assert cell_text(tool, 4, "offered").startswith("Threads per server: ")
     assert cell_text(tool, 4, "status") == "Still open"
     assert person.focus() is tool.answers.table
     person.write("f")

@@ -8,7 +8,7 @@ from typing import Final
 
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.tender.citing import has_fixed_facts, ticked_facts
 from wizard.tender.suggestions import AnswerSuggester
@@ -115,14 +115,19 @@ class AnswersPage(QWidget):
         return actions
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """Take the answer keys from the table. Elsewhere, Escape returns to it instead of closing the window."""
+        """Take the answer keys from the table and the facts. Escape first returns to the table."""
         if event.type() is not QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
-        if watched is not self.table:
-            if event.key() != Qt.Key.Key_Escape:
-                return False
+        if watched is not self.table and event.key() == Qt.Key.Key_Escape:
             self.table.setFocus()
             self.facts.filter.clear()
+            return True
+        focused = self.focusWidget()
+        is_on_fact = watched is self.facts and isinstance(focused, QCheckBox)
+        if watched is not self.table and not is_on_fact:
+            return False
+        if is_on_fact and isinstance(focused, QCheckBox) and event.text() == "\r":
+            focused.click()
             return True
         action = self._key_actions().get(event.text().casefold())
         if action is None or event.modifiers() & _COMMAND_KEYS or self.table.current is None:

@@ -42,6 +42,7 @@ _PLACES: Final[dict[TaskPlace, tuple[Text, StepId]]] = {
     "prices": (Text("Open Prices"), StepId.OFFER),
 }
 _VENDOR_PATH: Final = "offer.vendor"
+_TERM_PATHS: Final = {"warranty": "offer.warranty", "subscription": "budget.subscription_years"}
 _MAX_MISSED_LINES: Final = 30
 
 
@@ -60,7 +61,7 @@ class BidChecklist(ScrollPage):
         self._advisor = advisor
         self.setAccessibleName(tr("Bid checklist"))
         self.blockers = self._build_blockers()
-        self.compare = LineCard(tr("Compare with your answers"), tr("no figure checks these"))
+        self.compare = LineCard(tr("Compare with your answers"), tr("not checked against your answers"))
         self.price = LineCard(tr("Check your price"), tr("only you see this; a yes adds no item"))
         self.files = LineCard(tr("Files to upload"), tr("without your own terms"))
         self.annex = QCheckBox(tr("With technical annex"))
@@ -158,14 +159,15 @@ class BidChecklist(ScrollPage):
         yield from map(self._missed_line, missed[:_MAX_MISSED_LINES])
         others = [answer for answer in blocking if row_state(answer) != "missed"]
         still_open = [answer for answer in others if answer.status is None]
-        refused = [answer for answer in others if answer.status is not None] + missed[_MAX_MISSED_LINES:]
+        refused = [answer for answer in others if answer.status is not None]
         unconfirmed = [answer for answer in answers if answer.is_unconfirmed]
         unclear = [answer for answer in answers if answer.requirement.klass == "unknown"]
         confirm = Action(tr("Confirm all …"), "confirm-answers", self.confirmation_requested.emit)
         classify = Action(tr("Columns and marks …"), "classify", self.columns_requested.emit)
         for rows, title, actions in (
+            (missed[_MAX_MISSED_LINES:], Text("and {n:more row|more rows}"), ()),
             (still_open, Text("{n:must row is|must rows are} still open."), ()),
-            (refused, Text("{n:row is|rows are} not met, which can exclude the bid."), ()),
+            (refused, Text("{n:must row has|must rows have} no yes, so the buyer would exclude the bid."), ()),
             (unconfirmed, Text("{n:answer was|answers were} given for another design."), (confirm,)),
             (unclear, Text("It is unclear whether {n:row is|rows are} a must."), (classify,)),
         ):
@@ -179,7 +181,11 @@ class BidChecklist(ScrollPage):
         fix = self._advisor.fix_for(answer)
         title = tr("{name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
         text = ". ".join((*map(describe_fact, short_facts(answer)), fix.text))
-        return CheckLine(title, text, (self._show_row(row), *(fix.actions or [self._open("design")])), fix.amount)
+        action = self._open("backup" if any(fact.subject == "kept" for fact in short_facts(answer)) else "design")
+        for fact in short_facts(answer):
+            if fact.key in _TERM_PATHS:
+                action = Action(tr("Go to the field"), "enter-term", self.fields[_TERM_PATHS[fact.key]].setFocus)
+        return CheckLine(title, text, (self._show_row(row), *(fix.actions or [action])), fix.amount)
 
     def _offer_blockers(self, offer: Offer) -> Iterator[CheckLine]:
         date_reasons = tuple(check_binding_date(offer))

@@ -51,7 +51,7 @@ _COLUMNS: Final = (
     RecordColumn[ListRow](Text("Requirement"), lambda row: row if isinstance(row, str) else row.requirement.full_text),
     _column(Text("Class"), lambda answer: localise(CLASS_NAMES[answer.requirement.klass]), 76),
     _column(Text("Answer"), lambda answer: localise(STATE_LABELS[row_state(answer)]), 112),
-    _column(Text("Offered"), lambda answer: localise(describe_offered(answer)), 200),
+    _column(Text("We offer"), lambda answer: localise(describe_offered(answer)), 200),
 )
 
 
