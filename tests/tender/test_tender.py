@@ -207,14 +207,14 @@ def test_a_releasable_bid_is_written_for_upload(tmp_path):
     unpriced = [line for line in to_do if line.startswith("Nicht enthalten")]
     assert unpriced
     to_do = [line for line in to_do if line not in limits + unpriced]
-    assert to_do[:5] == [
+    assert any("Offen: Anforderung 2." in line for line in limits)
+    assert any("Nein oder teilweise: Anforderung 3." in line for line in limits)
+    assert to_do[:3] == [
         "Prüfen Sie, ob Ihre Antworten für diese Hardware gelten: Anforderung 3.",
-        "Anforderung 2: nicht beantwortet",
-        "Anforderung 3: teilweise erfüllt",
         f"{names[2]}: Viele Portale akzeptieren diesen Dateityp nicht",
         "Beizulegen: Eigenerklärung (EEE)",
     ]
-    assert all(line.startswith("Beizulegen: ") for line in to_do[4:])
+    assert all(line.startswith("Beizulegen: ") for line in to_do[2:])
 
 
 @pytest.mark.slow
