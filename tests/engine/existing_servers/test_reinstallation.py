@@ -66,6 +66,12 @@ CASES = [
     ),
     ("warning: Proxmox VE cannot use * at least 2 rounds.*", HOSTS, vm_group(), with_storage("7999 GiB")),
     (
+        "warning: Proxmox VE cannot use * at least 100 GiB of unassigned space*",
+        HOSTS,
+        vm_group(),
+        {"existing": {"storage": [{"kind": "iscsi", "usable": "8 TiB", "imported_size": "8 TiB"}]}},
+    ),
+    (
         "warning: The storage has 3 TiB free; copying the largest VM needs 4 TiB.*",
         HOSTS,
         vm_group(1, disk=4096),

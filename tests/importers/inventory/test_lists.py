@@ -96,11 +96,10 @@ def test_non_numeric_cell_is_unknown_and_reported(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_missing_name_column_produces_a_question(tmp_path: Path) -> None:
+def test_without_a_name_column_the_first_distinct_texts_are_the_names(tmp_path: Path) -> None:
     rows: list[list[Any]] = [["Owner", "Team", "CPU", "RAM (GB)"], ["Anna", "A", 2, 8], ["Bert", "B", 4, 16]]
-    with pytest.raises(OpenQuestions, match="which column contains the name"):
-        import_list(tmp_path, rows)
-    assert [guest.name for guest in import_list(tmp_path, rows, {"name": "Owner"}).guests] == ["Anna", "Bert"]
+    assert [guest.name for guest in import_list(tmp_path, rows).guests] == ["Anna", "Bert"]
+    assert [guest.name for guest in import_list(tmp_path, rows, {"name": "Team"}).guests] == ["A", "B"]
 
 
 def test_values_missing_from_a_list_are_unknown(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

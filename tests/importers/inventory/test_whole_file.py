@@ -144,7 +144,7 @@ def test_unambiguous_list_gives_the_right_totals(tmp_path: Path, files: Files) -
         ("Name;vCPU;RAM GB;Disk GB;Zustand\nweb;2;4;60;an\ndb;6;32;540;7 - außer Betrieb\n", "(db)", [60, 600]),
         ("Name;vCPU;RAM GB;Disk GB;Stillgelegt\nweb;2;4;60;x\ndb;6;32;540;\n", "retired (web)", [540, 600]),
         ({"Ausgemustert.csv": "Name;vCPU;RAM GB;Disk GB\nalt;1;2;30\n", "b.csv": VMS}, "1 VM that may be", [600, 630]),
-        ("Name;vCPU;RAM GB;C + D (GB)\nweb;2;4;60\ndb;6;32;540\n", "C + D (GB)", [600, 0]),
+        ("Name;vCPU;RAM GB;Umfang (GB)\nweb;2;4;60\ndb;6;32;540\n", "Umfang (GB)", [600, 0]),
         ("Name;vCPU;RAM GB;VM_Prov\nweb;2;4;60\ndb;6;32;540\n", "VM_Prov", [600, 0]),
         ("VM,Powerstate,CPUs,Memory,Zugeteilt (GB)\nweb,on,2,4096,60\ndb,on,6,32768,540\n", "Zugeteilt", [600, 0]),
         ("Name;vCPU;RAM GB;Disk GB\nweb;2;4;60\ndb;6;32;40,500\n", "40,500", [600, 40_560]),
