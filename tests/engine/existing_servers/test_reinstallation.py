@@ -69,7 +69,7 @@ CASES = [
         "warning: Proxmox VE cannot use * at least 100 GiB of unassigned space*",
         HOSTS,
         vm_group(),
-        {"existing": {"storage": [{"kind": "iscsi", "usable": "8 TiB", "imported_size": "8 TiB"}]}},
+        {"there": {"storage": [{"kind": "fc", "redundant": True, "usable": "8 TiB", "imported_size": "8 TiB"}]}},
     ),
     (
         "warning: The storage has 3 TiB free; copying the largest VM needs 4 TiB.*",
