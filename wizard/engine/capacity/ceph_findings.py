@@ -141,14 +141,14 @@ def _check_balance(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding
             )
             yield Level.WARNING, "ceph.balance.unequal/sites", text
     elif figures.ideal:
-        yield from _check_unusable_space(figures)
+        yield from _check_unusable_space(figures, rules)
 
 
-def _check_unusable_space(figures: CephFigures) -> Iterator[RawFinding]:
+def _check_unusable_space(figures: CephFigures, rules: Rulebook) -> Iterator[RawFinding]:
     cap = figures.ideal // figures.placement.data
     unused = sum(max(0, sum(host) - cap) for host in all_hosts(figures.sites))
-    # Drives of one nominal size differ by less than a percent, which nobody can act on.
-    if 100 * unused > cap:
+    # Drives of one nominal size differ by less than the balancer leaves unused anyway.
+    if unused > cap * (1 - rules("ceph.balance.equal")):
         text = Text(
             "{unused:size} can never be used: a host stores one replica of each block, at most {cap:size}",
             unused=unused,
