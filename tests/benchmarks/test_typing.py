@@ -63,3 +63,14 @@ def test_plus_against_a_full_assessment(tmp_path):
     for figure, label in (("time", "Plus until the final figures"), ("full assessment", "Full assessment")):
         print(f"{label}: {quantile([click[figure] for click in clicks], 0.5):.0f} ms, median")
     assert clicker.returncode == 0
+
+
+def test_an_answer_key_against_the_baseline(baseline, tmp_path):
+    rows = (f"{number};A;The bidder encloses certificate {number};;" for number in range(1, scaled(501, 4)))
+    path = tmp_path / "list.csv"
+    path.write_text("\n".join(("Nr;Art;Anforderung;Erfüllt;Bemerkung", *rows)), encoding="utf-8")
+    results = []
+    for number, checkout in enumerate((ROOT, baseline)):
+        with start_script(checkout, tmp_path / str(number), "answer_rows.py", path, str(KEYS)) as bidder:
+            results.append({"CPU, median": float(bidder.stdout.readline())})
+    print_ratios(f"An answer key in a tender, now and in {baseline.name}", *results)
