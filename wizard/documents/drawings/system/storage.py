@@ -172,7 +172,7 @@ def _draw_replicas_caption(canvas: Canvas, cluster: Cluster, area: Box) -> float
 def _draw_mesh(canvas: Canvas, cluster: Cluster, placed: PlacedNodes) -> float:
     """Draw the direct cables as loops below the nodes, short ones inside long ones."""
     label = Text("Direct cables for Ceph, {gbps} Gbit/s", gbps=cluster.storage_gbps)
-    if canvas.is_plain:
+    if canvas.is_plain or cluster.storage_gbps is None:
         label = Text("Direct cables between the servers")
     count = len(placed)
     top = placed[0][1].bottom
@@ -230,6 +230,8 @@ def _draw_storage_switches(canvas: Canvas, cluster: Cluster, placed: PlacedNodes
         return row.bottom
     network = "ceph" if cluster.design.storage.is_ceph else "replication"
     label = Text("{network}, {gbps} Gbit/s", network=NETWORK_LABELS[network], gbps=cluster.storage_gbps)
+    if cluster.storage_gbps is None:
+        label = NETWORK_LABELS[network]
     if canvas.is_plain:
         label = Text("A network for the servers’ data")
     canvas.text((area.centre, row.bottom + 16), [label], _CABLE, area.width)
