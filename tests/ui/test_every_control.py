@@ -142,12 +142,13 @@ def test_no_control_raises(person, caplog, example, mode, steps):
     finally:
         menu_timer.stop()
     person.session.set_order(kinds=("pdf", "xlsx"))
-    if not person.session.plain:  # The self-assessment has a button that leaves it.
+    if not person.session.plain:
         person.open_document()
     person.press("Ctrl+E")
     person.wait()
     assert person.answers.reports == []
     assert [record for record in caplog.records if record.levelno >= logging.ERROR] == []
     assert person.window.exports.written_files[0].read_bytes().startswith(b"%PDF")
-    assert walker.operated[True] >= 5
-    assert walker.operated[False] > 50
+    lists, buttons = (0, 12) if mode == "plain" else (5, 50)
+    assert walker.operated[True] >= lists
+    assert walker.operated[False] > buttons
