@@ -238,6 +238,11 @@ def test_a_small_practice_chooses_its_size_and_its_backup():
     pair = choices_for(first.projects["takeover"])
     assert min(other.estimate.rounded for other in pair.result.backups) == 21_900
     check_selecting_gives_the_shown_price(pair)
+    for project in (first.projects["lossless"], pair.projects["backup-hosted"]):
+        offer = make_offer(project, Deal(project).assessment, on=DAY)
+        offer = replace(offer, assessed_choices=choices_for(project).result)
+        text = pdf_text(pdf(offer, ENGLISH, edition="self-assessment"))
+        assert text.index("Your answers") < text.index("Next step"), "both are on page 1"
 
 
 def test_a_size_replaces_a_count_and_leaves_no_open_question_behind():

@@ -89,6 +89,10 @@ def report_second_page(source: DocumentSource, crowding: Crowding) -> Iterator[B
         yield included
     yield from (Paragraph(note, "small") for note in licence_notes(source, with_amount=False))
     yield from failure_table_blocks(source)
+    design = source.offer.design
+    restore = plain_backup(design).restore
+    if design.outside_backup is not None and design.outside_backup.target == "hosted" and restore is not None:
+        yield Paragraph(source.formatter.render(restore), "small")
     yield from _other_backups(source)
     yield from case_blocks(source)
     yield from prerequisite_blocks(source)
@@ -103,7 +107,7 @@ def _describe_design(design: Design) -> Iterator[Text]:
     if design.has_nodes:
         main = design.clusters[design.main_index].design
         failure = ServerFailure.of(design)
-        text = Text("Your programs run in virtual servers, which the software Proxmox VE provides on {servers}.")
+        text = Text("Proxmox VE runs your programs in virtual servers, on {servers}.")
         yield text.filled(servers=Text("{n:physical server|physical servers}", n=design.node_count))
         event = Text("If one fails at the main site") if design.is_fleet else Text("If a server fails")
         text = Text("{event}, work stops {duration}.")
@@ -111,7 +115,7 @@ def _describe_design(design: Design) -> Iterator[Text]:
             text = Text("{event}, another takes over, and work stops {duration}.")
         yield design.recovery.shortfall or text.filled(event=event, duration=failure.duration)
         if main.quorum.qdevice or main.quorum.tie_breaker:
-            yield Text("A further machine, the witness, decides which server carries on.")
+            yield Text("A further device, the witness, decides who carries on.")
     yield plain_backup(design).fire
 
 
@@ -154,7 +158,7 @@ def _choice_facts(choice: DesignChoice) -> dict[Text, Text | None]:
     can_promise = design.has_nodes and not design.blockers and design.recovery.shortfall is None
     failure = ServerFailure.of(design) if can_promise else None
     return {
-        Text("Servers, without backup"): Text("{n}", n=design.node_count),
+        Text("Physical servers"): Text("{n}", n=design.node_count),
         Text("If one fails, work stops"): None if failure is None else failure.duration,
         Text("Work that is lost"): None if failure is None else failure.lost_work,
         Text("In a branch"): None if failure is None else describe_branch_failure(design),
@@ -189,8 +193,6 @@ def _answers(source: DocumentSource) -> Iterator[tuple[Text, Text]]:
         yield Text("If a server fails"), result.failure_answer
     backup = plain_backup(design)
     yield Text("Backups"), join_texts(filter(None, (backup.place, backup.upload)), ". ")
-    if design.outside_backup is not None and design.outside_backup.target == "hosted" and backup.restore is not None:
-        yield Text("Note"), backup.restore
     budget = price_estimate(source).budget_net
     amount = Text("{amount:number} {currency}", amount=budget, currency=offer.currency)
     yield Text("Budget"), Text("no limit") if budget is None else amount
