@@ -99,13 +99,8 @@ class BidChecklist(ScrollPage):
     def _build_terms(self) -> LineCard:
         card = LineCard(tr("Terms"))
         self.fields = {path: create_field(self._session, path) for path in (_VENDOR_PATH, *BID_TERMS)}
-        vendor, day, years, warranty = self.fields.values()
-        row = QHBoxLayout()
-        for field in (day, years):
-            row.addWidget(field, 1, Qt.AlignmentFlag.AlignTop)
-        card.add(vendor)
-        card.body.addLayout(row)
-        card.add(warranty)
+        for field in self.fields.values():
+            card.add(field)
         return card
 
     def set_narrow(self, *, is_narrow: bool) -> None:
