@@ -75,11 +75,12 @@ class ChoiceColumns(ColumnTable):
             self._add_cell(_PICTURE, number, [picture], top=gap, bottom=gap)
             self._add_failures(number, choice, design)
         self._add_cell(_PAYMENTS, number, [_create_line(choice.payments)], bottom=10)
-        is_chosen = choice is self._selected
-        # The chosen one keeps a button, so that the focus has a place after a click.
-        button = create_button(
-            tr("✓ Chosen") if is_chosen else tr("Choose"), "link" if is_chosen else "", name=f"choose-{choice.key}"
-        )
+        name = f"choose-{choice.key}"
+        if choice is self._selected:
+            # The chosen one keeps a button, so that the focus has a place after a click.
+            button = create_button(tr("✓ Chosen"), "link", name=name)
+        else:
+            button = create_button(tr("Choose"), name=name)
         button.setAccessibleDescription(f"{localise(choice.title)}, {localise(choice.estimate.price)}")
         button.setProperty("key", choice.key)
         button.clicked.connect(self._on_clicked)
