@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from fractions import Fraction
 
 from wizard.documents.ups import describe_power_cut
 from wizard.model.labels.names import join_texts
 from wizard.model.results.design import Design
-from wizard.model.results.failures import ASSUMED_CABLING_NOTICE, Answer, Cause, Failure
+from wizard.model.results.failures import ASSUMED_CABLING_NOTICE, Answer, Failure
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_div
 
@@ -24,19 +23,11 @@ DRILL_QUESTIONS = (
 DOWNTIME_HEADING = Text("Downtime per year")
 CAUSE_HEADING = Text("Cause")
 EXCLUDED_HEADING = Text("Excluded from this estimate")
-_MINUTES_RESOLUTION = Fraction(1, 10)
 
 
 def drill_answers(failure: Failure) -> tuple[Answer, ...]:
     """Return the answers in the order of the questions."""
     return failure.works, failure.pause, failure.data, failure.further
-
-
-def format_cause_minutes(cause: Cause) -> Text:
-    """Format the downtime minutes of a cause, so that a rare cause is not shown as zero."""
-    if 0 < cause.minutes < _MINUTES_RESOLUTION:
-        return Text("below {n:number}", n=_MINUTES_RESOLUTION)
-    return Text("{n:number}", n=round(Fraction(cause.minutes), 1))
 
 
 def drill_notices(design: Design) -> Iterator[Text]:
