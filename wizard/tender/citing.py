@@ -8,11 +8,9 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import MAX_CITED_FACTS, MET_STATUSES, Answer, AnswerStatus, Proof
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
-from wizard.tender.answers import change_bidder_answer
+from wizard.tender.answers import MAX_HINTS, change_bidder_answer
 from wizard.tender.confirmation import record_figures
 from wizard.tender.feature_statements import bundled_statements, find_statement
-
-_MAX_HINTS = 3
 
 
 def has_fixed_facts(answer: Answer) -> bool:
@@ -26,7 +24,7 @@ def hinted_facts(answer: Answer) -> tuple[Proof, ...]:
         return ()
     statement = find_statement(answer.requirement)
     facts = answer.hinted if statement is None else (statement.fact, *answer.hinted)
-    return _distinct(facts)[:_MAX_HINTS]
+    return _distinct(facts)[:MAX_HINTS]
 
 
 def ticked_facts(project: Project, answer: Answer) -> tuple[Proof, ...]:

@@ -277,4 +277,4 @@ def rounded_up_to_tenths(value: Fraction) -> Fraction:
 
 def whole_tib(size: int) -> int:
     """Round a size up to whole TiB, in which an array's capacity is ordered [bytes]."""
-    return (size + TIB - 1) // TIB * TIB
+    return ceil_div(size, TIB) * TIB

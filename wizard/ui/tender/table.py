@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QAbstractItemView
 from wizard.model.inputs.tender import Answer
 from wizard.model.values.text import Text
 from wizard.tender.row_states import CLASS_NAMES, STATE_LABELS, RowState, describe_offered, row_state
+from wizard.tender.service import OpenedRequirementList
 from wizard.ui import theme
 from wizard.ui.models.records import RecordColumn, RecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -135,7 +136,7 @@ class RequirementTable(TableView):
         self.setObjectName("requirements")
         self.setAccessibleName(tr("Requirements and answers"))
         self.rows = _ListModel(_COLUMNS, self)
-        self._list: object = None
+        self._list: OpenedRequirementList | None = None
         self._scheduler = StepScheduler(self)
         self.setModel(self.rows)
         self.setItemDelegate(_RowPainter(self, _COLUMNS))
@@ -152,7 +153,7 @@ class RequirementTable(TableView):
         row = self.rows.record(self.currentIndex().row())
         return row if isinstance(row, Answer) else None
 
-    def show_answers(self, opened: object, answers: Sequence[Answer]) -> None:
+    def show_answers(self, opened: OpenedRequirementList | None, answers: Sequence[Answer]) -> None:
         """Show the answers to a list. A new list starts at its first open row."""
         rows = list(_with_headings(answers))
         if opened is self._list and rows:
