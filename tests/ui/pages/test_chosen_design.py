@@ -16,6 +16,7 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.ui.configurator.hardware import HardwareCard
 from wizard.ui.drill.tool import DrillTool
+from wizard.ui.runtime.worker import Worker
 
 pytestmark = pytest.mark.slow
 Show = Callable[[str], Person]
@@ -101,6 +102,16 @@ def test_drill_simulates_the_chosen_design(show: Show, case: str) -> None:
         assert tool.failure.memory_left_bytes == design.compute.memory_available_bytes
 
 
+def words_of_chosen_column(person: Person) -> str:
+    """Wait for all columns of the result, since the others describe their own designs."""
+    page = person.window.view.stack.currentWidget()
+    assert wait_while(lambda: any(worker.busy for worker in person.window.findChildren(Worker)))
+    person.wait()
+    grid = page.columns.layout()
+    cells = (grid.itemAtPosition(row, page.columns.framed + 1) for row in range(grid.rowCount()))
+    return "\n".join(person.words(cell.widget()) for cell in cells if cell is not None)
+
+
 def test_plain_result_describes_the_chosen_design(show: Show) -> None:
     for case, statement in (
         ("server-check", "Work stops for"),
@@ -112,6 +123,6 @@ def test_plain_result_describes_the_chosen_design(show: Show) -> None:
         person.session.set_plain(plain=True)
         person.wait()
         assert statement in person.words()
-        assert ("Work stops for" in person.words()) == (case == "server-check")
+        assert ("Work stops for" in words_of_chosen_column(person)) == (case == "server-check")
         person.session.set_plain(plain=False)
         person.wait()
