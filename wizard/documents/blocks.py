@@ -80,6 +80,8 @@ class Fact:
     value: str
     link: str | None = None
     figure: TracedNumber | None = None
+    is_detail: bool = False
+    """Whether a brief document leaves it out."""
 
 
 @dataclass(frozen=True, slots=True)
