@@ -6,10 +6,10 @@ from datetime import date
 import pytest
 from reportlab.pdfgen.canvas import Canvas
 
+from tests.support.prices.partner_files import read_quote
 from tests.support.prices.pdf_quotes import HEADINGS, PART_ROWS, PARTS, SERVER, damaged, sum_row, write_pdf
 from wizard.flow.inventory.file_drop import preview_drop
 from wizard.importers.files.limits import PDF_PAGES
-from wizard.importers.server_quote import read_quote
 from wizard.model.values.faults import FileFault
 
 SUMS = (sum_row("Summe netto", "60.000,00"), sum_row("19 % MwSt.", "11.400,00"), sum_row("Endbetrag", "71.400,00"))

@@ -5,10 +5,11 @@ from unittest.mock import patch
 
 import pytest
 
+from tests.support.prices.partner_files import read_quote
 from tests.support.prices.server_quotes import CONTENTS, NAME, PRICE, quote_rows, write_csv, write_workbook
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.importers.part_descriptions import describe_part
-from wizard.importers.server_quote import format_contents, is_quote, open_quote, parse_contents, read_quote
+from wizard.importers.server_quote import format_contents, is_quote, open_quote, parse_contents
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.persistence.catalogues import bundled_catalogue
 

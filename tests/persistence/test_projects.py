@@ -35,7 +35,6 @@ from wizard.model.parts.topology import Topology
 from wizard.model.values.units import SIZE_UNITS, parse_size
 from wizard.persistence.faults import FileFault, SaveFault
 from wizard.persistence.projects import (
-    SCHEMAS,
     project_text,
     read_layout,
     read_project,
@@ -428,8 +427,7 @@ def test_unknown_value_may_be_null_or_omitted(tmp_path: Path) -> None:
 
 @pytest.mark.slow
 def test_schemas_are_published() -> None:
-    assert SCHEMAS == ("project", "catalogue", "assessment", "layout", "import", "import-questions")
-    for name in SCHEMAS:
+    for name in ("project", "catalogue", "assessment", "layout", "import", "import-questions"):
         published = schema(name)
         assert published["$schema"].startswith("https://json-schema.org/")
         assert json.loads(json.dumps(published)) == published

@@ -7,7 +7,7 @@ from functools import cache
 
 from tests.support.days import DAY
 from tests.support.features import project_data
-from tests.support.prices.partner_files import write_whole_quote
+from tests.support.prices.partner_files import read_quote, write_whole_quote
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.keeping import after_commercial_edit, fit_to_budget, keeping_design, pricer_of
 from wizard.flow.configurator.pin_scope import PinScope
@@ -24,7 +24,6 @@ from wizard.flow.project.stored_hardware import release_parts, with_kept_hardwar
 from wizard.flow.scenarios.design_prices import further_prices
 from wizard.flow.scenarios.redesign import find_redesign
 from wizard.flow.sizing import bundled_sizer
-from wizard.importers.server_quote import read_quote
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
 from wizard.model.inputs.project import Project

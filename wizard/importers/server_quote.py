@@ -83,11 +83,6 @@ def _with_layout(table: PriceTable) -> PriceTable:
     return with_quote_layout(table) if len(table.cells) <= _MAX_ROWS else table
 
 
-def read_quote(path: Path) -> tuple[ServerQuote, ...]:
-    """Read a PDF, workbook or CSV file with the proposed sheet and columns; see :func:`read_quote_table`."""
-    return read_quote_table(open_quote(path))
-
-
 def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
     """Read the servers and then the other priced items of an opened file, with its mapping.
 

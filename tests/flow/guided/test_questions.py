@@ -48,7 +48,10 @@ from wizard.persistence.projects import project_text, read_project
 from wizard.persistence.rulebook import bundled_rulebook
 
 QUESTIONS = load_questionnaire().questions
-question_by_id = load_questionnaire().question_by_id
+
+
+def question_by_id(question_id):
+    return next(question for question in load_questionnaire().questions if question.id == question_id)
 
 
 def project_with_unknown_answers() -> Project:

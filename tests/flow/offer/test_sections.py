@@ -13,7 +13,7 @@ from wizard.flow.offer.revision_labels import with_next_revision
 from wizard.flow.offers import make_offer
 from wizard.model.inputs.project import Project
 from wizard.model.results.line_keys import base_key
-from wizard.model.sales.bill_sections import bill_sections, section_net, spanning_headings
+from wizard.model.sales.bill_sections import bill_sections, own_headings, spanning_headings
 from wizard.model.sales.selling_price import with_renamed_location
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import read_project
@@ -95,8 +95,9 @@ def test_a_heading_discount_is_in_its_section_unless_the_heading_spans_locations
         sections = bill_sections(offer)
         outside = [group for group in spanning_headings(sections, offer) if group.discounts]
         assert [group.key for group in outside] == spanning
-        discounts = sum(group.discounts[0].once_net for group in outside)
-        assert sum(section_net(one, offer, "once") for one in sections) - discounts == offer.once_net
+        inside = [group for section in sections for group in own_headings(section, offer) if group.discounts]
+        discounts = sum(group.discounts[0].once_net for group in inside + outside)
+        assert sum(section.net("once") for section in sections) - discounts == offer.once_net
 
 
 @pytest.mark.parametrize(("features", "place"), [((), ""), (("branch",), "Works")])

@@ -5,11 +5,12 @@ from dataclasses import replace
 import pytest
 
 from tests.support.days import DAY
+from tests.support.prices.partner_files import read_quote
 from tests.support.prices.server_quotes import write_csv
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.prices.quote_comparison import check_total
 from wizard.flow.prices.supplier_quote import propose_roles, with_row_as_server
-from wizard.importers.server_quote import is_quote, open_quote, read_quote
+from wizard.importers.server_quote import is_quote, open_quote
 from wizard.persistence.catalogues import bundled_catalogue
 
 HEADINGS = ("Description", "Qty quoted", "Unit price", "Discount", "Amount")

@@ -7,12 +7,11 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.deals import SIZER, Deal
-from tests.support.prices.partner_files import WHOLE_QUOTE, partner_project, write_whole_quote
+from tests.support.prices.partner_files import WHOLE_QUOTE, partner_project, read_quote, write_whole_quote
 from wizard.flow.offer.grid import grid_rows
 from wizard.flow.prices.quote_comparison import compare_block
 from wizard.flow.prices.supplier_quote import propose_roles, stored_blocks, with_offer_margin, with_quote
 from wizard.flow.scenarios.remedies import find_remedies
-from wizard.importers.server_quote import read_quote
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.faults import InputFault
 

@@ -4,13 +4,13 @@ import pytest
 
 from tests.support.days import DAY
 from tests.support.importers.books import write_workbook
-from tests.support.prices.partner_files import WHOLE_QUOTE, write_own_parts
+from tests.support.prices.partner_files import WHOLE_QUOTE, read_quote, write_own_parts
 from wizard.flow.prices.part_drafts import PART_MODELS
 from wizard.flow.prices.price_list_import import apply_price_list, import_price_list, read_relevant_prices
 from wizard.flow.prices.review import with_row_as_new_part, with_row_assigned
 from wizard.flow.prices.supplier_quote import recognise_block
 from wizard.importers.price_list import open_price_list
-from wizard.importers.server_quote import open_quote, read_quote, read_quote_table
+from wizard.importers.server_quote import open_quote, read_quote_table
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.faults import FileFault
 from wizard.persistence.catalogues import bundled_catalogue

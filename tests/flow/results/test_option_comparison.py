@@ -118,9 +118,9 @@ def test_options_can_be_offered_when_the_fixed_hardware_has_lost_a_site():
     selected = select_option(project, project.options[0])
     project = with_answer(remove_sites(selected, {1}), "comparison", (ECONOMY,))
     # Removing a site removes its cluster too; only a file edited by hand keeps it.
-    assert [column.is_available for column in compare(project).columns] == [True, True]
+    assert [column.evaluation is not None for column in compare(project).columns] == [True, True]
     edited = project.model_copy(update={"configuration": selected.configuration})
-    assert [column.is_available for column in compare(edited).columns] == [False, True]
+    assert [column.evaluation is not None for column in compare(edited).columns] == [False, True]
 
 
 def test_names_are_unique_and_the_choice_follows_them():

@@ -4,6 +4,7 @@ import csv
 
 from tests.support.features import project_data
 from wizard.flow.offer.position_edits import change_terms
+from wizard.importers.server_quote import open_quote, read_quote_table
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 
@@ -79,6 +80,11 @@ def write_own_parts(path, parts=OWN_PARTS):
     return _write(
         path, [("Manufacturer", "MPN", "Description", "Purchase price"), *(("Exempla", *row) for row in parts)]
     )
+
+
+def read_quote(path):
+    """Read a quote with the proposed sheet and columns."""
+    return read_quote_table(open_quote(path))
 
 
 def write_whole_quote(path, blocks=WHOLE_QUOTE):

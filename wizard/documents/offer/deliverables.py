@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.documents.offer.site_figures import short_site_name
+from wizard.documents.offer.site_names import short_site_name
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.design import Design
 from wizard.model.results.location import location_label

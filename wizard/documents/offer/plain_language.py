@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 
 from wizard.documents.offer.server_failure import ServerFailure, describe_lost_work
-from wizard.documents.offer.site_figures import short_site_name
+from wizard.documents.offer.site_names import short_site_name
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, unchecked_backup_notice
 from wizard.model.parts.topology import Topology

@@ -86,9 +86,6 @@ class Questionnaire:
 
     questions: tuple[SurveyQuestion, ...]
 
-    def question_by_id(self, question_id: str) -> SurveyQuestion:
-        return next(question for question in self.questions if question.id == question_id)
-
 
 @cache
 def load_questionnaire() -> Questionnaire:

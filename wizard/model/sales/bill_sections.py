@@ -85,13 +85,6 @@ def own_headings(section: BillSection, offer: Offer) -> tuple[BillGroup, ...]:
     )
 
 
-def section_net(section: BillSection, offer: Offer, per: str) -> Decimal:
-    """Return the subtotal of a section, one-off or yearly, after the discounts that belong in it."""
-    discounts = (discount for group in own_headings(section, offer) for discount in group.discounts)
-    amounts = (discount.once_net if per == "once" else discount.per_year_net for discount in discounts)
-    return section.net(per) - sum(amounts, ZERO)
-
-
 def spanning_headings(sections: Iterable[BillSection], offer: Offer) -> tuple[BillGroup, ...]:
     """Return the headings that have no section of their own. Their discounts stand before the totals."""
     own = {group.key for section in sections for group in own_headings(section, offer)}

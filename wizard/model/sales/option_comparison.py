@@ -22,11 +22,6 @@ class ComparisonColumn:
     problem: Text | None
     """Why the column has no design, or else its first blocker."""
 
-    @property
-    def is_available(self) -> bool:
-        """Whether the column can be selected for the offer."""
-        return self.evaluation is not None
-
 
 @dataclass(frozen=True, slots=True)
 class ComparisonCell:
