@@ -22,7 +22,7 @@ def test_the_steps_lead_from_raw_to_usable():
     assert lines[:9] == [
         "8.21 TiB usable of 41.9 TiB raw",
         "Storage, TiB",
-        "Installed 12 × 3.84 TB 41.90",
+        "Raw 12 × 3.84 TB 41.90",
         "3 copies ÷ 3 13.96",
         "Ceph itself × 0.99 13.83",
         "One drive of a node fails × 3/4 10.37",
