@@ -26,23 +26,27 @@ COMPANIES = {
 }
 
 
-def typed_deal(language):
-    """Return the project that the tutorial exports, with the rows of its page."""
+def typed_rows(language):
+    """Return the project after the tutorial's first step, with the rows of its page."""
     name = "tutorial.md" if language.code == "en" else f"{language.code}/tutorial.md"
     page = (asset_folder(AssetKind.MANUAL) / name).read_text(encoding="utf-8")
     groups = [
         {"name": name, "count": int(count), "vcpus": int(vcpus), "memory": f"{memory} GiB", "disk": f"{disk} GiB"}
         for name, count, vcpus, memory, disk in re.findall(r"(\w+) \| (\d+) \| (\d+) \| (\d+) \| (\d+)", page)
     ]
+    return with_answers(Project(format=PROJECT_FORMAT), {"workload.groups": groups})
+
+
+def typed_deal(language):
+    """Return the project that the tutorial exports."""
     answers = {
-        "workload.groups": groups,
         "availability.ha": True,
         "availability.rpo_minutes": 0,
         "customer.name": COMPANIES[language.code][0],
         "customer.language": language.code,
         "offer.vendor": COMPANIES[language.code][1],
     }
-    project = with_answers(Project(format=PROJECT_FORMAT), answers)
+    project = with_answers(typed_rows(language), answers)
     return price_tick(OFFSITE_ROW, Deal(project).pricer).project
 
 

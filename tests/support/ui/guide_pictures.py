@@ -173,9 +173,13 @@ def _tutorial_pictures(qapp: QApplication, theme: Theme, code: str, folder: Path
     """Yield the pictures of the tutorial, and of the VMware replacement before and after its prices are loaded."""
     window = _open_window(theme, code, _WIDE_WINDOW_SIZE)
     window.resize(*_LOW_WINDOW_SIZE)
-    window.session.open(tutorial.typed_deal(language(code)), None)
+    window.session.open(tutorial.typed_rows(language(code)), None)
     _show_step(qapp, window, StepId.WORKLOAD)
-    yield GuidePicture("wizard", window, window.height(), window.width())
+    yield GuidePicture("first-step", window, window.height(), window.width())
+    window.session.open(tutorial.typed_deal(language(code)), None)
+    if code == "en":  # Only the README shows it.
+        _show_step(qapp, window, StepId.WORKLOAD)
+        yield GuidePicture("wizard", window, window.height(), window.width())
     yield GuidePicture("design", _show_step(qapp, window, StepId.DESIGN), 660, _WIDE_WINDOW_SIZE[0])
     window.resize(*_WIDE_WINDOW_SIZE)
     page = window.view.stack.currentWidget()
@@ -242,7 +246,7 @@ def render_pictures(qapp: QApplication, theme: Theme) -> None:
     for code in ("en", "de"):
         for picture in guide_pictures(qapp, theme, code):
             path = GUIDE_PICTURES_FOLDER / f"{picture.name}-{code}.png"
-            colours = _README_COLOURS if picture.name in ("wizard", "design") else _COLOURS
+            colours = _README_COLOURS if picture.name in ("wizard", "first-step", "design") else _COLOURS
             _save_png(picture.widget.grab(picture.area), path, picture.words, colours)
     for code in ("en", "de"):
         _save_documents(code)
