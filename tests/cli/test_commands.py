@@ -366,3 +366,9 @@ def test_sent_revision_is_frozen_and_the_next_lists_the_changes(tmp_path):
     text = pdf_text(Path(result.stdout.splitlines()[1]).read_bytes())
     assert "Changes since revision A" in text
     assert "VMs changed" in text
+
+
+@pytest.mark.slow
+def test_messages_are_utf8_whatever_the_consoles_encoding(monkeypatch):
+    monkeypatch.setenv("PYTHONIOENCODING", "cp1252")
+    assert "Größe.json" in run_process("size", "Größe.json").stderr

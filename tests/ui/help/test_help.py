@@ -13,7 +13,7 @@ import pytest
 from PIL import Image
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QTextDocument
-from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel, QPushButton
+from PySide6.QtWidgets import QApplication, QDialogButtonBox, QLabel, QPushButton, QToolButton
 
 from tests.support.documents import sample
 from tests.support.ui import fakes
@@ -181,6 +181,30 @@ def test_guide_lists_all_shortcuts(open_window: OpenWindow) -> None:
         assert keys in text
     assert "fill down" in text
     person.window.guide.close()
+
+
+@pytest.mark.slow
+def test_the_guide_is_no_larger_than_its_window(open_window: OpenWindow) -> None:
+    person = open_window()
+    person.window.resize(900, 600)
+    person.press("F1")
+    size = person.window.guide.size()
+    assert size.boundedTo(person.window.size()) == size
+    person.window.guide.close()
+
+
+@pytest.mark.slow
+def test_no_key_is_taken_twice_or_from_the_desktop(open_window: OpenWindow) -> None:
+    person = open_window()
+    for code in ("de", "en"):
+        person.session.set_language(code)
+        person.rest()
+        buttons = [button for button in person.window.findChildren(QToolButton) if button.isVisible() and button.menu()]
+        keys = [owner.shortcut().toString() for owner in (*buttons, *person.window.actions())]
+        keys = [key for key in keys if key]
+        assert "Ctrl+Shift+L" in keys
+        assert len(keys) == len(set(keys))
+        assert {"Ctrl+Shift+Q", "Ctrl+Shift+U"}.isdisjoint(keys)
 
 
 @pytest.mark.slow
