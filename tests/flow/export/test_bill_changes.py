@@ -67,6 +67,12 @@ def test_each_changed_item_has_a_row(items, expected):
     assert rows(revised({"offer.positions": [TRAINING]}, {"offer.positions": items})) == expected
 
 
+def test_a_changed_quantity_has_its_unit():
+    days = TRAINING | {"unit": "day"}
+    offer = revised({"offer.positions": [days]}, {"offer.positions": [days | {"quantity": 1}]})
+    assert rows(offer) == [("Training", "1 day instead of 2 days", -900)]
+
+
 def test_a_longer_term_is_one_row():
     offer = revised({"offer.discount_percent": 3}, {"budget.subscription_years": 5})
     assert [change.net for change in offer.changes] == [2 * offer.per_year_net]

@@ -15,7 +15,13 @@ from wizard.flow.offer.item_titles import title_on_bill
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import without_revisions
-from wizard.model.labels.names import BILL_GROUP_LABELS, POSITION_KIND_LABELS, SOLUTION_LABELS, join_texts
+from wizard.model.labels.names import (
+    BILL_GROUP_LABELS,
+    POSITION_KIND_LABELS,
+    QUANTITY_TEXTS,
+    SOLUTION_LABELS,
+    join_texts,
+)
 from wizard.model.results.bill import ESTIMATE_PREFIX
 from wizard.model.results.line_keys import SPARES_SUFFIX, split_key
 from wizard.model.sales.offer import Offer, OfferChange, OfferLine
@@ -49,6 +55,11 @@ class _Item:
     net: Decimal = ZERO
     """Its share of the total, before the discounts on headings and on the offer."""
     unit_prices: set[Decimal] = field(default_factory=set)
+    unit: str = "piece"
+
+    def describe_quantity(self) -> Text:
+        """Return the quantity with the unit that the bill prints."""
+        return QUANTITY_TEXTS.get(self.unit, Text("{n:number}")).filled(n=self.quantity)
 
 
 def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
@@ -94,6 +105,7 @@ def _sum_items(positions: Iterable[SentPosition | OfferLine], terms: OfferTerms,
         item.text = item.text or Text("{text}", text=position.text)
         item.title = item.title or title_on_bill(position.key, position.text)
         item.quantity += position.quantity
+        item.unit = position.unit
         item.unit_prices.add(position.unit_net)
         if position.counted:
             item.net += position.net * (years if position.per == "year" else 1)
@@ -126,11 +138,11 @@ def _quantity_changes(before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item
         if old.quantity == new.quantity:
             continue
         if not old.quantity:
-            effect = Text("{n:number} added", n=new.quantity)
+            effect = Text("{quantity} added", quantity=new.describe_quantity())
         elif not new.quantity:
-            effect = Text("{n:number} removed", n=old.quantity)
+            effect = Text("{quantity} removed", quantity=old.describe_quantity())
         else:
-            effect = Text("{now:number} instead of {was:number}", now=new.quantity, was=old.quantity)
+            effect = Text("{now} instead of {was}", now=new.describe_quantity(), was=old.describe_quantity())
             if old.unit_prices != new.unit_prices:
                 effect = join_texts((effect, _describe_new_price(old, new)))
         yield OfferChange(_item_title(key, items[key]), effect, new.net - old.net)
