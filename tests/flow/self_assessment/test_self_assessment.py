@@ -34,7 +34,7 @@ from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.sales.self_assessment import PriceEstimate
-from wizard.model.values.durations import approximate_duration
+from wizard.model.values.durations import approximate_duration, approximate_period
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB, TB
 from wizard.persistence.languages import language
@@ -185,6 +185,7 @@ def test_unanswered_refinements_are_no_problem() -> None:
 )
 def test_duration_is_approximated_in_a_suitable_unit(minutes: int, words: str) -> None:
     assert str(approximate_duration(minutes)) == words
+    assert str(approximate_period(minutes)) == f"for {words}"
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from fractions import Fraction
 
 from wizard.model.labels.names import lost_time
 from wizard.model.results.design import Design
-from wizard.model.values.durations import approximate_duration
+from wizard.model.values.durations import approximate_duration, approximate_period
 from wizard.model.values.text import Text
 
 
@@ -70,7 +70,7 @@ class ServerFailure:
         """How long work stops, in a few words."""
         if self.outage_minutes is None:
             return Text("until it is repaired")
-        return Text("for {time}", time=approximate_duration(self.outage_minutes))
+        return approximate_period(self.outage_minutes)
 
     @property
     def work_stops(self) -> Text:
