@@ -98,6 +98,12 @@ def test_a_stretch_clusters_bill_has_the_risk_of_a_cut_and_the_ports_of_the_line
     assert re.search(r"Ports of your line .*?: \d × \d+ Gbit/s", last_page)
 
 
+@pytest.mark.parametrize("answers", [{}, {"backup__target": "existing"}])
+def test_a_bill_with_tape_says_that_its_cable_is_missing(answers):
+    pages = pages_of(deal_of(12, backup__tape=True, **answers))
+    assert "Each tape drive needs an external SAS cable" in pages[-1]
+
+
 def test_only_lists_have_filters_and_nothing_refers_to_their_rows():
     book = workbook_of(deal_of(30), "complete")
     lists = {sheet.title for sheet in book if sheet.auto_filter.ref}

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from wizard.engine.backup.datastore_drives import required_pool_bytes
+from wizard.engine.backup.findings import tape_cable_advice
 from wizard.engine.backup.offsite import provider_line
 from wizard.engine.backup.planning import cheapest_provider, required_hosted_units, stored_backups
 from wizard.engine.backup.rule_321 import BackupCopies, check_copy_rule, count_copies
@@ -138,6 +139,7 @@ def _machine_prerequisites(pool_bytes: int, media: BackupMedia, context: Context
     if media.tape is not None:
         text = Text("For the tape, that machine needs {n:free PCIe slot|free PCIe slots}.", n=media.adapter_slots)
         yield context.finding(Level.ADVICE, _RULE, text)
+        yield tape_cable_advice(context)
     if media.removable is not None:
         text = Text("For the removable disks, that machine needs {n:free bay|free bays}.", n=media.removable.per_set)
         yield context.finding(Level.ADVICE, _RULE, text)
