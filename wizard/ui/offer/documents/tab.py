@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from PySide6.QtGui import QHideEvent
@@ -57,6 +58,7 @@ class DocumentsTab(OfferTab):
         self._bid: tuple[Project, BidBundle] | None = None
         self.points: Sequence[OpenPoint] = ()
         self._is_writing = False
+        self._asks_for_folder = True
         self._pressed_button: QWidget | None = None
         self._is_finalise_waiting = False
 
@@ -118,9 +120,17 @@ class DocumentsTab(OfferTab):
         self.card.revisions.history.reexport_requested.connect(exports.export_revision)
         exports.progress_changed.connect(self.footer.busy_bar.progress_changed)
         exports.exported.connect(self._show_saved_files)
-        exports.folder_changed.connect(self.card.files.show_folder)
+        exports.folder_changed.connect(self._show_folder)
         self._show_saved_files()
-        self.card.files.show_folder(exports.send_folder)
+        self._show_folder(exports.send_folder)
+
+    def _show_folder(self, folder: Path | None) -> None:
+        self.card.files.show_folder(folder)
+        # An ellipsis promises a dialog, and so a last chance to cancel.
+        asks_for_folder = folder is None
+        if asks_for_folder != self._asks_for_folder:
+            self._asks_for_folder = asks_for_folder
+            self._show_footer()
 
     def _show_saved_files(self) -> None:
         self.footer.show_saved_files(self._exports.written_files)
@@ -217,12 +227,12 @@ class DocumentsTab(OfferTab):
         elif offer is not None and self._is_renewal:
             action = tr("Renew as revision {label}", label=offer.revision)
         elif self.session.project.offer.mode == "tender":
-            action = tr("Finalise bid …")
+            action = tr("Finalise bid …") if self._asks_for_folder else tr("Finalise bid")
             hint = tr(
                 "Finalising fixes content, number and date, and marks the bid as sent. You then submit its files."
             )
         else:
-            action = tr("Finalise offer …")
+            action = tr("Finalise offer …") if self._asks_for_folder else tr("Finalise offer")
             hint = tr("Finalising fixes content, number and date, and marks the offer as sent. You then email the PDF.")
         if self._is_finalise_waiting:
             hint = tr("Checking for a cheaper design …")
