@@ -96,6 +96,7 @@ def test_gui_and_cli_share_the_active_brand(tmp_path: Path, monkeypatch: pytest.
     assert brand.name == "Example & Sons"
     service.activate_brand(None)
     assert configured_brand() is None
+    service.save_brand(Brand(name="Another"), None, activate=True)
     assert read_brand(saved_path).name == "Example & Sons", "the files stay"
     service.activate_brand(tmp_path / "gone")
     with pytest.raises(FileFault):

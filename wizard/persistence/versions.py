@@ -65,6 +65,12 @@ def back_up_version(path: Path, suffix: str = "", folder: Path | None = None) ->
     return copy
 
 
+def unused_path(path: Path) -> Path:
+    """Return ``path`` or, if that is taken, the first free one with a number after its stem."""
+    candidates = (path.with_stem(f"{path.stem}{number or ''}") for number in count())
+    return next(candidate for candidate in candidates if not candidate.exists())
+
+
 def versioned_names(path: Path, saved: datetime, suffix: str = "") -> Iterator[Path]:
     """Yield an endless series of names for the version of a file that was saved at ``saved``."""
     stem, dot, extension = path.name.partition(".")

@@ -129,6 +129,16 @@ def test_service_switches_between_the_saved_and_the_bundled_catalogue(tmp_path):
     assert len(calls) == 3
 
 
+def test_a_change_to_the_bundled_catalogue_never_replaces_one_that_was_turned_off():
+    service = CatalogueService()
+    own = edit_field(BUNDLED, "net", D("321.00"))
+    first = service.save_catalogue(own, None)
+    service.activate_catalogue(None)
+    paths = {service.save_catalogue(edit_field(BUNDLED, "net", D(net)), None).name for net in (1, 2)}
+    assert paths == {"catalogue1.json"}
+    assert read_catalogue(first) == own
+
+
 def test_a_full_disk_leaves_the_active_catalogue_unchanged(monkeypatch):
     service = CatalogueService()
     first = edit_field(BUNDLED, "net", D("321.00"))

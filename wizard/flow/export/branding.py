@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
-from itertools import count
 from pathlib import Path
 from typing import Final
 
@@ -23,6 +22,7 @@ from wizard.persistence.brands import configured_brand, read_brand, read_brand_f
 from wizard.persistence.home import settings_path
 from wizard.persistence.projects import read_project
 from wizard.persistence.settings import read_settings, update_settings
+from wizard.persistence.versions import unused_path
 from wizard.process import TaskRunner, run_in_process
 
 BRAND_FOLDER_NAME: Final = "brand"
@@ -92,7 +92,8 @@ class BrandingService:
         SaveFault
             If it could not be written; existing files are unchanged.
         """
-        target = path or self.active_path or self.default_path
+        # A branding that was turned off stays in its folder and must not be overwritten.
+        target = path or self.active_path or unused_path(self.default_path)
         write_brand(brand, target)
         if activate:
             self.activate_brand(target)
@@ -107,12 +108,7 @@ class BrandingService:
             If the active branding cannot be read or written, or the name is too long.
         """
         brand = self.active_brand().with_particulars(details, language)
-        folder = self.active_path
-        if folder is None:
-            # A branding that was turned off stays in its folder and must not be overwritten.
-            folders = (self.default_path.with_name(f"{BRAND_FOLDER_NAME}{number or ''}") for number in count())
-            folder = next(folder for folder in folders if not folder.exists())
-        self.save_brand(brand, folder, activate=True)
+        self.save_brand(brand, None, activate=True)
 
     def activate_brand(self, path: Path | None) -> None:
         """Use the branding in ``active_path`` for future offers; None turns branding off. No files are deleted."""

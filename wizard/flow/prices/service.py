@@ -82,7 +82,7 @@ class CatalogueService:
         update_settings(lambda settings: settings.with_mapping(mapping))
 
     def save_catalogue(self, catalogue: Catalogue, path: Path | None) -> Path:
-        """Save a catalogue and activate it. ``active_path`` defaults to the active file, then to the default path.
+        """Save a catalogue and activate it. ``path`` defaults to the active file, or else to a new one.
 
         Raises
         ------
@@ -90,8 +90,10 @@ class CatalogueService:
             If it could not be written or is the bundled one; the previous catalogue stays active.
         """
         from wizard.persistence.catalogues import write_catalogue
+        from wizard.persistence.versions import unused_path
 
-        target = path or self.active_path or self.default_path
+        # A catalogue that was turned off stays in its file and must not be overwritten.
+        target = path or self.active_path or unused_path(self.default_path)
         target.parent.mkdir(parents=True, exist_ok=True)
         write_catalogue(catalogue, target)
         self._set_active_path(target)
