@@ -4,9 +4,11 @@ from decimal import Decimal
 
 import pytest
 
+from tests.support.days import DAY
 from tests.support.deals import SIZER, deal_of
 from wizard.documents.formatting import Formatter
 from wizard.documents.offer.part_words import part_words
+from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.scenarios.alternative_rows import detail_rows
 from wizard.flow.scenarios.alternatives import find_alternatives
 from wizard.flow.scenarios.topology_prices import price_topology
@@ -48,3 +50,15 @@ def test_a_typed_price_that_follows_the_parts_says_so():
 def test_a_storage_system_that_lost_to_the_standard_says_so():
     shared = price_topology(Topology.CLUSTER_SHARED, SIZER, deal_of(60).pricer.completed())
     assert "is an entry-level model" in str(shared.details)
+
+
+@pytest.mark.slow
+def test_every_typed_price_that_changes_is_named():
+    deal = deal_of(30).type_server_price(20_000)
+    rows = grid_rows(deal.offer)
+    backup = next(row for row in rows if row.line.group == "backup" and row.priced_parts)
+    deal.apply(enter_in_row(deal.project, backup, rows, "unit_net", Decimal(7_000), DAY))
+    deal.answer({"workload.groups.0.count": 48})
+    text = str(describe_changed_price(deal.project.offer, deal.design.bill))
+    assert f"20,000 has become {deal.line('nodes', 'chassis').unit_net:,.0f} (Nodes)" in text
+    assert f"7,000 has become {deal.line('backup', 'chassis').unit_net:,.0f} (Backup)" in text
