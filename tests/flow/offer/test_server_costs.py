@@ -12,7 +12,7 @@ from tests.support.tutorial import load_prices
 from wizard.flow.offer.confirmation import confirm_prices, price_question
 from wizard.flow.offer.grid import enter_in_row, grid_rows, server_builds
 from wizard.flow.offer.server_prices import confirm_server_prices
-from wizard.flow.offer.subscription_list import describe_ending_subscriptions
+from wizard.flow.offer.subscription_list import describe_ending_subscriptions, subscription_warnings
 from wizard.flow.offers import make_offer
 from wizard.flow.prices.part_edits import confirm_subscription_prices, edit_part
 from wizard.flow.prices.typed_prices import typed_server_prices
@@ -133,6 +133,13 @@ def test_the_end_of_the_bundled_subscription_prices_is_told_until_others_are_typ
         if row.line.group == "subscriptions":
             enter(deal, "unit_net", row.price + 10, row)
     assert notes(deal) == []
+
+
+def test_the_terminal_names_a_subscription_of_the_offer():
+    deal = binding(valid_days=365)
+    deal.answer({"preferences.subscription": "premium"})
+    (warning,) = subscription_warnings(deal.offer)
+    assert "--set pve-premium-1.net=" in str(warning)
 
 
 def test_confirming_the_catalogues_subscriptions_does_not_renew_their_list():

@@ -40,10 +40,7 @@ def _describe_end(prices: Iterable[Price], needed_until: date) -> Text | None:
     last_day = min((price.valid_until for price in prices), default=needed_until)
     if last_day >= needed_until:
         return None
-    return Text(
-        "Last day of the bundled Proxmox prices: {day:date}. Type new ones into the offer, under Prices.",
-        day=last_day,
-    )
+    return Text("Last day of the bundled Proxmox prices: {day:date}.", day=last_day)
 
 
 def check_subscription_list(offer: Offer) -> Iterator[Remark]:
@@ -52,6 +49,7 @@ def check_subscription_list(offer: Offer) -> Iterator[Remark]:
         return
     text = _describe_end(bundled_subscription_prices(offer), offer.valid_until)
     if text is not None:
+        text = Text("{ending} This offer is valid for longer. Type new ones under Prices.", ending=text)
         yield Remark("note", text, subject="subscriptions")
 
 
@@ -59,14 +57,22 @@ def describe_ending_subscriptions(catalogue: Catalogue, on: date) -> Text | None
     """Say the same of a catalogue, if an offer of this day would outlast its bundled subscription prices."""
     prices = (_bundled_price(part.id, part.price.source) for part in catalogue.subscriptions)
     valid_days = int(str(offer_defaults()["valid_days"]))
-    return _describe_end(filter(None, prices), on + timedelta(days=valid_days))
+    ending = _describe_end(filter(None, prices), on + timedelta(days=valid_days))
+    if ending is None:
+        return None
+    return Text("{ending} Confirming does not renew them: type the current ones into the catalogue.", ending=ending)
 
 
-def with_terminal_hint(ending: Text) -> Text:
-    """Add how to enter a new price without the window."""
-    return Text("{text} In the terminal: rackwright prices --set pve-basic-1.net=AMOUNT --out FILE --use", text=ending)
+def with_terminal_hint(ending: Text, part_id: str = "pve-basic-1") -> Text:
+    """Add how to enter a subscription's new price without the window."""
+    text = Text("{text} In the terminal: rackwright prices --set {part}.net=AMOUNT --out FILE --use")
+    return text.filled(text=ending, part=part_id)
 
 
 def subscription_warnings(offer: Offer) -> list[Text]:
     """Return an offer's note on the end of its subscription prices, for the terminal."""
-    return [with_terminal_hint(remark.text) for remark in offer.remarks if remark.subject == "subscriptions"]
+    lines = [line for line in offer.sized.bill if line.group == "subscriptions"]
+    # The hint names one that is still to be renewed.
+    bundled = [line for line in lines if _bundled_price(line.part, line.price_source)] or lines
+    notes = [remark.text for remark in offer.remarks if remark.subject == "subscriptions"]
+    return [with_terminal_hint(note, bundled[0].part) for note in notes]
