@@ -86,8 +86,13 @@ class CustomerRow(SubjectRow):
         self._main.button.setAccessibleDescription(tr("Customer"))
         self._main.body.addLayout(grid)
         self._main.toggled.connect(self._close_more)
+        self._main.button.clicked.connect(self._start_typing)
         self.head.addWidget(self._main.button)
         self.body.addWidget(self._main)
+
+    def _start_typing(self) -> None:
+        if self._main.is_open:
+            self.go_to_point()
 
     def _close_more(self) -> None:
         self._more.button.setChecked(False)
@@ -124,8 +129,13 @@ class UsualDetailsRow(SubjectRow):
         self.fields = ProjectFields(self.session, *usual, *others)
         self.remember = RememberDetails(self.session, f"remember-{self.subject}")
         self.fold = self.add_fold(f"change-{self.subject}", self.fields, self.remember)
+        self.fold.button.clicked.connect(self._start_typing)
         self.remember.saved.connect(self._close)
         self.session.replaced.connect(self._on_replaced)
+
+    def _start_typing(self) -> None:
+        if self.fold.is_open:
+            self._usual[0].setFocus(Qt.FocusReason.TabFocusReason)
 
     def _close(self) -> None:
         self.fold.button.setFocus()
