@@ -215,8 +215,7 @@ def test_list_of_purchase_prices_suggests_a_markup(tmp_path):
     parts, report = import_csv(tmp_path, content)
     assert parts["am5-1u"].price.at_cost
     assert any(
-        "Prices without a selling price: 2." in line and "markup" in line
-        for line in price_report_lines(report, ENGLISH)
+        "costs without a selling price" in line and "markup" in line for line in price_report_lines(report, ENGLISH)
     )
     parts, report = import_csv(tmp_path, content, markup_percent=D(20))
     assert parts["am5-1u"].price.net == D("2400.00")

@@ -205,15 +205,12 @@ def _with_listed_cage(server: Part, state: ImportState) -> Part:
 
 
 def _missing_selling_price_note(prices: Iterable[Price]) -> Text | None:
-    """Report how many parts have only a purchase price, and how to set a selling price."""
-    at_cost = sum(price.at_cost for price in prices)
-    if not at_cost:
+    """Report that parts have only a purchase price. A count would lack the proposals that are not accepted yet."""
+    if not any(price.at_cost for price in prices):
         return None
     return Text(
-        "Prices without a selling price: {n}. The list gives your cost for these parts, not your selling price. Enter "
-        "a markup for the list, or a markup or margin in the offer; until then they cannot be used in a customer "
-        "offer.",
-        n=at_cost,
+        "The list has costs without a selling price. Enter a markup for the list, or a markup or margin in the "
+        "offer; until then they cannot be used in a customer offer."
     )
 
 
