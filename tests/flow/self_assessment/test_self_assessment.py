@@ -117,6 +117,7 @@ def test_a_low_budget_gets_the_relaxations_of_expert_mode_on_paper_too() -> None
     assert [choice.estimate.fits for choice in result.choices] == [True, False, False]
     assert result.selected.key == "lossless", "a budget that cannot be met lowers nothing"
     assert str(result.concessions[0].text) == "Backup on your own machine"
+    assert "You provide the machine" in str(result.concessions[0].consequence)
     check_selecting_gives_the_shown_price(selectable)
     assert [str(problem.text) for problem in PLAIN_STEPS[1].problems(project, assessment)] == ["Budget: not enough"]
     offer = replace(make_offer(project, assessment, on=DAY), assessed_choices=result)
@@ -227,7 +228,11 @@ def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
     assert str(result.shortfall) == (
         f"Even “Automatic restart, little data lost” with the simplest parts is about {gap} over your budget."
     )
-    other_backup = choices_for(selectable.projects["cheapest"]).projects["backup-hosted"]
+    at_the_limit = choices_for(selectable.projects["cheapest"])
+    over_again = choices_for(at_the_limit.projects["backup-both"])
+    assert not over_again.result.selected.estimate.fits
+    assert estimate_price(SIZER.size(over_again.projects["cheapest"], DAY, offered_only=True)).fits
+    other_backup = at_the_limit.projects["backup-hosted"]
     assert str(choices_for(other_backup).result.selected.note) == "Smaller reserves, because of your budget"
     assert str(cheapest.budget_note) == f"{gap} over your budget"
 

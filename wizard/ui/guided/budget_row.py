@@ -44,8 +44,8 @@ class BudgetRow(QFrame):
         self.setVisible(result.shortfall is not None)
         self.verdict.setText(localise(result.shortfall))
         self.raise_button.setVisible("cheapest" in shown.projects)
-        if result.cheapest is not None:
-            set_button_text(self.raise_button, tr("Raise the budget to {n:number}", n=ceil(result.cheapest.total_net)))
+        needed = result.cheapest or result.selected.estimate
+        set_button_text(self.raise_button, tr("Raise the budget to {n:number}", n=ceil(needed.total_net)))
         self.way_button.setVisible(bool(result.concessions))
         show_text(self.details, "")
         for way in result.concessions:

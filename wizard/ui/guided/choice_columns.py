@@ -47,7 +47,7 @@ class ChoiceColumns(ColumnTable):
 
     def _add_labels(self, design: Design) -> None:
         if design.has_nodes:
-            legend = tr("Main site") if design.per_site else tr("Blue: virtual servers. Grey: spare places.")
+            legend = tr("Main site") if design.per_site else tr("Blue: the share in use. Grey: kept spare.")
             label = create_label(legend, "caption", wrap=True)
             label.setContentsMargins(6, 0, 6, 0)
             label.setFixedWidth(LABEL_WIDTH)
