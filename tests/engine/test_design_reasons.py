@@ -30,7 +30,12 @@ def test_a_stated_requirement_is_the_reason():
         ({}, {}, "assumption", "We assume that no data may be lost"),
         ({"ha": False}, {}, "requirement", "The VMs may wait for a repair, so one server is enough."),
         ({"rpo_minutes": 15}, {}, "price", "ZFS replication copies the VMs to another node"),
-        ({}, {"topology": "hci-ceph"}, "specified", "We use Ceph, as specified."),
+        (
+            {},
+            {"topology": "hci-ceph"},
+            "specified",
+            "With Ceph, a failed node loses no data, and the VMs depend on no single storage system.",
+        ),
     ],
 )
 def test_the_cause_of_the_topology_is_named(availability, pins, cause, beginning):
