@@ -25,10 +25,11 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import Load, resource_loads
 from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import GIB
 from wizard.persistence.projects import read_project
 from wizard.ui.widgets.results.explanation import CalculationView, ExplanationPopup
 from wizard.ui.widgets.results.figure_button import FigureButton
-from wizard.ui.widgets.results.load_bar import format_load
+from wizard.ui.widgets.results.load_bar import format_load, load_unit
 
 OpenWindow = Callable[..., Person]
 EXAMPLE = DEALS / "vmware-replacement.json"
@@ -295,3 +296,8 @@ def test_each_load_of_a_fleet_names_its_cluster(open_window: OpenWindow) -> None
     sites = person.session.assessment.chosen.active_sites
     fullest = max(sites, key=lambda site: site.design.storage.needed_bytes / site.design.storage.usable_bytes)
     assert visible_figures(person)["storage"].name.text() == f"Storage ({fullest.site})"
+
+
+def test_memory_that_lacks_one_byte_is_rounded_as_in_the_sizing() -> None:
+    format_memory = load_unit("memory", ENGLISH)
+    assert [format_memory(108 * GIB - short) for short in (1, GIB // 100)] == ["108 GiB", "107 GiB"]

@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.loads import Load
+from wizard.model.values.scales import round_down
 from wizard.model.values.text import Language
 from wizard.model.values.units import GIB
 from wizard.ui import theme
@@ -70,7 +71,7 @@ def load_unit(key: str, language: Language) -> Callable[[int], str]:
     if key == "cores":
         return language.number
     if key == "memory":
-        return lambda size: f"{language.number(size // GIB)} GiB"
+        return lambda size: f"{language.number(round_down(Fraction(size, GIB), 0))} GiB"
     return language.capacity
 
 
