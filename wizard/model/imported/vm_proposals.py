@@ -91,7 +91,7 @@ class VmProposal:
         if self.subject == "replicas":
             return Text("Leave them out: they are copies of other VMs. Does a standby site replace them?")
         if self.subject == "appliances":
-            text = Text("Leave them out: they serve only the old platform.")
+            text = Text("Leave out what serves only the old platform.")
             has_nsx = any("nsx" in vm.name.casefold() for vm in self.vms)
             return join_texts((text, Text("What replaces the routing and firewall of NSX?")), " ") if has_nsx else text
         if self.subject == "backup_servers":
