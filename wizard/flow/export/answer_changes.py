@@ -112,7 +112,8 @@ def _site_fields(site: Site) -> dict[str, Any]:
 
 def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Text]) -> Text:
     if path == "workload.groups":
-        before, after = (sum(group.count for group in groups) for groups in (old, new))
+        before = sum(group.count for group in old)
+        after = sum(group.count for group in new)
         if before != after:
             return Text("VMs changed: {now} instead of {was} in the list", now=after, was=before)
     spec = FIELDS.get(path) or FIELDS[path.replace("sites.", "preferences.")]
