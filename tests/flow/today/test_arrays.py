@@ -20,7 +20,7 @@ from wizard.flow.today.array_outlook import clusters_to_decide
 from wizard.flow.today.arrays import imported_arrays
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.cluster_places import ClusterPlaces
-from wizard.flow.today.hardware_ways import planned_clusters, with_ways
+from wizard.flow.today.hardware_ways import planned_clusters, reusable_clusters, with_ways
 from wizard.flow.today.plan import with_proposed_targets, with_proposed_ways, with_targets
 from wizard.flow.today.way_facts import describe_way, unlisted_datastores, way_title
 from wizard.flow.today.way_prices import price_way
@@ -198,3 +198,22 @@ def test_an_array_that_loses_on_price_is_not_called_impossible():
     assert price.is_alternative
     assert str(price.obstacle).startswith("New storage costs less")
     assert not price_way(project, cluster, "new-servers", SIZER.size, DAY).is_alternative
+
+
+@pytest.mark.slow
+def test_servers_that_lose_to_cheaper_new_ones_say_so():
+    existing = {
+        "keep_nodes": True,
+        "servers": [{"name": "R740", "count": 6, "sockets": 2, "cores": 32, "memory": "48 GiB"}],
+        "storage": [{"kind": "iscsi", "usable": "40 TiB", "redundant": True}],
+    }
+    deal = deal_of(
+        20,
+        workload__groups__0__memory="16 GiB",
+        existing=existing,
+        availability__ha=False,
+        preferences__subscription="premium",
+    )
+    [cluster] = reusable_clusters(deal.project)
+    assert not deal.design.keeps_servers
+    assert "new ones cost less" in str(price_way(deal.project, cluster, "keep", SIZER.size, DAY).obstacle)
