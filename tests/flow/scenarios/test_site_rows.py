@@ -5,11 +5,13 @@ import pytest
 from tests.support.deals import Deal, deal_of
 from tests.support.documents.reading import pdf_pages
 from wizard.documents.pdf import pdf
+from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.scenarios.budget_range import find_range
 from wizard.flow.scenarios.budget_ways import find_ways_out
 from wizard.flow.scenarios.site_choices import price_site_rows, row_change, selected_rows
-from wizard.flow.scenarios.site_rows import site_row
+from wizard.flow.scenarios.site_rows import describe_other_changes, site_row
 from wizard.model.results.site_loss import site_failovers
+from wizard.model.sales.priced_servers import describe_unused_price
 from wizard.model.values.text import ENGLISH
 
 pytestmark = pytest.mark.slow
@@ -82,3 +84,13 @@ def test_a_budget_for_one_site_gets_a_way_that_says_what_survives(key, answers, 
     way = next(way for way in find_ways_out(deal.pricer) if not site_failovers(way.design))
     assert sentence in str(way.details)
     assert ("Rebuild" in str(way.title)) == (not answers)
+
+
+def test_a_row_says_if_it_drops_a_typed_server_price():
+    deal = deal_of(25).type_server_price(20_000)
+    performance = next(tab for tab in design_tabs(deal.project, deal.pricer.assessment) if tab.key == "performance")
+    deal.apply(performance.select(deal.project))
+    rows = rows_of(deal)
+    dropping = {key for key, row in rows.items() if describe_unused_price(deal.project.offer, row.change.design.bill)}
+    assert dropping
+    assert {key for key, row in rows.items() if "no longer apply" in str(describe_other_changes(key, row))} == dropping

@@ -9,11 +9,12 @@ from typing import Final, Literal, NamedTuple
 
 from wizard.flow.project.site_layout import SITE_RTO_PATH, link_value
 from wizard.flow.results.outcome import budget_shortfall, main_site_design, offered_relaxation
+from wizard.flow.scenarios.redesign import describe_lost_price
 from wizard.flow.scenarios.site_choices import STANDBY_ROWS, RowKey, RowPrice
 from wizard.flow.scenarios.site_savings import has_offsite_backup
 from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import lost_time
+from wizard.model.labels.names import join_texts, lost_time
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.concessions import list_concessions
 from wizard.model.results.design import Design
@@ -79,7 +80,9 @@ def describe_other_changes(key: RowKey, price: RowPrice) -> Text | None:
         return None
     keeps_storage = main_site_design(before).storage.kind == main_site_design(change.design).storage.kind
     spans_sites = bool(before.failover_rooms or change.design.failover_rooms)
-    return change.describe_side_changes(shows_topology=keeps_storage and (spans_sites or key == "mirror"))
+    side_changes = change.describe_side_changes(shows_topology=keeps_storage and (spans_sites or key == "mirror"))
+    sentences = list(filter(None, (side_changes, *describe_lost_price(change, before))))
+    return join_texts(sentences, " ") if sentences else None
 
 
 def _title(key: RowKey, design: Design) -> Text:
