@@ -16,4 +16,14 @@ def short_site_name(name: str) -> str:
 
 def short_cluster_name(site: SiteDesign) -> str:
     """Return the name of a fleet's site, or of the rooms that its cluster spans, for running text."""
-    return short_site_name(cluster_label(replace(site, count=1)))
+    return truncate_cluster_label(replace(site, count=1), MAX_NAME_LENGTH // 2)
+
+
+def truncate_cluster_label(site: SiteDesign, length: int) -> str:
+    """Shorten a label at its site's name, since only the cluster's name tells the clusters of one site apart."""
+    label = cluster_label(site)
+    ending = f" / {site.cluster}"
+    if len(label) <= length or not label.endswith(ending):
+        return truncate_line(label, length)
+    cluster = truncate_line(ending, length // 2)
+    return f"{truncate_line(label.removesuffix(ending), length - len(cluster) - 1)} {cluster}"

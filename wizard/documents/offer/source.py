@@ -24,6 +24,7 @@ from wizard.documents.offer.editions import (
     shows_amounts,
 )
 from wizard.documents.offer.same_sites import find_representative_sites, split_site_key
+from wizard.documents.offer.site_names import truncate_cluster_label
 from wizard.documents.ups import locations_with_ups
 from wizard.model.inputs.project import Keep
 from wizard.model.labels.names import BILL_GROUP_LABELS, describe_retention
@@ -31,7 +32,6 @@ from wizard.model.parts.catalogue import Part
 from wizard.model.parts.standby import standby_site_label
 from wizard.model.results.assessment import Assumption, JudgedTopology
 from wizard.model.results.design import SiteDesign
-from wizard.model.results.design_names import cluster_label
 from wizard.model.results.existing import ExistingAssessment, Extension
 from wizard.model.results.failures import Downtime, Failure
 from wizard.model.sales.offer import Offer, OfferLine, solution_title
@@ -319,7 +319,7 @@ class DocumentSource:
 
     def site_label(self, site: SiteDesign, max_length: int) -> str:
         """Return the shortened name of a fleet's cluster, marked if it is at the standby site."""
-        short = truncate_line(cluster_label(site), max_length)
+        short = truncate_cluster_label(site, max_length)
         is_standby = self.offer.design.is_standby_site(site.site)
         return self.formatter.render(standby_site_label(short)) if is_standby else short
 
