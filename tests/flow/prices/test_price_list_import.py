@@ -309,9 +309,9 @@ def test_report_states_the_outcome_of_each_row(tmp_path):
     _, report = import_csv(tmp_path, "part,selling price\n" + "".join(f"{id},{price}\n" for id, price in rows))
     assert [(row.row, row.part, row.kind, str(row.text)) for row in price_report_rows(report)] == [
         (2, "am5-1u", "taken", "imported, unchanged"),
-        (3, "epyc-4245p", "taken", "selling price 226.00, before 225.00"),
+        (3, "epyc-4245p", "taken", "now 226.00, before 225.00"),
         (4, "nobody", "unknown-part", "the catalogue has no part “nobody”"),
-        (5, "epyc-4345p", "taken", "selling price 309.00, before 310.00"),
+        (5, "epyc-4345p", "taken", "now 309.00, before 310.00"),
         (6, "am5-1u", "duplicate", "is listed twice with the same price"),
         (7, "am5-1u", "duplicate", "is listed twice with different prices; row 2 was used"),
     ]

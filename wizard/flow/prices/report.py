@@ -125,10 +125,10 @@ def _describe_price_change(price: TakenPrice) -> Text:
     if price.is_new:
         return with_assumed(Text("a part of its own"), price.assumed)
     if price.currencies is not None:
-        text = Text("selling price {after:money} {new}, before {before:money} {old}")
+        text = Text("now {after:money} {new}, before {before:money} {old}")
         old, new = price.currencies
         return with_assumed(text.filled(after=price.after, new=new, before=price.before, old=old), price.assumed)
     if price.before == price.after:
         return with_assumed(Text("imported, unchanged"), price.assumed)
-    text = Text("selling price {after:money}, before {before:money}", after=price.after, before=price.before)
+    text = Text("now {after:money}, before {before:money}", after=price.after, before=price.before)
     return with_assumed(text, price.assumed)
