@@ -94,3 +94,8 @@ def test_a_row_says_if_it_drops_a_typed_server_price():
     dropping = {key for key, row in rows.items() if describe_unused_price(deal.project.offer, row.change.design.bill)}
     assert dropping
     assert {key for key, row in rows.items() if "no longer apply" in str(describe_other_changes(key, row))} == dropping
+
+
+def test_a_row_that_a_pinned_topology_rules_out_points_to_design():
+    row = rows_of(deal_of(17, preferences__topology="hci-ceph"))["rooms"]
+    assert str(row.obstacle) == "It does not work with the hardware that you chose under Design."

@@ -21,6 +21,7 @@ from wizard.flow.project.site_layout import (
     with_main_layout,
 )
 from wizard.flow.project.stored_hardware import release_parts
+from wizard.flow.results.pins import clear_pins
 from wizard.flow.results.sites import layout_obstacle
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, price_tick, why_unavailable
 from wizard.flow.scenarios.site_savings import has_offsite_backup
@@ -147,8 +148,12 @@ def _price_row(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice:
         any_line = pricer.price(Change.to(with_link_value(project, None, link, "gbps"), key, change.title))
         if layout_obstacle(any_line) is None:
             return RowPrice(project, any_line)
+    # A pinned topology for one site rules out a cluster across two. The other rows name a more exact cause.
+    automatic = clear_pins(project) if key == "rooms" else project
     if project.fixed_parts:
-        released = pricer.price(Change.to(release_parts(project, project.fixed_parts), key, change.title))
+        automatic = release_parts(automatic, project.fixed_parts)
+    if automatic != project:
+        released = pricer.price(Change.to(automatic, key, change.title))
         if layout_obstacle(released) is None:
             obstacle = Text("It does not work with the hardware that you chose under Design.")
     return RowPrice(project, priced, obstacle)
