@@ -320,6 +320,7 @@ BACKUP_PAIRS = [
         ("hci-ceph", backup_project(s3=True, sync="push")),
     ),
     # --- tape: 20 TiB is 22 TB, and a cartridge holds 95 % of 18 TB: two cartridges for each of five sets
+    (ADVICE, "Each tape drive needs an external SAS cable to the adapter. It is not included.", TAPE, BASELINE),
     (
         ADVICE,
         "A restore from tape needs every cartridge in the set and goes through a datastore first.",
