@@ -86,11 +86,11 @@ class CustomerRow(SubjectRow):
         self._main.button.setAccessibleDescription(tr("Customer"))
         self._main.body.addLayout(grid)
         self._main.toggled.connect(self._close_more)
-        self._main.button.clicked.connect(self._start_typing)
+        self._main.button.clicked.connect(self._focus_first_field)
         self.head.addWidget(self._main.button)
         self.body.addWidget(self._main)
 
-    def _start_typing(self) -> None:
+    def _focus_first_field(self) -> None:
         if self._main.is_open:
             self.go_to_point()
 
@@ -129,11 +129,11 @@ class UsualDetailsRow(SubjectRow):
         self.fields = ProjectFields(self.session, *usual, *others)
         self.remember = RememberDetails(self.session, f"remember-{self.subject}")
         self.fold = self.add_fold(f"change-{self.subject}", self.fields, self.remember)
-        self.fold.button.clicked.connect(self._start_typing)
+        self.fold.button.clicked.connect(self._focus_first_field)
         self.remember.saved.connect(self._close)
         self.session.replaced.connect(self._on_replaced)
 
-    def _start_typing(self) -> None:
+    def _focus_first_field(self) -> None:
         if self.fold.is_open:
             self._usual[0].setFocus(Qt.FocusReason.TabFocusReason)
 
