@@ -6,6 +6,7 @@ from typing import NamedTuple
 from tests.support.days import DAY
 from wizard.flow.availability.fields import with_product
 from wizard.flow.availability.options import price_segments, price_targets
+from wizard.flow.scenarios.branch_restart import price_branch_lines
 from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.budget_ways import find_ways_out
 from wizard.flow.scenarios.design_prices import further_prices
@@ -78,6 +79,14 @@ def site_choices(deal):
     return [Choice("sites", key, row.project, row.change.total_net, row.change) for key, row in others.items()]
 
 
+def branch_choices(deal):
+    choices = []
+    *_, lines = ({}, *price_branch_lines(deal.pricer))
+    for names, price in lines.items():
+        choices += [choice._replace(name=f"{names}: {choice.name}") for choice in _listed("sites", price)]
+    return choices
+
+
 def today_choices(deal):
     choices = _listed("today", (change for _, change in price_upgrade_options(deal.pricer)))
     for cluster in reusable_clusters(deal.project)[:1]:
@@ -132,6 +141,7 @@ def explored_choices(deal):
 VIEWS = (
     today_choices,
     site_choices,
+    branch_choices,
     availability_choices,
     backup_list_choices,
     budget_choices,

@@ -16,6 +16,7 @@ from wizard.flow.project.pseudonyms import pseudonymise_project
 from wizard.flow.project.site_layout import (
     describe_removed_input,
     link_value,
+    needs_link_table,
     new_site,
     site_guest_count,
     site_ha,
@@ -194,3 +195,14 @@ def test_comparing_the_two_site_layouts_keeps_the_second_site_and_its_line():
 def test_choosing_the_layout_of_a_stored_combination_changes_nothing():
     project = with_site_layout(sites.three_rooms(), "standby", ENGLISH)
     assert with_main_layout(project, "rooms", ENGLISH) == project
+
+
+def test_the_table_of_links_is_needed_only_for_what_the_fields_cannot_say():
+    single = sites.project_with_sites({}, [sites.servers(8)], {})
+    standby = with_link_value(with_site_layout(single, "standby", ENGLISH), 1, "standby", "gbps")
+    rooms = with_link_value(with_site_layout(single, "rooms", ENGLISH), 8, "witness", "rtt_ms")
+    assert not any(map(needs_link_table, (single, standby, rooms)))
+    assert needs_link_table(with_answer(rooms, "site_links.2.rtt_ms", 3))
+    assert needs_link_table(with_answer(rooms, "site_links.2.gbps", 1))
+    assert needs_link_table(with_site_layout(single, "rooms", ENGLISH, 3))
+    assert needs_link_table(with_site_layout(single, "branches", ENGLISH))

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
 from itertools import combinations, count
 from typing import Final, Literal
 
 from wizard.flow.project.answers import remove_sites, rename_site, with_hardware_at_named_site
 from wizard.flow.project.branch_standby import with_branch_defaults
+from wizard.flow.project.planning_rules import project_rules
 from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
 from wizard.model.inputs.pins import NO_PINS
 from wizard.model.inputs.project import Project, Site, SiteLink
@@ -16,7 +17,6 @@ from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
-from wizard.persistence.rulebook import bundled_rulebook
 
 SiteLayout = Literal["single", "rooms", "standby", "branches"]
 MainLayout = Literal["single", "rooms", "standby"]
@@ -286,6 +286,25 @@ def with_link_value(project: Project, value: Fraction | None, kind: LinkKind, fi
     return with_answers(project, {f"site_links.{row}.{field}": value for row in _link_rows(project, kind)})
 
 
+def needs_link_table(project: Project) -> bool:
+    """Return whether the fields for bandwidth and latency cannot express the project's links."""
+    layouts = site_layouts(project)
+    if "branches" in layouts or len(site_names(project, "data")) > 2:
+        return True
+    fields: list[tuple[LinkKind, LinkField]] = [("standby", "gbps"), ("standby", "rtt_ms")]
+    if "rooms" in layouts:
+        fields += [("rooms", "gbps"), ("rooms", "rtt_ms"), ("witness", "rtt_ms")]
+    elif site_names(project, "witness"):
+        return True
+    shown: dict[tuple[int, LinkField], Fraction | None] = {}
+    for kind, field in fields:
+        shown |= {(row, field): link_value(project, kind, field) for row in _link_rows(project, kind)}
+    for row, link in enumerate(project.site_links):
+        if link.gbps != shown.get((row, "gbps")) or link.rtt_ms != shown.get((row, "rtt_ms")):
+            return True
+    return False
+
+
 # --- availability per site --------------------------------------------------------------------------------------------
 
 
@@ -298,40 +317,60 @@ def main_site_name(project: Project) -> str | None:
     return next(iter(site_names(project, "data") or site_names(project, "branch")), None)
 
 
-def _groups_at(project: Project, name: str) -> list[int]:
+def groups_at(project: Project, name: str) -> list[int]:
+    """Return the rows of the VM groups that run at a site."""
     main = main_site_name(project)
     return [row for row, group in enumerate(project.workload.groups) if _runs_at(group, name, main)]
 
 
 def _has_guests(project: Project, name: str) -> bool:
-    return bool(_groups_at(project, name))
+    return bool(groups_at(project, name))
+
+
+def default_site_ha(project: Project, site: Site) -> bool:
+    """Return the HA setting of those VMs at a site that have none of their own."""
+    return get_answer(project, "availability.ha") is not False if site.ha is None else site.ha
 
 
 def site_ha(project: Project, site: Site) -> bool | Literal["mixed"] | None:
     """Return whether the VMs of a site use HA, or would; None for a witness or standby site."""
     if site.role in ("witness", "standby"):
         return None
-    default = get_answer(project, "availability.ha") is not False if site.ha is None else site.ha
-    groups = (project.workload.groups[row] for row in _groups_at(project, site.name))
+    default = default_site_ha(project, site)
+    groups = (project.workload.groups[row] for row in groups_at(project, site.name))
     values = {default and group.migratable if group.ha is None else group.ha for group in groups}
     return "mixed" if len(values) > 1 else next(iter(values), default)
+
+
+def branch_sites(project: Project) -> list[Site]:
+    """Return the branches, and the further data sites that share no cluster with the main one."""
+    independent = [] if site_layout(project) == "rooms" else site_names(project, "data")[1:]
+    return [site for site in project.sites if site.role == "branch" or site.name in independent]
+
+
+def branch_rpo_minutes(project: Project) -> Fraction:
+    """Return the data loss that two replicating nodes at a branch are planned for."""
+    return project_rules(project)("replication.interval_default")
 
 
 def with_site_ha(project: Project, row: int, *, ha: bool) -> Project:
     """Return the project with HA switched on or off for all VMs of a site, including those added later.
 
-    If the project states no RPO, a branch that gets HA starts with that of two replicated nodes.
+    A branch that gets HA starts with the RPO of two replicating nodes. That of the main site could demand three.
     """
-    own = set(_groups_at(project, project.sites[row].name))
+    own = set(groups_at(project, project.sites[row].name))
     groups = tuple(
         validated_copy(group, ha=None) if number in own and group.ha is not None else group
         for number, group in enumerate(project.workload.groups)
     )
     site = project.sites[row]
     changes: dict[str, object] = {"workload.groups": groups, f"sites.{row}.ha": ha}
-    usual_rpo = bundled_rulebook()("replication.interval_default")
-    is_open = site.role == "branch" and get_answer(project, "availability.rpo_minutes") is None
-    if is_open and ha and site.rpo_minutes is None and site_ha(project, site) is not True:
+    usual_rpo = branch_rpo_minutes(project)
+    is_open = site in branch_sites(project)
+    if site.name == main_site_name(project) and get_answer(project, "availability.rpo_minutes") is not None:
+        is_open = False  # Without a head office, the project's RPO is meant for the branches.
+    # VMs that restart already must not begin to lose data because others join them.
+    if is_open and ha and site.rpo_minutes is None and site_ha(project, site) is False:
         changes[f"sites.{row}.rpo_minutes"] = usual_rpo
     elif not ha and site.rpo_minutes == usual_rpo:  # it would ask for a second server by itself
         changes[f"sites.{row}.rpo_minutes"] = None
@@ -340,7 +379,7 @@ def with_site_ha(project: Project, row: int, *, ha: bool) -> Project:
 
 def site_guest_count(project: Project, name: str) -> int:
     """Return the number of VMs at a site; for identical branches, at one of them."""
-    return sum(project.workload.groups[row].count for row in _groups_at(project, name))
+    return sum(project.workload.groups[row].count for row in groups_at(project, name))
 
 
 def branches_without_guests(project: Project) -> list[str]:
@@ -360,7 +399,7 @@ def with_site_guest_count(project: Project, row: int, count: int, language: Lang
     """
     name = project.sites[row].name
     groups = project.workload.groups
-    rows = _groups_at(project, name)
+    rows = groups_at(project, name)
     if count == site_guest_count(project, name):
         return project
     if not groups or project.sites[row].role == "witness":
@@ -370,6 +409,11 @@ def with_site_guest_count(project: Project, row: int, count: int, language: Lang
     if rows:
         return with_answer(project, f"workload.groups.{rows[0]}.count", count)
     sizes = min(groups, key=lambda group: (group.memory, group.disk)).model_dump(include={"vcpus", "memory", "disk"})
+    return with_new_site_group(project, name, {"count": count, **sizes}, language)
+
+
+def with_new_site_group(project: Project, name: str, values: Mapping[str, object], language: Language) -> Project:
+    """Return the project with a further group of VMs, which is named after its site."""
     label = Text("VMs at {site}", site=name).render(language)
-    added = GuestGroup.model_validate({"name": label, "count": count, "site": name, **sizes})
-    return with_answer(project, "workload.groups", (*groups, added))
+    added = GuestGroup.model_validate({"name": label, "site": name, **values})
+    return with_answer(project, "workload.groups", (*project.workload.groups, added))

@@ -12,7 +12,6 @@ from wizard.engine.evaluation.part_findings import MEMORY_LIMIT_RULE
 from wizard.engine.evaluation.restart import RESTART_RULE
 from wizard.engine.hardware_changes.additions import (
     unchanged,
-    with_failover_nodes,
     with_nvme_drives,
     with_requested_backup,
     with_requested_networks,
@@ -28,6 +27,7 @@ from wizard.engine.requirements.storage_media import groups_with_open_medium
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.scenarios import upgrades
 from wizard.flow.scenarios.backup_choices import BACKUP_ROW, OFFLINE_ROW, OFFSITE_ROW
+from wizard.flow.scenarios.branch_restart import RESTART_AT_BRANCHES, branches_lacking_restart
 from wizard.flow.scenarios.failure_levels import LEVEL_PURCHASES
 from wizard.flow.scenarios.purchases import Purchase
 from wizard.model.inputs.answers import AnswerChanges, get_answer, validated_copy
@@ -91,7 +91,7 @@ def _add_failover(project: Project, design: Design) -> AnswerChanges | None:
 
 
 def _add_failover_everywhere(project: Project, design: Design) -> AnswerChanges | None:
-    if not design.is_fleet or design.compute.failures_tolerated:
+    if not design.is_fleet or design.compute.failures_tolerated or branches_lacking_restart(project, design):
         return None
     rpo_minutes = get_answer(project, "availability.rpo_minutes")
     if rpo_minutes is None:
@@ -178,14 +178,8 @@ REMEDY_RULES = (
         ("default.node_failures",),
         (
             replace(LEVEL_PURCHASES["takeover"], answers=_add_failover),
-            Purchase(
-                "failover",
-                Text("Automatic restart at every site"),
-                LEVEL_PURCHASES["takeover"].effect,
-                _add_failover_everywhere,
-                with_failover_nodes,
-                may_redesign=True,
-            ),
+            RESTART_AT_BRANCHES,
+            replace(RESTART_AT_BRANCHES, answers=_add_failover_everywhere, accepts=None, may_redesign=True),
         ),
         max_sites=_FEW_SITES,
         is_availability=True,
