@@ -26,7 +26,7 @@ _COST_PATHS: Final = ("offer.position", "offer.margin", "offer.markup", "offer.u
 def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     """Return a step's problems: invalid input, sizing errors and open questions."""
     result = [
-        StepProblem(path, _describe_draft(path, draft), blocking=True)
+        StepProblem(path, _describe_draft(path, draft), blocking=not draft.is_being_typed)
         for path, draft in session.drafts.items()
         if _is_shown_at(session, path, step)
     ]

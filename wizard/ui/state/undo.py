@@ -23,6 +23,8 @@ class InputDraft:
     """The value whose change created it, as a paste creates rejected cells; undo reverts both together."""
     steps_before: int = 0
     """The number of undo steps when it was typed."""
+    is_being_typed: bool = False
+    """Whether it is a row of fields that still has the focus, and is therefore not marked as an error yet."""
 
 
 class Undoable(Generic[_Value, _Key]):
