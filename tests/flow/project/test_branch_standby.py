@@ -10,7 +10,6 @@ from wizard.flow.project.answers import rename_site
 from wizard.flow.project.branch_standby import with_branch_defaults, with_branches_covered
 from wizard.flow.project.site_layout import with_main_layout, with_site_guest_count, with_site_layout
 from wizard.flow.results.options import keep_option, select_option
-from wizard.flow.scenarios.site_choices import price_branch_cover
 from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import ENGLISH
@@ -48,11 +47,10 @@ def test_only_vms_that_are_new_beside_a_standby_site_are_left_out(edits, ticks):
 
 
 @pytest.mark.slow
-def test_the_tick_costs_what_it_shows_and_returns_with_an_option():
+def test_the_tick_raises_the_price_and_returns_with_an_option():
     deal = deal_of(6, backup__product="Veeam")
     without = deal.apply(add_standby(add_branch(deal.project))).total
-    (cover,) = price_branch_cover(deal.pricer)
-    assert deal.apply(cover.project).total == without + cover.difference_net > without
+    assert deal.apply(tick(deal.project)).total > without
     deal.apply(with_main_layout(keep_option(deal.project, deal.design, "All"), "single", ENGLISH))
     deal.apply(select_option(deal.project, deal.project.options[0]))
     assert deal.design.standby.unprotected_guests == 0

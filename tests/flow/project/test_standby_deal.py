@@ -50,10 +50,9 @@ def test_each_backup_server_has_the_ports_of_its_site_and_is_otherwise_the_same(
 
 
 @pytest.mark.parametrize(("rtt_ms", "gbps", "expected"), [(12, 25, "12 ms apart"), (1, 1, "1 Gbit/s"), (1, 25, None)])
-def test_sites_names_the_uncovered_vms_and_the_obstacle_to_one_cluster(rtt_ms, gbps, expected):
+def test_sites_names_the_obstacle_to_one_cluster(rtt_ms, gbps, expected):
     deal = standby_deal(rtt_ms=rtt_ms, gbps=gbps)
-    text = describe_layout_problems(deal.project, deal.assessment)
-    assert "does not take over 3 VMs" in str(text)
+    assert describe_layout_problems(deal.project, deal.assessment) is None
     obstacle = layout_obstacle(deal.pricer.price(layout_change("rooms", ENGLISH)))
     if expected is None:
         assert obstacle is None

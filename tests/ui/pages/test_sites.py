@@ -4,18 +4,18 @@ from fractions import Fraction
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QRadioButton
 
 from tests.support.deals import deal_of
 from tests.support.engine import sites
 from tests.support.ui.fakes import Answers
-from tests.support.ui.guided import switch_to_plain_mode, tab_to
+from tests.support.ui.guided import switch_to_plain_mode
 from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.site_layout import site_layout
 from wizard.model.results.design_names import cluster_label
 from wizard.ui.shell.rail import StepButton
+from wizard.ui.state.step_status import blocking_problems
 
 pytestmark = pytest.mark.slow
 
@@ -25,6 +25,22 @@ def open_sites(open_window, project):
     person.session.open(project, None)
     person.go(StepId.SITES)
     return person
+
+
+def focus_site_of_group(person, row):
+    person.go(StepId.WORKLOAD)
+    table = person.table("workload.groups")
+    column = [column.key for column in table.model.columns].index("site")
+    assert not table.view.isColumnHidden(column)
+    table.view.setFocus()
+    table.view.setCurrentIndex(table.model.index(row, column))
+    return table.view.currentIndex()
+
+
+def type_with_tabs(person, *texts):
+    for text in texts:
+        person.write(text)
+        person.press("Tab")
 
 
 def test_a_standby_site_is_chosen_by_keyboard_and_undone_in_one_step(open_window):
@@ -41,13 +57,9 @@ def test_a_standby_site_is_chosen_by_keyboard_and_undone_in_one_step(open_window
     person.click(person.found(QRadioButton, "layout-daily"))
     person.fill("site_links.standby.gbps", "500")
     person.fill("availability.site_rpo_minutes", "60")
-    tab_to(person, "Test (2)")
-    person.press("Space")
     person.wait()
     assert person.session.project.site_links[0].gbps == Fraction(1, 2)
-    assert person.session.assessment.chosen.standby.unprotected_guests == 2
-    reopened = open_sites(open_window, person.session.project)
-    assert "Test (2): no" in reopened.words()
+    assert "The standby site takes over all 10 VMs." in person.words()
 
 
 def test_rooms_say_what_a_change_removes(open_window):
@@ -75,12 +87,17 @@ def test_branches_set_ha_per_site_and_assign_vms(open_window):
         person.press(key)
     project = person.session.project
     assert (project.sites[1].ha, [group.ha for group in project.workload.groups]) == (True, [None, None, False])
-    guests = person.table("workload.groups").view
-    guests.setFocus()
-    guests.setCurrentIndex(guests.model().index(2, 1))
+    assert not view.model().index(1, 3).flags() & Qt.ItemFlag.ItemIsEditable
+    focus_site_of_group(person, 2)
     for key in ("F2", "Up", "Return"):
         person.press(key)
+    person.go(StepId.SITES)
     assert view.model().index(1, 4).data() == "for some"
+    tick = person.found(QCheckBox, "branch-restart-0")
+    assert tick.checkState() == Qt.CheckState.PartiallyChecked
+    person.click(tick)
+    person.wait()
+    assert (view.model().index(1, 4).data(), tick.checkState()) == ("yes", Qt.CheckState.Checked)
 
 
 def test_plain_mode_asks_for_a_standby_site_and_states_both_losses(open_window):
@@ -119,31 +136,22 @@ def test_a_head_office_with_ha_and_six_shops_takes_few_inputs(open_window):
         inputs.append(text)
         person.write(text)
 
-    def type_in_cell(path, row, column, text):
-        view = person.table(path).view
-        inputs.append(path)
-        centre = view.visualRect(view.model().index(row, column)).center()
-        QTest.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=centre)
-        type_value(text)
-        person.press("Return")
-
     person.window.show_start()
     click(QPushButton, "template-empty")
     click(QLineEdit, "sum-guests")
     type_value("30")
     click(StepButton, "step-sites")
     click(QCheckBox, "layout-branches")
-    type_in_cell("sites", 1, 0, "Shop")
-    type_in_cell("sites", 1, 2, "6")
-    type_in_cell("sites", 1, 3, "2")
-    type_in_cell("workload.groups", 1, 4, "4")
+    for text in ("6", "2", "2", "4", "100"):
+        type_value(text)
+        person.press("Tab")
     click(StepButton, "step-design")
     person.wait()
     assert len(inputs) <= 23
     project = person.session.project
     design = person.session.assessment.chosen
-    assert [(group.count, group.site) for group in project.workload.groups] == [(30, None), (2, "Shop")]
-    assert [cluster_label(site) for site in design.per_site] == ["Headquarters", "6 × Shop"]
+    assert [(group.count, group.site) for group in project.workload.groups] == [(30, None), (2, "Branch")]
+    assert [cluster_label(site) for site in design.per_site] == ["Headquarters", "6 × Branch"]
     head_office, shops = (sum(nodes.count for nodes in one.nodes if nodes.role == "compute") for one in design.clusters)
     assert (head_office > 1, shops, design.blockers) == (True, 1, ())
     assert person.step(StepId.SITES).state == "done"
@@ -165,17 +173,32 @@ def test_typed_vms_on_two_sites_with_a_budget_need_only_the_keyboard(open_window
     assert person.session.offer_total() <= person.session.project.budget.net == 200_000
 
 
-def test_the_row_of_a_new_branch_scrolls_into_view(open_window):
-    person = open_sites(open_window, sites.project_with_sites({}, [sites.servers(8)], {}))
+def test_a_half_typed_branch_stores_no_vms_and_follows_its_line(open_window):
+    person = open_sites(open_window, sites.shops({}, count=1))
+    session = person.session
     person.window.resize(1366, 700)
-    person.click(person.found(QRadioButton, "layout-rooms"))
-    table = person.window.view.pages[StepId.SITES].sites
-    for add in (person.found(QCheckBox, "layout-branches").click, table.add_row):
-        person.window.view.pages[StepId.SITES].verticalScrollBar().setValue(0)
-        add()
-        person.wait()
-        last_cell = table.view.visualRect(table.model.index(len(person.session.project.sites) - 1, 1))
-        assert table.view.viewport().visibleRegion().boundingRect().contains(last_cell)
+    groups = session.project.workload.groups
+    person.click(person.found(QPushButton, "branch-add"))
+    assert person.focus().visibleRegion().boundingRect() == person.focus().rect()
+    type_with_tabs(person, "8", "2", "4")
+    assert "Still missing" not in person.words(person.window.view.pages[StepId.SITES])
+    person.go(StepId.WORKLOAD)
+    assert session.project.workload.groups == groups
+    assert "Still missing: Memory / VM, Disk / VM." in str(blocking_problems(session)[0])
+    person.go(StepId.SITES)
+    person.click(person.found(QPushButton, "branch-remove-0"))
+    assert "3 VMs now run at the main site." in person.words()
+    person.line("sites:branch.0.vms.memory").setFocus()
+    type_with_tabs(person, "8", "1 TiB")
+    added = session.project.workload.groups[-1]
+    assert (added.count, added.vcpus, added.memory, added.disk, session.drafts) == (2, 4, 8 * 2**30, 2**40, {})
+    person.fill("sites:branch.0.vms.vcpus", "0")
+    person.found(QRadioButton, "layout-single").setFocus()
+    assert person.line("sites:branch.0.vms.vcpus").property("invalid")
+    assert not person.line("sites:branch.0.vms.disk").property("invalid")
+    assert session.project.workload.groups[-1] == added
+    person.click(person.found(QCheckBox, "layout-branches"))
+    assert session.drafts == {}
 
 
 def test_branches_fit_the_page_and_each_site_has_one_name(open_window):
@@ -184,10 +207,7 @@ def test_branches_fit_the_page_and_each_site_has_one_name(open_window):
     person.window.resize(1366, 768)
     person.wait()
     assert person.table("sites").view.horizontalScrollBar().maximum() == 0
-    guests = person.table("workload.groups").view
-    assert guests.model().index(0, 1).data() == "Works"
-    guests.setFocus()
-    guests.setCurrentIndex(guests.model().index(0, 1))
+    assert focus_site_of_group(person, 0).data() == "Works"
     person.press("F2")
     combo = person.focus()
     assert [combo.itemText(row) for row in range(combo.count())] == ["Works", "Kiosk"]

@@ -207,7 +207,7 @@ def _site_problems(project: Project, assessment: Assessment | None) -> list[Step
     standby = set(site_names(project, "standby"))
     problems = [
         StepProblem(
-            "sites", Text("{site}: no VMs yet", site=name), plain_text=Text("{site}: no servers yet", site=name)
+            "sites:branch", Text("{site}: no VMs yet", site=name), plain_text=Text("{site}: no servers yet", site=name)
         )
         for name in branches_without_guests(project)
     ]

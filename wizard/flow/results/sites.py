@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from wizard.flow.project.site_layout import site_layout, site_names
 from wizard.model.inputs.project import Project
@@ -45,7 +45,7 @@ def describe_standby(design: Design) -> Text | None:
 
 
 def describe_layout_problems(project: Project, assessment: Assessment) -> Text | None:
-    """Return why nothing fits, which requirements the design misses, or which VMs no other site takes over."""
+    """Return why nothing fits, or which requirements the design misses."""
     design = assessment.chosen
     if design is None or design.missed_requirements:
         reasons = _layout_reasons(project, assessment)
@@ -53,15 +53,8 @@ def describe_layout_problems(project: Project, assessment: Assessment) -> Text |
             return join_texts([reason.text for reason in reasons] or (assessment.recommendation,), "\n")
         # The missed requirement already names a latency that is too high.
         further = [reason.text for reason in reasons if not reason.rule.startswith("cluster.latency_")]
-        return join_texts((*design.missed_requirements, *further, *_describe_uncovered(design)), "\n")
-    if design.blockers:
-        return design.blockers[0].text
-    return next(_describe_uncovered(design), None)
-
-
-def _describe_uncovered(design: Design) -> Iterator[Text]:
-    if design.standby is not None and design.standby.unprotected_guests:
-        yield Text("The standby site does not take over {n:VM|VMs}.", n=design.standby.unprotected_guests)
+        return join_texts((*design.missed_requirements, *further), "\n")
+    return design.blockers[0].text if design.blockers else None
 
 
 def layout_obstacle(change: PricedChange, *, is_mirror: bool = False) -> Text | None:

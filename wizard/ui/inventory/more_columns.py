@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from operator import attrgetter
 
+from wizard.flow.project.site_layout import branch_sites
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.values.text import Text
 from wizard.ui.inventory.guest_columns import MAIN_COLUMNS
@@ -33,6 +34,8 @@ class MoreColumns(FoldedSection):
         keys = {path.rpartition(".")[2] for path in self._table.session.drafts if path.startswith(self._table.path)}
         if any(column.key in keys for column in self._further):
             self.button.setChecked(True)
+        if self._main_columns() != self._unfolded:
+            self._show_columns()
         super().refresh()
 
     def show_summary(self) -> None:
@@ -40,7 +43,12 @@ class MoreColumns(FoldedSection):
         self.summary.setVisible(bool(self.summary.text()))
 
     def _show_columns(self) -> None:
-        self._table.show_only_columns(None if self.is_open else MAIN_COLUMNS)
+        self._unfolded = self._main_columns()
+        self._table.show_only_columns(None if self.is_open else self._unfolded)
+
+    def _main_columns(self) -> tuple[str, ...]:
+        # With branches, this table is where VMs are assigned to them.
+        return (*MAIN_COLUMNS, "site") if branch_sites(self._table.session.project) else MAIN_COLUMNS
 
     def _set_columns(self) -> list[Text]:
         project = self._table.session.project
@@ -48,6 +56,7 @@ class MoreColumns(FoldedSection):
             Text("{name}", name=localise(column.title).partition(", ")[0])  # without its unit
             for column in self._further
             if column.applies_to(project)
+            and column.key not in self._main_columns()
             and set(map(attrgetter(column.key), project.workload.groups))
             - {GuestGroup.model_fields[column.key].default}
         ]

@@ -27,6 +27,7 @@ class EditableColumn:
     getter: Callable[[Any], Any] | None = None
     setter: Callable[[Project, int, Any], Project] | None = None
     is_visible: Callable[[Project], bool] | None = None
+    is_read_only: bool = False
 
     field: str = ""
     """Name of the row's field, if it differs from the column key."""

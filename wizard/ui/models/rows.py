@@ -131,12 +131,13 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         return self._cell_value(row, column) if role == _VALUE_ROLE else None
 
     def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
-        """Mark every cell as editable."""
-        return _EDITABLE_FLAGS if index.isValid() else super().flags(index)
+        """Mark a cell as editable, unless its column only informs."""
+        is_editable = index.isValid() and not self.columns[index.column()].is_read_only
+        return _EDITABLE_FLAGS if is_editable else super().flags(index)
 
     def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
         """Parse and apply the input; keep invalid input as a draft."""
-        if role != Qt.ItemDataRole.EditRole or not index.isValid():
+        if role != Qt.ItemDataRole.EditRole or not index.isValid() or self.columns[index.column()].is_read_only:
             return False
         # The project may have changed since the last refresh, so track the row with a persistent index.
         persistent = QPersistentModelIndex(index)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QWidget
 
 from wizard.documents.drawings.site_layouts import site_layout_scene
 from wizard.flow.project.answers import remove_sites, rename_site, with_answer
@@ -19,22 +19,16 @@ from wizard.flow.project.site_layout import (
     site_guest_count,
     site_ha,
     site_layouts,
-    site_names,
     with_main_layout,
-    with_site_guest_count,
     with_site_ha,
     with_site_layout,
     with_site_role,
 )
 from wizard.flow.scenarios.site_choices import (
-    BRANCH_COVER_KEY,
-    BRANCH_COVER_TITLE,
     LAYOUT_TITLES,
 )
 from wizard.model.inputs.project import Project, Site
-from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
@@ -42,10 +36,8 @@ from wizard.ui.state.session import Session
 from wizard.ui.text import i18n, screen_reader
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.parsers import NumberCodec, TextCodec
-from wizard.ui.widgets.base import Card, clear_layout, create_label, set_checked_silently
-from wizard.ui.widgets.fields.form import CheckField, FieldGrid, FormField
+from wizard.ui.widgets.base import Card, create_label, set_checked_silently
 from wizard.ui.widgets.graphics.tile import TileButton
-from wizard.ui.widgets.priced_choices import format_difference
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.tables.table import RowsTable
 
@@ -58,16 +50,15 @@ _DRAFT_PREFIXES: Final[dict[SiteLayout, tuple[str, ...]]] = {
     "single": ("site", "availability.site_"),
     "rooms": ("site_links.rooms", "site_links.witness"),
     "standby": ("site_links.standby", "availability.site_"),
-    "branches": ("sites.",),
+    "branches": ("sites.", "sites:"),
 }
 """The paths of the inputs that disappear with a layout."""
-_MAX_LISTED_GROUPS = 24
-_MAX_NAME_LENGTH = 28
+_BRANCH_COVER_TITLE: Final = Text("The standby site takes over the branches too")
 _MIN_TILE_WIDTH: Final = 130
 
 
 class LayoutChoice(Card):
-    """What each view of the layouts has below them: the ticks for branches, and what the last choice removed."""
+    """What each view of the layouts has below them: the tick for branches, and what the last choice removed."""
 
     branch_added = Signal()
 
@@ -76,8 +67,8 @@ class LayoutChoice(Card):
         self._session = session
         self._removed: tuple[Project, Text | None] | None = None
 
-    def add_foot(self) -> None:
-        """Add the ticks and the note."""
+    def add_foot(self, details: QWidget) -> None:
+        """Add the tick for branches, a widget with their details, and the note."""
         self.branches = QCheckBox(tr("Branches with their own servers"))
         self.branches.setObjectName("layout-branches")
         self.branches.setAccessibleName(self.branches.text())
@@ -85,41 +76,9 @@ class LayoutChoice(Card):
         self.branch_row = QHBoxLayout()
         self.branch_row.addWidget(self.branches, 0, Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignTop)
         self.body.addLayout(self.branch_row)
-        self._add_branch_cover()
+        self.add(details)
         self.removed_note = create_label("", "caption", wrap=True)
         self.add(self.removed_note)
-
-    def _add_branch_cover(self) -> None:
-        self.cover = QCheckBox(localise(BRANCH_COVER_TITLE))
-        self.cover.setObjectName(BRANCH_COVER_KEY)
-        self.cover.setAccessibleName(self.cover.text())
-        self.cover.toggled.connect(self._on_cover_toggled)
-        self.cover_price = create_label("", "amount")
-        self._cover_row = QWidget()
-        row = QHBoxLayout(self._cover_row)
-        row.setContentsMargins(0, 0, 0, 0)
-        row.addWidget(self.cover)
-        row.addWidget(self.cover_price)
-        row.addStretch(1)
-        self.add(self._cover_row)
-
-    def show_branch_cover(self, change: PricedChange | None) -> None:
-        """Show the tick for the branches' VMs, with what a click on it costs."""
-        project = self._session.project
-        self._cover_row.setVisible(bool(branch_rows(project)))
-        set_checked_silently(self.cover, covers_branches(project))
-        price = ""
-        if change is not None and not self.cover.isChecked():
-            price = format_difference(change)
-        elif change is not None and change.difference_net is not None and change.difference_net < 0:
-            price = tr("included ({n:number})", n=round(-change.difference_net))
-        self.cover_price.setText(price)
-        self.cover.setAccessibleDescription(price)
-
-    def _on_cover_toggled(self, is_checked: bool) -> None:
-        project = with_branches_covered(self._session.project, is_covered=is_checked)
-        self._session.apply_change(project, BRANCH_COVER_TITLE)
-        self.refresh()
 
     def refresh(self) -> None:
         """Check the project's layouts, and say what the last choice removed until the project changes again."""
@@ -179,60 +138,28 @@ class SiteLayoutCard(LayoutChoice):
             self.tiles[layout] = tile
             columns.add(tile)
         self.add(columns)
-        self.add_foot()
+        self.cover = QCheckBox(localise(_BRANCH_COVER_TITLE))
+        self.cover.setObjectName("standby-branches")
+        self.cover.setAccessibleName(self.cover.text())
+        self.cover.toggled.connect(self._on_cover_toggled)
+        self.add_foot(self.cover)
 
     def refresh(self) -> None:
         """Check the project's layout."""
         for layout, tile in self.tiles.items():
             set_checked_silently(tile, layout == main_layout(self._session.project))
-        self.show_branch_cover(None)
+        self.cover.setVisible(bool(branch_rows(self._session.project)))
+        set_checked_silently(self.cover, covers_branches(self._session.project))
         super().refresh()
+
+    def _on_cover_toggled(self, is_checked: bool) -> None:
+        project = with_branches_covered(self._session.project, is_covered=is_checked)
+        self._session.apply_change(project, _BRANCH_COVER_TITLE)
 
     def _on_toggled(self) -> None:
         sender = self.sender()
         layout = next(layout for layout, tile in self.tiles.items() if tile is sender)
         self.choose(with_main_layout(self._session.project, layout, i18n.current_language()), LAYOUT_TITLES[layout])
-
-
-class GroupSitesCard(Card):
-    """Which groups go to the standby site."""
-
-    def __init__(self, session: Session) -> None:
-        super().__init__(tr("What must run at the standby site?"))
-        self._session = session
-        self._rows = QVBoxLayout()
-        self._fields: list[FormField] = []
-        self._labels: list[Text] = []
-        self.body.addLayout(self._rows)
-
-    def refresh(self) -> None:
-        """Show a tick for each group, if there is a standby site."""
-        project = self._session.project
-        groups = project.workload.groups if site_names(project, "standby") else ()
-        labels = [_group_label(group, row) for row, group in enumerate(groups[: _MAX_LISTED_GROUPS + 1])]
-        if labels != self._labels:
-            self._labels = labels
-            self._fields = []
-            clear_layout(self._rows)
-            self._rows.addWidget(self._build_fields())
-        self.setVisible(bool(labels))
-        for field in self._fields:
-            field.refresh()
-
-    def _build_fields(self) -> QWidget:
-        if len(self._labels) > _MAX_LISTED_GROUPS:
-            return create_label(tr("The list is long: use the Standby column under Workload."), "quiet", wrap=True)
-        grid = FieldGrid()
-        for row, label in enumerate(self._labels):
-            field = CheckField(self._session, f"workload.groups.{row}.standby", label)
-            self._fields.append(field)
-            grid.add(field)
-        return grid
-
-
-def _group_label(group: GuestGroup, row: int) -> Text:
-    name = group.name if len(group.name) <= _MAX_NAME_LENGTH else f"{group.name[: _MAX_NAME_LENGTH - 1]}…"
-    return Text("{name} ({n:number})", name=name or Text("row {n}", n=row + 1), n=group.count)
 
 
 def _role_options(project: Project) -> list[CellOption]:
@@ -258,6 +185,11 @@ def _set_site_rpo(project: Project, row: int, value: Any) -> Project:
     if value is not None and site_ha(project, project.sites[row]) is None:
         raise InputFault(Text("No VMs run at this site in normal operation."))
     return with_answer(project, f"sites.{row}.rpo_minutes", value)
+
+
+def _keep_guest_count(project: Project, _row: int, _value: Any) -> Project:
+    """Let whole rows be pasted, although this column is calculated."""
+    return project
 
 
 def _has_branches(project: Project) -> bool:
@@ -290,7 +222,8 @@ def create_sites_table(session: Session) -> RowsTable:
         80,
         numeric=True,
         getter=lambda site: site_guest_count(session.project, site.name),
-        setter=lambda project, row, value: with_site_guest_count(project, row, value or 0, i18n.current_language()),
+        setter=_keep_guest_count,
+        is_read_only=True,
         is_visible=_has_branches,
     )
     rpo = EditableColumn(

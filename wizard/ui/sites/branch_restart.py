@@ -1,0 +1,82 @@
+"""The tick for an automatic restart at a line of branches, with its price."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.project.branches import BranchNames, count_branches, restart_answer
+from wizard.flow.project.site_layout import site_guest_count
+from wizard.flow.scenarios.branch_restart import RESTART_TITLE, price_restart
+from wizard.model.results.change_pricing import PricedChange
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.widgets.base import create_label
+from wizard.ui.widgets.priced_choices import format_difference
+
+_STATES: Final = {True: Qt.CheckState.Checked, False: Qt.CheckState.Unchecked, "mixed": Qt.CheckState.PartiallyChecked}
+
+
+class RestartTick(QWidget):
+    """The price is the change of the total. Once ticked, it is what unticking would save."""
+
+    def __init__(self, session: Session, names: BranchNames, number: int) -> None:
+        super().__init__()
+        self._session = session
+        self._names = names
+        self._known: PricedChange | None = None
+        self.checkbox = QCheckBox(localise(RESTART_TITLE))
+        self.checkbox.setObjectName(f"branch-restart-{number}")
+        self.checkbox.setAccessibleName(self.checkbox.text())
+        self.checkbox.clicked.connect(self._on_clicked)
+        self.scope = create_label("", "caption")
+        self.price = create_label("", "amount")
+        self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(3)
+        heading = QHBoxLayout()
+        heading.addWidget(create_label(tr("If a server fails"), "small-label"), 1)
+        heading.addWidget(self.scope)
+        column.addLayout(heading)
+        row = QHBoxLayout()
+        row.addWidget(self.checkbox)
+        row.addWidget(self.price, 1)
+        column.addLayout(row, 1)
+
+    def show_price(self, change: PricedChange | None) -> None:
+        """Show the project's answer; ``change`` is None until the click is priced."""
+        project = self._session.project
+        self._known = change
+        answer = restart_answer(project, self._names)
+        has_vms = any(site_guest_count(project, name) for name in self._names)
+        self.checkbox.setEnabled(has_vms)
+        if not self._session.has_pending_clicks:
+            self.checkbox.setTristate(answer == "mixed")
+            self.checkbox.setCheckState(_STATES[answer])
+        scope = []
+        price = format_difference(change)
+        if answer is True:
+            scope.append(tr("included"))
+            price = _format_included(change)
+        branches = count_branches(project, self._names)
+        if branches > 1:
+            scope.append(tr("for both") if branches == 2 else tr("for all {n:number}", n=branches))
+        self.scope.setText(", ".join(scope) if has_vms else "")
+        self.price.setText(price if has_vms else "")
+        self.checkbox.setAccessibleDescription(f"{self.price.text()} {self.scope.text()}".strip())
+
+    def _on_clicked(self) -> None:
+        self.checkbox.setTristate(False)
+        self._session.choose(partial(price_restart, self._names, wanted=self.checkbox.isChecked()), self._known)
+
+
+def _format_included(removal: PricedChange | None) -> str:
+    if removal is None:
+        return "…"
+    if removal.design is None or removal.difference_net is None or removal.difference_net >= 0:
+        return ""
+    return tr("{n:number}", n=round(-removal.difference_net))
