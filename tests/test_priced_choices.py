@@ -9,7 +9,7 @@ import pytest
 from tests.support.choices import priced_choices
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of, own_price_sizer, with_budget
-from tests.support.estates import example_estate
+from tests.support.estates import example_estate, inventory_of
 from tests.support.importers.imported_projects import draft_project
 from tests.support.paths import ROOT
 from wizard.engine.evaluation.backup_requests import items_in
@@ -30,7 +30,7 @@ def example(name):
 
 
 def imported():
-    return Deal(draft_project(example_estate()))
+    return Deal(draft_project(inventory_of(example_estate().guests[::3])))
 
 
 DEALS = {

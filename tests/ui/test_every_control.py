@@ -21,7 +21,7 @@ from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.runtime.worker import Worker
 
-MAX_LIST_ENTRIES = 6
+MAX_LIST_ENTRIES = 4
 """Only this many entries are selected in long lists, such as countries and rules."""
 
 

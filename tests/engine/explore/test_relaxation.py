@@ -33,7 +33,7 @@ RULES = bundled_rulebook()
 
 
 def size(project: Project) -> Assessment:
-    return assess(project, minimal_catalogue(), RULES, DAY)
+    return assess(project, minimal_catalogue(), RULES, DAY, design_only=True)
 
 
 def make_baseline(project: Project) -> Baseline:
