@@ -241,13 +241,18 @@ def with_own_rows(project: Project, names: Collection[str], language: Language) 
         if group.count > len(single):
             rest = tuple(name for name in group.members if name not in names)
             parts.insert(0, group.model_copy(update={"count": group.count - len(single), "members": rest}))
-        edited = _edited_rates(group, vms)
-        for part in parts:
-            # The average of the whole group would count as an edit of its parts.
-            members = [vms[name] for name in part.members if name in vms]
-            groups.append(validated_copy(part, **(average_rates(members) | edited)) if members else part)
+        groups += with_own_rates(parts, group, vms)
     split = project.model_copy(update={"workload": validated_copy(project.workload, groups=tuple(groups))})
     return with_inventory(split, project.inventory or StoredInventory(), language)
+
+
+def with_own_rates(parts: Iterable[GuestGroup], group: GuestGroup, vms: Mapping[str, SourceVm]) -> Iterator[GuestGroup]:
+    """Yield the parts of a split group with the rates of their own VMs, unless the user has entered others."""
+    edited = _edited_rates(group, vms)
+    for part in parts:
+        # The average of the whole group would count as an edit of its parts.
+        members = [vms[name] for name in part.members if name in vms]
+        yield validated_copy(part, **(average_rates(members) | edited)) if members else part
 
 
 def with_vms_changed(inventory: StoredInventory, names: Collection[str], **fields: object) -> StoredInventory:

@@ -5,6 +5,7 @@ A file's groups go to the standby site by default, so this is a rule for edits, 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping
 
 from wizard.model.inputs.answers import with_answer
@@ -41,7 +42,7 @@ def with_branch_defaults(before: Project, after: Project) -> Project:
         return after
     old_rows = set(branch_rows(before))
     rows = set(branch_rows(after))
-    if not (old_rows or rows) or _selects_stored_design(before, after):
+    if not (old_rows or rows) or _selects_stored_design(before, after) or _keeps_vms_in_place(before, after):
         return after
     ticked = _identities(old_groups[row] for row in old_rows if old_groups[row].standby)
     left_out = _identities(old_groups[row] for row in old_rows if not old_groups[row].standby)
@@ -59,7 +60,24 @@ def with_branch_defaults(before: Project, after: Project) -> Project:
     return _with_standby(after, changes)
 
 
+def _keeps_vms_in_place(before: Project, after: Project) -> bool:
+    """Return whether an edit neither adds nor moves a VM. Its ticks are then the user's, even if rows were split."""
+    if after.sites != before.sites or before.inventory is None or after.inventory is None:
+        return False
+    is_same_import = after.inventory.file_notes is before.inventory.file_notes
+    return is_same_import and _count_by_site(after) == _count_by_site(before)
+
+
+def _count_by_site(project: Project) -> Counter[str | None]:
+    counts = Counter[str | None]()
+    for group in project.workload.groups:
+        counts[group.site] += group.count
+    return counts
+
+
 def _is_alike(old: GuestGroup, new: GuestGroup) -> bool:
+    if old.members and new.members:  # Imported rows are named by their size, so different ones can share a name.
+        return not set(old.members).isdisjoint(new.members)
     return old.name == new.name or old.site == new.site
 
 

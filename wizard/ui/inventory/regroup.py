@@ -21,7 +21,8 @@ def apply_regrouping(session: Session, regroup: Regrouping, name: Text) -> None:
     """Make the change one undo step; unreadable input in a cell moves with its row."""
     before = session.project
     after = regroup(before, language=i18n.current_language())
-    if session.drafts:
+    is_regrouped = after.inventory is not before.inventory
+    if session.drafts and is_regrouped:
         rows = {key: row for row, group in enumerate(after.workload.groups) for key in _row_keys(group)}
         moves = {row: rows.get(_row_keys(group)[0]) for row, group in enumerate(before.workload.groups)}
         session.move_drafts("workload.groups", moves)

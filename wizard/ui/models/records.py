@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any, Final, Generic, TypeVar
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 
 from wizard.model.values.text import Text
 from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel
 from wizard.ui.text.i18n import escape_tooltip
 
+CHECK_COLUMN: Final = 0
 _Record = TypeVar("_Record")
 
 
@@ -50,3 +51,48 @@ class RecordsModel(BaseTableModel[_Record, RecordColumn[_Record]]):
         if role == Qt.ItemDataRole.DisplayRole:
             return column.format_cell(record)
         return record if role == RECORD_ROLE else None
+
+
+class CheckableRecordsModel(RecordsModel[_Record]):
+    """Records with a check box in their first cell. A subclass stores the ticks."""
+
+    checks_changed = Signal()
+
+    def is_checkable(self, row: _Record) -> bool:
+        """Return whether a record has a check box."""
+        return True
+
+    def is_checked(self, row: _Record) -> bool:
+        """Return whether a record is ticked."""
+        raise NotImplementedError
+
+    def toggle(self, row: _Record) -> None:
+        """Tick or untick a record."""
+        raise NotImplementedError
+
+    def _on_checks_changed(self) -> None:
+        if self._records:
+            self.dataChanged.emit(self.index(0, CHECK_COLUMN), self.index(len(self._records) - 1, CHECK_COLUMN))
+        self.checks_changed.emit()
+
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Add the check state."""
+        if role == Qt.ItemDataRole.CheckStateRole and self._has_check_box(index):
+            return Qt.CheckState.Checked if self.is_checked(self._records[index.row()]) else Qt.CheckState.Unchecked
+        return super().data(index, role)
+
+    def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
+        """Make a cell with a check box checkable."""
+        flags = super().flags(index)
+        return flags | Qt.ItemFlag.ItemIsUserCheckable if self._has_check_box(index) else flags
+
+    def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
+        """Toggle a check box."""
+        if role != Qt.ItemDataRole.CheckStateRole or not self._has_check_box(index):
+            return False
+        self.toggle(self._records[index.row()])
+        return True
+
+    def _has_check_box(self, index: AnyModelIndex) -> bool:
+        row = self.record(index.row())
+        return row is not None and index.column() == CHECK_COLUMN and self.is_checkable(row)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from PySide6.QtCore import QObject, Qt, Signal
+from PySide6.QtCore import QObject, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QStyledItemDelegate
 
@@ -17,7 +17,7 @@ from wizard.model.parts.catalogue import Catalogue
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.models.grid import AnyModelIndex
-from wizard.ui.models.records import RecordColumn, RecordsModel
+from wizard.ui.models.records import CHECK_COLUMN, CheckableRecordsModel, RecordColumn
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.tables.table_view import CellPainter, TableView
@@ -36,7 +36,6 @@ OUTCOME_LABELS: Final[dict[PriceRowKind, Text]] = {
     "date": Text("Date"),
     "contradiction": Text("Conflict"),
 }
-_CHECK = 0
 _DESCRIPTION = 2
 _PART = 4
 _OUTCOME = 5
@@ -54,10 +53,8 @@ def part_names(catalogue: Catalogue) -> dict[str, str]:
     return names | {NEW_PART: tr("New part")}
 
 
-class PriceRowsModel(RecordsModel[ReviewedRow]):
+class PriceRowsModel(CheckableRecordsModel[ReviewedRow]):
     """Price list rows, of which those that need a confirmation can be ticked."""
-
-    checks_changed = Signal()
 
     def __init__(self, columns: Sequence[RecordColumn[ReviewedRow]], parent: QObject) -> None:
         super().__init__(columns, parent)
@@ -72,7 +69,7 @@ class PriceRowsModel(RecordsModel[ReviewedRow]):
 
     def checked_rows(self) -> list[ReviewedRow]:
         """Return the ticked rows."""
-        return [row for row in self._confirmable if self._is_checked(row)]
+        return [row for row in self._confirmable if self.is_checked(row)]
 
     def reset_checks(self, *, check_best: bool) -> None:
         """Tick the best proposals only, or nothing."""
@@ -81,40 +78,23 @@ class PriceRowsModel(RecordsModel[ReviewedRow]):
 
     def toggle(self, row: ReviewedRow) -> None:
         """Tick or untick a row that needs a confirmation."""
-        self._choices[row.row.number, row.part_id] = not self._is_checked(row)
+        self._choices[row.row.number, row.part_id] = not self.is_checked(row)
         self._on_checks_changed()
 
-    def _is_checked(self, row: ReviewedRow) -> bool:
+    def is_checked(self, row: ReviewedRow) -> bool:
+        """Return the user's tick, or else whether the row is the best proposal."""
         return self._choices.get((row.row.number, row.part_id), row.is_best)
 
-    def _on_checks_changed(self) -> None:
-        if self._records:
-            self.dataChanged.emit(self.index(0, _CHECK), self.index(len(self._records) - 1, _CHECK))
-        self.checks_changed.emit()
+    def is_checkable(self, row: ReviewedRow) -> bool:
+        """Return whether a row needs a confirmation."""
+        return row.needs_confirmation
 
     def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Add the check state, and the colour of an outcome that needs attention."""
+        """Add the colour of an outcome that needs attention."""
         row = self.record(index.row())
-        if row is not None and role == Qt.ItemDataRole.CheckStateRole and self._has_check_box(index):
-            return Qt.CheckState.Checked if self._is_checked(row) else Qt.CheckState.Unchecked
         if row is not None and role == Qt.ItemDataRole.ForegroundRole and index.column() in (_OUTCOME, _REASON):
             return theme.colour("red") if row.is_queried or row.kind == "refused" else None
         return super().data(index, role)
-
-    def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
-        """Make the first cell of a row checkable if the row needs a confirmation."""
-        flags = super().flags(index)
-        return flags | Qt.ItemFlag.ItemIsUserCheckable if self._has_check_box(index) else flags
-
-    def setData(self, index: AnyModelIndex, value: Any, role: int = Qt.ItemDataRole.EditRole) -> bool:
-        """Toggle a check box."""
-        if role != Qt.ItemDataRole.CheckStateRole or not self._has_check_box(index):
-            return False
-        self.toggle(self._records[index.row()])
-        return True
-
-    def _has_check_box(self, index: AnyModelIndex) -> bool:
-        return index.column() == _CHECK and self._records[index.row()].needs_confirmation
 
 
 class PriceRowsTable(TableView):
@@ -129,7 +109,7 @@ class PriceRowsTable(TableView):
         self.records = PriceRowsModel(columns, self)
         self.setModel(self.records)
         self.setItemDelegate(CellPainter(self, columns))
-        self.setItemDelegateForColumn(_CHECK, QStyledItemDelegate(self))
+        self.setItemDelegateForColumn(CHECK_COLUMN, QStyledItemDelegate(self))
         self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
         self.setShowGrid(False)
         self.verticalHeader().setDefaultSectionSize(_ROW_HEIGHT)

@@ -29,10 +29,12 @@ class RecordsTable(TableView, Generic[_Record]):
         max_rows: int = 10,
         wrap: bool = False,
         min_stretch_width: int = 60,
+        model: RecordsModel[_Record] | None = None,
     ) -> None:
         super().__init__()
         self.setAccessibleName(name)
-        self.records: RecordsModel[_Record] = RecordsModel(fields, self)
+        self.records: RecordsModel[_Record] = RecordsModel(fields) if model is None else model
+        self.records.setParent(self)
         self._max_rows = max_rows
         self._stretch = stretch
         self._min_stretch_width = min_stretch_width

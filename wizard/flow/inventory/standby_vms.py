@@ -1,0 +1,188 @@
+"""List, count and change the VMs that a standby site takes over."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from wizard.flow.inventory.planned_vms import disk_size
+from wizard.flow.inventory.regrouping import with_inventory, with_own_rates
+from wizard.flow.inventory.vm_search import VmSearch
+from wizard.flow.project.site_layout import site_names
+from wizard.model.inputs.answers import with_answer
+from wizard.model.inputs.mail_gateways import mail_gateway_vms
+from wizard.model.inputs.project import Project
+from wizard.model.inputs.site_settings import branch_count, default_site_name
+from wizard.model.inputs.stored_inventory import SourceVm, StoredInventory
+from wizard.model.inputs.workload import GuestGroup
+from wizard.model.values.text import Language, Text
+
+VmKey = str | int
+"""The name of an imported VM, or the index of a workload row whose VMs share one tick."""
+
+
+class VmCoverage(NamedTuple):
+    """The numbers of VMs that are taken over and left out, counting every branch."""
+
+    covered: int
+    left_out: int
+
+    def describe(self) -> Text:
+        """Return how many of the VMs the standby site takes over."""
+        total = self.covered + self.left_out
+        if self.left_out or total == 1:
+            return Text("The standby site takes over {n:number} of {total:VM|VMs}.", n=self.covered, total=total)
+        return Text("The standby site takes over all {n:VM|VMs}.", n=total)
+
+
+def standby_coverage(project: Project) -> VmCoverage | None:
+    """Return the counts that the offer states, even without a design; None if there is nothing to take over."""
+    standby_sites = site_names(project, "standby")
+    groups = project.workload.groups
+    if not standby_sites or all(group.site in standby_sites for group in groups):
+        return None
+    covered = mail_gateway_vms(project)
+    left_out = 0
+    for group in groups:
+        count = group.count * branch_count(project, group.site)
+        if not group.standby:
+            left_out += count
+        elif group.site not in standby_sites:
+            covered += count
+    return VmCoverage(covered, left_out)
+
+
+class StandbyEntry(NamedTuple):
+    """The VMs behind one tick."""
+
+    key: VmKey
+    name: str
+    site: str
+    branches: int
+    vms_each: int
+    disk: int
+    group: GuestGroup
+
+
+def count_vms(entries: Iterable[StandbyEntry]) -> int:
+    """Return the number of VMs in some entries, counting every branch."""
+    return sum(entry.branches * entry.vms_each for entry in entries)
+
+
+class StandbyList:
+    """The VMs that a project's standby site could take over. Those that already run there are not listed."""
+
+    def __init__(self, project: Project) -> None:
+        self.project = project
+        self.entries = tuple(_list_entries(project))
+        self.left_out = frozenset(entry.key for entry in self.entries if not entry.group.standby)
+        self._search = VmSearch()
+
+    def find(self, text: str) -> Sequence[StandbyEntry]:
+        """Return the entries that have every word in their name, their site or the details of their import."""
+        found: Sequence[StandbyEntry] = self.entries
+        for word in text.casefold().split():
+            found = [entry for entry in found if word in self._texts[entry.key]]
+        return found
+
+    @cached_property
+    def _texts(self) -> dict[VmKey, str]:
+        imported = self._search.texts(self.project)
+        texts = {}
+        for entry in self.entries:
+            if isinstance(entry.key, str):
+                details = imported[entry.key]
+            else:
+                details = self._search.members_text(self.project, entry.group)
+            texts[entry.key] = f"{entry.name} {entry.site} {details}".casefold()
+        return texts
+
+    def describe_ticks(self, left_out: Collection[VmKey]) -> Text:
+        """Return how many VMs are ticked."""
+        ticked = count_vms(entry for entry in self.entries if entry.key not in left_out)
+        total = count_vms(self.entries)
+        if not ticked:
+            return Text("Tick at least one VM.")
+        if ticked == 1:
+            return Text("1 of {total:VM|VMs} is ticked.", total=total)
+        return Text("{n:number} of {total:VM|VMs} are ticked.", n=ticked, total=total)
+
+    def notes(self) -> Iterator[Text]:
+        """Yield a sentence for each kind of VM that has no tick of its own."""
+        if any(entry.vms_each > 1 for entry in self.entries):
+            yield Text("To take over only some VMs of a row, split the row under Workload.")
+        gateways = mail_gateway_vms(self.project)
+        if gateways:
+            yield Text("The standby site also takes over {n:VM|VMs} for Mail Gateway.", n=gateways)
+        standby_sites = site_names(self.project, "standby")
+        if any(group.site in standby_sites for group in self.project.workload.groups):
+            yield Text("VMs that already run at the standby site are not listed.")
+
+
+def _list_entries(project: Project) -> Iterator[StandbyEntry]:
+    inventory = project.inventory or StoredInventory()
+    vms = inventory.vms_by_name()
+    standby_sites = site_names(project, "standby")
+    default_site = default_site_name(project) or ""
+    for row, group in enumerate(project.workload.groups):
+        if group.site in standby_sites:
+            continue
+        site = group.site or default_site
+        branches = branch_count(project, site)
+        names = _single_vms(group, vms)
+        is_averaged = group.disk in inventory.average_disks
+        for name in names:
+            disk = group.disk
+            if is_averaged:
+                own_disk, _ = disk_size(vms[name], inventory.choices.storage)
+                disk = own_disk or disk
+            yield StandbyEntry(name, name, site, branches, 1, disk, group)
+        if group.count > len(names):
+            yield StandbyEntry(row, group.name, site, branches, group.count - len(names), group.disk, group)
+
+
+def _single_vms(group: GuestGroup, vms: Mapping[str, SourceVm]) -> list[str]:
+    """Return the members that have a tick of their own. The row of a hand-kept list stays together."""
+    return [name for name in group.members[: group.count] if name in vms and not vms[name].list_row]
+
+
+def with_vms_left_out(project: Project, left_out: Collection[VmKey], language: Language) -> Project:
+    """Return the project whose standby site takes over all VMs but these.
+
+    An imported row is split if its VMs differ, and merges again once they agree.
+    """
+    inventory = project.inventory or StoredInventory()
+    vms = inventory.vms_by_name()
+    groups: list[GuestGroup] = []
+    needs_regrouping = False
+    for row, group in enumerate(project.workload.groups):
+        names = _single_vms(group, vms)
+        parts = list(_split_by_tick(group, row, names, left_out))
+        if all(part.standby == group.standby for part in parts):
+            groups.append(group)
+        elif names:
+            groups += with_own_rates(parts, group, vms)
+            needs_regrouping = True
+        else:
+            groups += parts
+    if tuple(groups) == project.workload.groups:
+        return project
+    changed = with_answer(project, "workload.groups", tuple(groups))
+    return with_inventory(changed, inventory, language) if needs_regrouping else changed
+
+
+def _split_by_tick(
+    group: GuestGroup, row: int, names: Sequence[str], left_out: Collection[VmKey]
+) -> Iterator[GuestGroup]:
+    if not names:
+        yield group.model_copy(update={"standby": row not in left_out})
+        return
+    ticked = tuple(name for name in names if name not in left_out)
+    unticked = tuple(name for name in names if name in left_out)
+    for members, is_covered in ((ticked, True), (unticked, False)):
+        if members:
+            yield group.model_copy(update={"count": len(members), "members": members, "standby": is_covered})
+    added = group.count - len(names)
+    if added:  # The user has raised the count of an imported row.
+        yield group.model_copy(update={"count": added, "members": (), "standby": row not in left_out})
