@@ -7,7 +7,13 @@ import pytest
 from tests.benchmarks.commands import needs_peak_memory, run_command
 from tests.benchmarks.scale import scaled
 from tests.support.engine.sites import shops, unequal_sites
+from tests.support.estates import vm
+from tests.support.importers.imported_projects import project_with_standby
+from tests.support.importers.inventories import build_inventory
+from tests.support.ui.waiting import wait_while
+from wizard.flow.inventory.standby_vms import standby_coverage
 from wizard.persistence.projects import project_text
+from wizard.ui.sites.standby_dialog import StandbyVmsDialog
 
 pytestmark = needs_peak_memory
 
@@ -53,3 +59,24 @@ def test_200_identical_branches_against_one(command, tmp_path):
         f" ratio {many.seconds / one.seconds:.2f}; {many.megabytes:.0f} MB and {one.megabytes:.0f} MB,"
         f" ratio {many.megabytes / one.megabytes:.2f}"
     )
+
+
+def test_choosing_among_10000_vms(hand):
+    guests = [vm(f"vm{n:05}", 1 + n % 2, 2 + n % 3, 10 + n % 20, used=5) for n in range(scaled(10_000, 12))]
+    window = hand.window
+    window.session.open(project_with_standby(build_inventory(*guests)), None)
+    hand.do("open the dialog", lambda: StandbyVmsDialog(window.session, window).open())
+    dialog = window.findChild(StandbyVmsDialog)
+    hand.do("filter: the first key", lambda: dialog.filter_edit.setText("v"))
+    hand.do("untick all", dialog.untick_all.click)
+    hand.do("tick all", dialog.tick_all.click)
+    hand.do("filter: a third of the VMs", lambda: dialog.filter_edit.setText("9"))
+    hand.do("untick the filtered VMs", dialog.untick_all.click)
+    hand.do("filter: cleared", dialog.filter_edit.clear)
+    assert wait_while(lambda: dialog.pricer.busy)
+    hand.do("apply", dialog.apply_button.click)
+    assert standby_coverage(window.session.project).left_out == sum("9" in guest.name for guest in guests)
+    dialog = StandbyVmsDialog(window.session, window)
+    dialog.tick_all.click()
+    hand.do("apply before the price is known", dialog.apply_button.click)
+    hand.print()

@@ -76,3 +76,12 @@ def estate_of_clusters(year=None):
     )
     equipment = {"located_servers": located, "datastores": tuple(filter(None, arrays)), "hypervisor": "vmware"}
     return build_inventory(*guests).model_copy(update={"servers": tuple(one.server for one in located), **equipment})
+
+
+def estate_with_branch(extra=()):
+    """Six VMs at headquarters and three at a plant, all of one size."""
+    guests = [
+        *(vm(f"app{n}", site="HQ", cluster="Prod", iops=100) for n in range(6)),
+        *(vm(f"line{n}", site="Plant", cluster="Line") for n in range(3)),
+    ]
+    return build_inventory(*guests, *extra)

@@ -8,7 +8,7 @@ import sys
 import threading
 from collections.abc import Callable, Iterator
 from dataclasses import replace
-from itertools import groupby
+from itertools import chain, groupby
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +22,7 @@ from tests.support.ui.at_configurator import configurator
 from tests.support.ui.look import find_visual_defects
 from tests.support.ui.person import Person
 from tests.support.ui.tool_scenes import show_tool_states
-from tests.support.ui.window_scenes import show_step_views
+from tests.support.ui.window_scenes import show_standby_dialog, show_step_views
 from wizard.flow.guided.steps import StepId, shown_steps
 from wizard.model.imported.inventory import Inventory
 from wizard.model.inputs.answers import with_answer
@@ -77,7 +77,7 @@ def test_every_control_has_an_accessible_name_and_role(open_window: OpenWindow, 
                     name = control.text(QAccessible.Text.Name)
                     assert name or is_qt_internal, (step.id, view, control.role(), owner)
     assert len(roles & _ROLES_NEEDING_NAMES) >= 4
-    for name, tool in show_tool_states(person.window):
+    for name, tool in chain(show_tool_states(person.window), show_standby_dialog(person.window)):
         for control in accessible_interfaces(tool):
             if control.role() in _ROLES_NEEDING_NAMES:
                 owner = control.object()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from wizard.flow.inventory.importing import add_import, store_inventory
+from wizard.flow.project.site_layout import with_main_layout
 from wizard.model.imported.inventory import Inventory
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import ImportChoices, StoredInventory
@@ -21,3 +22,8 @@ def draft_project(
         inventory, StoredInventory(choices=choices or ImportChoices()), memory_in_gib=memory_in_gib
     )
     return add_import(Project(format="rackwright-project/1"), inventory, stored, language)
+
+
+def project_with_standby(inventory: Inventory) -> Project:
+    """Return a project with the sites of an inventory and a standby site."""
+    return with_main_layout(draft_project(inventory, ImportChoices(sites="separately")), "standby", ENGLISH)

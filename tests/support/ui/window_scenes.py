@@ -17,6 +17,7 @@ from tests.support.ui.waiting import wait_while
 from wizard.flow.configurator.pin_scope import with_pins
 from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.pasting import PastedTable
+from wizard.flow.project.site_layout import with_site_layout
 from wizard.model.values.text import Text
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
@@ -29,6 +30,7 @@ from wizard.ui.offer.items.side_cards import SidePanel
 from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.shell.window import MainWindow
+from wizard.ui.sites.standby_dialog import StandbyVmsDialog
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
@@ -142,6 +144,23 @@ def show_overlays(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     yield from _recovery_start_page(window)
     yield from _message_boxes(window)
     yield from show_import_review(window)
+    yield from show_standby_dialog(window)
+
+
+def show_standby_dialog(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
+    """Yield the choice of VMs for a standby site, which the project has only for that time."""
+    session = window.session
+    before = session.project
+    session.apply_change(with_site_layout(before, "standby", i18n.current_language()), Text("Sites"))
+    dialog = StandbyVmsDialog(session, window)
+    dialog.open()
+    wait_while(lambda: session.busy or dialog.pricer.busy)
+    QApplication.processEvents()
+    yield "standby-vms", dialog
+    dialog.reject()
+    if session.project is not before:
+        session.undo()
+    wait_while(lambda: session.busy)
 
 
 SERVER_LISTS = {

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
 from typing import NamedTuple
 
 from wizard.flow.inventory.planned_vms import disk_size
@@ -75,28 +74,27 @@ class StandbyList:
 
     def __init__(self, project: Project) -> None:
         self.project = project
-        self.entries = tuple(_list_entries(project))
+        self.entries = sorted(_list_entries(project), key=_sort_key)
         self.left_out = frozenset(entry.key for entry in self.entries if not entry.group.standby)
         self._search = VmSearch()
 
     def find(self, text: str) -> Sequence[StandbyEntry]:
-        """Return the entries that have every word in their name, their site or the details of their import."""
+        """Return the entries that have every word in their name or site, or else in the details of their import."""
         found: Sequence[StandbyEntry] = self.entries
         for word in text.casefold().split():
-            found = [entry for entry in found if word in self._texts[entry.key]]
+            # The details are not shown, so “erp” must not also find every VM with an Enterprise Linux.
+            keys = {entry.key for entry in self.entries if word in f"{entry.name} {entry.site}".casefold()}
+            if not keys:
+                keys = self._find_in_details(word)
+            found = [entry for entry in found if entry.key in keys]
         return found
 
-    @cached_property
-    def _texts(self) -> dict[VmKey, str]:
-        imported = self._search.texts(self.project)
-        texts = {}
-        for entry in self.entries:
-            if isinstance(entry.key, str):
-                details = imported[entry.key]
-            else:
-                details = self._search.members_text(self.project, entry.group)
-            texts[entry.key] = f"{entry.name} {entry.site} {details}".casefold()
-        return texts
+    def _find_in_details(self, word: str) -> set[VmKey]:
+        keys: set[VmKey] = set()
+        for vm, row in self._search.find(self.project, [word], ()):
+            if row is not None:
+                keys.add(row if vm.list_row else vm.name)
+        return keys
 
     def describe_ticks(self, left_out: Collection[VmKey]) -> Text:
         """Return how many VMs are ticked."""
@@ -118,6 +116,11 @@ class StandbyList:
         standby_sites = site_names(self.project, "standby")
         if any(group.site in standby_sites for group in self.project.workload.groups):
             yield Text("VMs that already run at the standby site are not listed.")
+
+
+def _sort_key(entry: StandbyEntry) -> str:
+    """Put whole rows first, in their own order. Single VMs follow by name, so that a split does not move them."""
+    return entry.key.casefold() if isinstance(entry.key, str) else ""
 
 
 def _list_entries(project: Project) -> Iterator[StandbyEntry]:

@@ -29,7 +29,7 @@ class VmSearch:
     def find(self, project: Project, words: Sequence[str], rows: Collection[int]) -> list[ListedVm]:
         """Return the VMs that contain all the lower-case words and, if ``rows`` has any, belong to one of those."""
         groups = project.workload.groups
-        texts = self.texts(project)
+        texts = self._texts(project)
         row_of = {name: row for row, group in enumerate(groups) for name in group.members[: group.count]}
         vms: Sequence[SourceVm] = project.inventory.vms if project.inventory else ()
         for word in words:
@@ -38,11 +38,10 @@ class VmSearch:
 
     def members_text(self, project: Project, group: GuestGroup) -> str:
         """Return the searchable text of all VMs of a group."""
-        texts = self.texts(project)
+        texts = self._texts(project)
         return "\n".join(texts.get(name, name) for name in group.members)
 
-    def texts(self, project: Project) -> dict[str, str]:
-        """Return the searchable text of each VM by its name."""
+    def _texts(self, project: Project) -> dict[str, str]:
         vms = project.inventory.vms if project.inventory else ()
         cached = self._cached
         if cached[0] is not vms:

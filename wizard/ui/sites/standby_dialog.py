@@ -71,7 +71,6 @@ class StandbyVmsDialog(QDialog):
         self.filter_edit = LineEdit()
         self.filter_edit.setPlaceholderText(tr("Filter"))
         self.filter_edit.setAccessibleName(tr("Filter"))
-        self.filter_edit.setClearButtonEnabled(True)
         self.filter_edit.setFixedWidth(_FILTER_WIDTH)
         self.filter_edit.textChanged.connect(self._apply_filter)
         self.shown_label = create_label("", "caption")

@@ -67,6 +67,7 @@ class StandbyTable(RecordsTable[StandbyEntry]):
     def __init__(self, vms: StandbyList) -> None:
         ticks = StandbyModel(vms)
         super().__init__(localise(STANDBY_VMS_TITLE), ticks.columns, model=ticks)
+        self.setObjectName("standby-vms")
         self.ticks = ticks
         self.setItemDelegateForColumn(CHECK_COLUMN, QStyledItemDelegate(self))
 

@@ -1,0 +1,69 @@
+"""The dialog that chooses the VMs for the standby site."""
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+
+from tests.support.estates import estate_with_branch
+from tests.support.importers.imported_projects import draft_project, project_with_standby
+from tests.support.ui.fakes import Answers
+from tests.support.ui.person import displayed_text
+from tests.support.ui.waiting import wait_while
+from wizard.app import build_services
+from wizard.ui.sites.standby_dialog import StandbyVmsDialog
+from wizard.ui.sites.standby_line import StandbyVmsLine
+
+pytestmark = pytest.mark.slow
+
+
+def open_dialog(person):
+    line = StandbyVmsLine(person.session)
+    line.setParent(person.window)
+    line.refresh()
+    line.button.click()
+    dialog = person.window.findChild(StandbyVmsDialog)
+    dialog.activateWindow()
+    assert wait_while(lambda: not dialog.isActiveWindow())
+    return line, dialog
+
+
+def test_vms_are_chosen_by_keyboard_priced_and_undone_in_one_step(open_window):
+    project = project_with_standby(estate_with_branch())
+    person = open_window(build_services(), Answers())
+    person.session.open(project, None)
+    person.wait()
+    line, dialog = open_dialog(person)
+    assert displayed_text(line.label) == "The standby site takes over 6 of 9 VMs."
+    dialog.untick_all.click()
+    assert dialog.summary.text() == "Tick at least one VM."
+    assert not dialog.apply_button.isEnabled()
+    QTest.keyClicks(dialog.focusWidget(), "line")
+    dialog.tick_all.click()
+    for key in (Qt.Key.Key_Return, Qt.Key.Key_Return, Qt.Key.Key_Right, Qt.Key.Key_Space):
+        QTest.keyClick(dialog.focusWidget(), key)
+    dialog.filter_edit.clear()
+    QTest.mouseClick(dialog.table.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(14, 16))
+    assert displayed_text(dialog.summary) == "3 of 9 VMs are ticked."
+    assert dialog.total.text() == "…"
+    assert wait_while(lambda: dialog.total.text() == "…")
+    total = dialog.total.text()
+    assert "Recovery time (RTO): about" in dialog.summary.text()
+    assert person.session.project == project
+    dialog.apply_button.setFocus()
+    QTest.keyClick(dialog.apply_button, Qt.Key.Key_Return)
+    person.wait()
+    assert f"{round(person.session.offer_total()):,}" in total
+    assert displayed_text(line.label) == "The standby site takes over 3 of 9 VMs."
+    person.session.undo()
+    assert person.session.project == project
+
+
+def test_a_choice_is_applied_before_its_price_is_known(person):
+    person.session.open(project_with_standby(estate_with_branch()), None)
+    line, dialog = open_dialog(person)
+    dialog.tick_all.click()
+    dialog.apply_button.click()
+    assert displayed_text(line.label) == "The standby site takes over all 9 VMs."
+    person.session.open(draft_project(estate_with_branch()), None)
+    line.refresh()
+    assert line.isHidden()
