@@ -60,11 +60,22 @@ def design_with(given: GivenParts, around: Surroundings) -> Design | None:
 
 
 def _hardware_to_follow(given: GivenParts, around: Surroundings) -> Iterator[Configuration]:
-    """Yield the hardware whose layout to try. The proposal comes last, because it takes a search."""
-    if given.layout is not None:
-        yield given.layout
+    """Yield the hardware whose layout to try. The proposal takes a search, so it rarely comes first."""
+    stored = given.layout
+    if stored is not None and not _may_join_rooms(stored, given, around):
+        yield stored
     if (proposed := around.proposed()) is not None:
         yield proposed.configuration
+    if stored is not None:
+        yield stored
+
+
+def _may_join_rooms(stored: Configuration, given: GivenParts, around: Surroundings) -> bool:
+    """Return whether new servers could now span rooms. The given servers of a branch must not prevent that."""
+    if any(cluster.rooms > 1 for cluster in stored.clusters):
+        return False
+    rooms = [room for layout in around.layouts for room in layout.answers.rooms]
+    return bool(rooms) and all(given.state(DesignPart("servers", room)) == "automatic" for room in rooms)
 
 
 def _layout_like(hardware: Configuration, layouts: Sequence[Layout]) -> Layout | None:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from wizard.model.inputs.answers import validated_copy, with_answers
-from wizard.model.inputs.design_parts import DesignPart, KeptFor, parts_of
+from wizard.model.inputs.design_parts import DesignPart, KeptFor, cluster_parts, parts_of
 from wizard.model.inputs.part_requirements import requirement_digests
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import LoweredRules
-from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.results.design import Design
 
 
@@ -33,7 +33,8 @@ def release_parts(project: Project, parts: Iterable[DesignPart]) -> Project:
             for name, digest in kept_for.requirements.items()
             if DesignPart.named(name).at(main) not in released
         }
-        kept_for = validated_copy(kept_for, requirements=kept)
+        earlier = kept_for.single_site_cluster if released.isdisjoint(cluster_parts(main)) else None
+        kept_for = validated_copy(kept_for, requirements=kept, single_site_cluster=earlier)
     if not fixed and not (kept_for and kept_for.requirements):
         return without_stored_hardware(project)
     automatic = tuple(part.name for part in parts_of(hardware) if part.at(main) not in fixed)
@@ -69,18 +70,27 @@ def with_kept_hardware(
     if project.configuration is not None and project.automatic is None:
         return validated_copy(project, configuration=hardware)
     main = project.main_cluster
-    fixed = project.fixed_parts | {part.at(main) for part in fix}
+    fix = {part.at(main) for part in fix}
+    fixed = project.fixed_parts | fix
     automatic = [part for part in parts_of(hardware) if part.at(main) not in fixed]
     digests = requirement_digests(project)
+    # Going back to one site must not undo a later change by hand.
+    is_main_changed = not fix.isdisjoint(cluster_parts(main))
     kept_for = KeptFor(
         requirements={part.name: digests[part.at(main)] for part in automatic if part.at(main) in digests},
         waived=relaxed.to_economy,
         reduced=relaxed.to_standard,
         drops_backup_copy=relaxed.drops_backup_copy,
         allows_data_loss=relaxed.allows_data_loss,
+        single_site_cluster=None if is_main_changed else single_site_cluster(project),
     )
     names = tuple(part.name for part in automatic)
     return validated_copy(project, configuration=hardware, automatic=names, kept_for=kept_for)
+
+
+def single_site_cluster(project: Project) -> ClusterConfiguration | None:
+    """Return the main cluster as the user had configured it, if it has been adapted to a second site since."""
+    return None if project.kept_for is None else project.kept_for.single_site_cluster
 
 
 def without_part_marks(project: Project, clusters: set[str | None]) -> Project:

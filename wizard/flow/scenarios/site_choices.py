@@ -24,6 +24,7 @@ from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.pins import clear_pins
 from wizard.flow.results.sites import layout_obstacle
 from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, allows_copies, price_tick
+from wizard.flow.scenarios.site_hardware import adapted_projects
 from wizard.flow.scenarios.site_savings import has_offsite_backup
 from wizard.model.inputs.answers import get_answer, with_answer
 from wizard.model.inputs.project import Project
@@ -125,6 +126,16 @@ def price_site_rows(pricer: ChangePricer, language: Language) -> Iterator[RowPri
         yield dict(prices)
 
 
+def price_row_click(pricer: ChangePricer, key: RowKey, language: Language) -> PricedChange:
+    """Return the project after a click on a row that has no price yet."""
+    change = row_change(key, language)
+    price = None
+    if key in STANDBY_ROWS:  # One of these rows can stand in for another.
+        price = next(rows[key] for rows in price_site_rows(pricer, language) if key in rows)
+    price = price or _price_row(key, change, pricer)
+    return pricer.price(Change.to(price.project, key, change.title))
+
+
 def _price_unselected(key: RowKey, known: RowPrices, pricer: ChangePricer, language: Language) -> RowPrices:
     price = _price_row(key, row_change(key, language), pricer)
     if key not in ("daily", "hourly") or price.obstacle is not None:
@@ -138,6 +149,28 @@ def _price_unselected(key: RowKey, known: RowPrices, pricer: ChangePricer, langu
 
 
 def _price_row(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice:
+    """Price a row. Servers that were changed by hand stay, but their number and their network can follow the sites."""
+    price = _price_layout(key, change, pricer)
+    if price.project is pricer.project:
+        return _with_hardware_as_cause(key, price, pricer)
+    for adapted in adapted_projects(price.project, pricer, works_as_it_is=_has_layout(key, price)):
+        adapted_price = _price_layout(key, Change.to(adapted, key, change.title), pricer)
+        if _has_layout(key, adapted_price):
+            return adapted_price
+    if price.project.fixed_parts and price.obstacle is None and not _has_layout(key, price):
+        price = price._replace(obstacle=Text("No cluster across both sites meets the requirements."))
+    return _with_hardware_as_cause(key, price, pricer)
+
+
+def _has_layout(key: RowKey, price: RowPrice) -> bool:
+    """Return whether a row works. Beside branches, a fixed cluster can stay at one site without any blocker."""
+    design = price.change.design
+    if design is None or price.obstacle is not None:
+        return False
+    return key != "rooms" or any(cluster.rooms > 1 for cluster in design.configuration.clusters)
+
+
+def _price_layout(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice:
     priced = pricer.price(change)
     project = priced.project
     obstacle = layout_obstacle(priced, is_mirror=key == "mirror")
@@ -148,15 +181,23 @@ def _price_row(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice:
         any_line = pricer.price(Change.to(with_link_value(project, None, link, "gbps"), key, change.title))
         if layout_obstacle(any_line) is None:
             return RowPrice(project, any_line)
+    return RowPrice(project, priced, obstacle)
+
+
+def _with_hardware_as_cause(key: RowKey, price: RowPrice, pricer: ChangePricer) -> RowPrice:
+    """Return a row whose obstacle names the chosen hardware, if automatic hardware would work."""
+    if price.obstacle is None or price.change.fault is not None:
+        return price
+    project = price.project
     # A pinned topology for one site rules out a cluster across two. The other rows name a more exact cause.
     automatic = clear_pins(project) if key == "rooms" else project
     if project.fixed_parts:
         automatic = release_parts(automatic, project.fixed_parts)
     if automatic != project:
-        released = pricer.price(Change.to(automatic, key, change.title))
+        released = pricer.price(Change.to(automatic, key, price.change.title))
         if layout_obstacle(released) is None:
-            obstacle = Text("It does not work with the hardware that you chose under Design.")
-    return RowPrice(project, priced, obstacle)
+            return price._replace(obstacle=Text("It does not work with the hardware that you chose under Design."))
+    return price
 
 
 def _price_copy(single: PricedChange, pricer: ChangePricer) -> RowPrice | None:

@@ -134,7 +134,7 @@ def recovery_cells(key: RowKey, design: Design, project: Project) -> tuple[RowCe
         return RowCell(_UNKNOWN), rebuilt
     if design.copy_rule is not None and design.copy_rule.has_portable_media:
         return RowCell(Text("all data, unless the offline copy is off site"), level="warning"), rebuilt
-    return RowCell(Text("all data"), level="warning"), RowCell(Text("without the data"))
+    return RowCell(Text("all data"), level="warning"), RowCell(Text("not possible"))
 
 
 def needed_mbps(key: RowKey, design: Design) -> int:

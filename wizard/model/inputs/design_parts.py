@@ -9,7 +9,7 @@ from pydantic import Field
 
 from wizard.model.inputs.pins import BACKUP_PINS
 from wizard.model.inputs.standard import LoweredRules, StandardRule
-from wizard.model.parts.configuration import Configuration
+from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.values.input_model import InputModel
 
 DesignPartKind = Literal["servers", "switches", "backup"]
@@ -77,6 +77,8 @@ class KeptFor(InputModel):
     """Whether the budget had dropped the assumed copy of the backups."""
     allows_data_loss: bool = Field(default=False, exclude_if=not_)
     """Whether the budget had given up the assumed RPO of 0."""
+    single_site_cluster: ClusterConfiguration | None = Field(default=None, exclude_if=not_)
+    """The main cluster as the user had configured it, before a second site changed its nodes or its network."""
 
     @property
     def relaxed(self) -> LoweredRules:
