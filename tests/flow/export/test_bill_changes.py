@@ -6,6 +6,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.engine.sites import servers
 from tests.support.features import SIZER, project_with, seeded_triples
 from tests.support.flow.sending import TRAINING, offer_of, send
@@ -13,7 +14,10 @@ from tests.support.property_runs import example_count
 from wizard.documents.offer.document import offer_document, offer_source
 from wizard.flow.configurator.editor import HardwareEditor
 from wizard.flow.configurator.pin_scope import PinScope
+from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.offer.item_titles import title_on_bill
+from wizard.flow.project.answers import remove_sites
+from wizard.flow.scenarios.site_choices import price_row_click
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 
@@ -87,6 +91,37 @@ def test_a_package_price_hides_the_amounts_of_items(first, then):
 def test_the_vendors_own_answers_are_not_listed():
     offer = revised({}, {"budget.net": 987_654, "offer.margin_reason": "to win", "offer.costs.renewal_net": 1234})
     assert (offer.changes_since, offer.changes, offer.changed_answers) == ("A", (), ())
+
+
+def test_a_revision_names_the_sites_that_it_adds_or_removes():
+    deal = deal_of(25).type_server_price(20_000)
+
+    def revise(project):
+        offer = with_changes_since_revision(deal.apply(project).offer, deal.project)
+        assert sum(change.net for change in offer.changes) == offer.total_net - project.revisions[-1].total_net
+        assert not [answer for answer in offer.changed_answers if "site" in str(answer).lower()]
+        deal.send()
+        return [f"{cause}: {effect}" for cause, effect, net in rows(offer) if not net and cause != "Backup server"]
+
+    def choose(key):
+        return revise(price_row_click(deal.pricer, key, ENGLISH).project)
+
+    deal.send().plus("drives_per_node")
+    assert choose("daily") == [
+        "Standby site: added, with 1 node and recovery from backups",
+        "Each node (Site 1): 6 × 1.92 TB SATA SSD instead of 5 × 1.92 TB SATA SSD",
+    ]
+    assert choose("rooms") == [
+        "Sites of the cluster: 4 nodes at 2 sites instead of 3 nodes at 1 site",
+        "Standby site: no longer included",
+    ]
+    assert choose("single") == ["Sites of the cluster: 3 nodes at 1 site instead of 4 nodes at 2 sites"]
+    sites = [{"name": "Works"}, {"name": "Shop", "role": "branch", "count": 8}]
+    groups = (*deal.project.workload.groups, servers(2, name="Tills", site="Shop", ha=False))
+    assert revise(with_answers(deal.project, {"sites": sites, "workload.groups": groups})) == [
+        "Branches: added: 8 × Shop"
+    ]
+    assert revise(remove_sites(deal.project, {1})) == ["Branches: no longer included"]
 
 
 def with_random_edits(project, chance):

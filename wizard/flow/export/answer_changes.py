@@ -6,7 +6,9 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from wizard.flow.project.answer_values import format_answer
-from wizard.model.inputs.project import Project, Site
+from wizard.flow.project.site_layout import SITE_TARGET_PATHS
+from wizard.model.inputs.answers import get_answer, with_answers
+from wizard.model.inputs.project import Availability, Project, Site
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.values.text import Text
@@ -61,13 +63,35 @@ def describe_project_changes(before: Project, after: Project) -> tuple[Text, ...
     return tuple(text for _, text in _answer_changes(before, after, {}))
 
 
-def describe_customer_changes(before: Project, after: Project, part_names: Mapping[str, Text]) -> tuple[Text, ...]:
-    """Return a sentence for each changed requirement or term; ``part_names`` has the names by part id."""
+def describe_customer_changes(
+    before: Project, after: Project, part_names: Mapping[str, Text], *, has_site_rows: bool
+) -> tuple[Text, ...]:
+    """Return a sentence for each changed requirement or term; ``part_names`` has the names by part id.
+
+    With ``has_site_rows``, the offer says elsewhere which sites were added or removed.
+    """
+    if has_site_rows:
+        roles = {(site.name, site.role) for site in before.sites}
+        lasting = {site.name for site in after.sites if (site.name, site.role) in roles}
+        # The limits for the loss of a site lapse with that site.
+        lapsed = [path for path in SITE_TARGET_PATHS if get_answer(after, path) is None]
+        before = _without_layout(with_answers(before, dict.fromkeys(lapsed)), lasting)
+        after = _without_layout(after, lasting)
     return tuple(
         text
         for path, text in _answer_changes(before, after, part_names)
         if path in _CUSTOMER_PATHS or path.partition(".")[0] in _CUSTOMER_PATHS
     )
+
+
+def _without_layout(project: Project, sites: set[str]) -> Project:
+    """Return a project, for comparison only, with just some of its sites and the links between those."""
+    changes = {
+        "sites": tuple(site for site in project.sites if site.name in sites),
+        "site_links": tuple(link for link in project.site_links if sites.issuperset(link.between)),
+        "availability": (project.availability or Availability()).model_copy(update={"survive_site_loss": None}),
+    }
+    return project.model_copy(update=changes)
 
 
 def _answer_changes(before: Project, after: Project, part_names: Mapping[str, Text]) -> Iterator[tuple[str, Text]]:

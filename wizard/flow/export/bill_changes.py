@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.flow.export.answer_changes import describe_customer_changes
 from wizard.flow.export.server_changes import server_changes
+from wizard.flow.export.site_changes import OfferedSites, site_changes
 from wizard.flow.offer.item_titles import title_on_bill
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.inputs.project import Project, Revision
@@ -22,12 +23,16 @@ from wizard.model.labels.names import (
     SOLUTION_LABELS,
     join_texts,
 )
+from wizard.model.parts.configuration import storage_family
+from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import ESTIMATE_PREFIX
+from wizard.model.results.design_names import design_headline
 from wizard.model.results.line_keys import SPARES_SUFFIX, split_key
 from wizard.model.sales.offer import Offer, OfferChange, OfferLine
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 
+_SERVER_HEADINGS: Final = ("nodes", "backup", "quorum")
 _MAX_LISTED_PRICES: Final = 5
 """More items with only a new price share one row: a new price list would otherwise repeat the bill."""
 
@@ -56,6 +61,12 @@ class _Item:
     """Its share of the total, before the discounts on headings and on the offer."""
     unit_prices: set[Decimal] = field(default_factory=set)
     unit: str = "piece"
+    is_on_request: bool = False
+
+    @property
+    def is_included(self) -> bool:
+        """Whether it has no price of its own, like the parts of a server with one price."""
+        return not self.is_on_request and not any(self.unit_prices)
 
     def describe_quantity(self) -> Text:
         """Return the quantity with the unit that the bill prints."""
@@ -74,7 +85,14 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
     asked = without_revisions(project)
     before = _sum_items(sent.positions, sent.asked.offer, offer.years)
     after = _sum_items((line for line in offer.lines if not line.dropped), project.offer, offer.years)
-    changes = [*_solution_changes(sent, offer), *_quantity_changes(before, after), *_term_changes(sent, offer)]
+    old_sites = OfferedSites.of(sent.asked, sent.configuration)
+    new_sites = OfferedSites.of(project, offer.sized.configuration)
+    of_sites = list(site_changes(old_sites, new_sites)) if old_sites and new_sites else []
+    changes = [*of_sites, *_topology_changes(sent, offer, old_sites, new_sites)]
+    if sent.configuration is not None:
+        changes += server_changes(sent.configuration, offer.sized.configuration, sent.asked, project)
+    changes += _quantity_changes(before, after, has_site_rows=bool(of_sites))
+    changes += _term_changes(sent, offer)
     if project.offer.package_price or sent.asked.offer.package_price:
         # The amount of a single change would reveal the price of its item.
         changes = [replace(change, net=ZERO) for change in changes]
@@ -86,7 +104,7 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
     if not changes and sent.has_expired(offer.date) and asked == sent.asked:
         changes.append(OfferChange(Text("Validity"), Text("renewed"), ZERO))
     part_names = {key.name: item.text for key, item in (before | after).items() if item.text}
-    answers = describe_customer_changes(sent.asked, asked, part_names)
+    answers = describe_customer_changes(sent.asked, asked, part_names, has_site_rows=bool(of_sites))
     return replace(offer, changes_since=sent.label, changes=tuple(changes), changed_answers=answers)
 
 
@@ -106,6 +124,8 @@ def _sum_items(positions: Iterable[SentPosition | OfferLine], terms: OfferTerms,
         item.title = item.title or title_on_bill(position.key, position.text)
         item.quantity += position.quantity
         item.unit = position.unit
+        stated = position if isinstance(position, OfferLine) else position.terms
+        item.is_on_request |= stated is not None and stated.on_request
         item.unit_prices.add(position.unit_net)
         if position.counted:
             item.net += position.net * (years if position.per == "year" else 1)
@@ -117,19 +137,32 @@ def _item_title(key: _ItemKey, item: _Item) -> Text:
     return join_texts(filter(None, labels), ": ")
 
 
-def _solution_changes(sent: Revision, offer: Offer) -> Iterator[OfferChange]:
-    if sent.topology not in (offer.topology, offer.sized.topology):
-        effect = Text(
-            "{topology} instead of {before}",
-            topology=SOLUTION_LABELS[offer.topology],
-            before=SOLUTION_LABELS.get(sent.topology, sent.topology),
-        )
-        yield OfferChange(Text("Topology"), effect, ZERO)
-    if sent.configuration is not None:
-        yield from server_changes(sent.configuration, offer.sized.configuration)
+def _topology_changes(
+    sent: Revision, offer: Offer, old_sites: OfferedSites | None, new_sites: OfferedSites | None
+) -> Iterator[OfferChange]:
+    """Yield the change of the main cluster's topology. A further site makes the design a fleet, but changes none."""
+    old = sent.topology
+    new = offer.topology
+    if old_sites is not None and new_sites is not None:
+        old_main = old_sites.main
+        new_main = new_sites.main
+        keeps_storage = storage_family(old_main.topology) == storage_family(new_main.topology)
+        if keeps_storage and old_main.rooms != new_main.rooms:
+            return  # The row on the sites says it.
+        if Topology.FLEET in (old, new):
+            old = old_main.topology
+            new = new_main.topology
+    if old in (new, offer.sized.topology):
+        return
+    effect = Text("{topology} instead of {before}", topology=SOLUTION_LABELS[new], before=SOLUTION_LABELS.get(old, old))
+    if Topology.FLEET in (old, new):  # One of the revisions has no stored cluster to compare.
+        effect = design_headline(offer.sized)
+    yield OfferChange(Text("Topology"), effect, ZERO)
 
 
-def _quantity_changes(before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item]) -> Iterator[OfferChange]:
+def _quantity_changes(
+    before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item], *, has_site_rows: bool
+) -> Iterator[OfferChange]:
     items = before | after
     headings = list(dict.fromkeys(key.heading for key in after | before))
     for key in sorted(items, key=lambda key: headings.index(key.heading)):
@@ -137,6 +170,9 @@ def _quantity_changes(before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item
         new = after.get(key, _Item())
         if old.quantity == new.quantity:
             continue
+        is_server_part = key.heading in _SERVER_HEADINGS and not key.is_spare
+        if has_site_rows and is_server_part and old.is_included and new.is_included:
+            continue  # The parts that a site's servers include would only repeat the bill.
         if not old.quantity:
             effect = Text("{quantity} added", quantity=new.describe_quantity())
         elif not new.quantity:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from fractions import Fraction
 
+from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
 from wizard.model.labels.part_kinds import drive_type_name
 from wizard.model.labels.pin_table import main_nodes
@@ -16,20 +17,26 @@ from wizard.model.values.scales import GIB, TB
 from wizard.model.values.text import Text
 
 
-def server_changes(sent: Configuration, offered: Configuration) -> Iterator[OfferChange]:
+def server_changes(
+    sent: Configuration, offered: Configuration, before: Project, after: Project
+) -> Iterator[OfferChange]:
     """Yield a row for each kind of server with other cores, memory or drives. Its items have the amounts."""
-    earlier = _new_servers(sent)
-    for title, servers in _new_servers(offered).items():
+    # The main cluster stays the same one when other sites join or leave, or when its site gets a name.
+    main_name = after.main_cluster if len(offered.clusters) > 1 else None
+    earlier = _new_servers(sent, before, main_name)
+    for title, servers in _new_servers(offered, after, main_name).items():
         if title in earlier and (differences := list(_differences(earlier[title], servers))):
             yield OfferChange(title, join_texts(differences, "; "), ZERO)
 
 
-def _new_servers(hardware: Configuration) -> dict[Text, NodeGroup]:
+def _new_servers(hardware: Configuration, project: Project, main_name: str | None) -> dict[Text, NodeGroup]:
     servers = {}
+    main = hardware.cluster_at(project.main_cluster)
     for cluster in hardware.clusters:
         title = Text("Each new node") if any(group.owned for group in cluster.groups) else Text("Each node")
-        if len(hardware.clusters) > 1:
-            title = Text("{role} ({cluster})", role=title, cluster=cluster.key or "")
+        name = main_name if cluster is main else cluster.key
+        if name:
+            title = Text("{role} ({cluster})", role=title, cluster=name)
         servers[title] = main_nodes(cluster)
     if hardware.backup is not None:
         servers[Text("Backup server")] = hardware.backup.servers

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from decimal import Decimal
+from typing import Final, NamedTuple
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QGridLayout
+from PySide6.QtWidgets import QGridLayout, QWidget
 
-from wizard.documents.formatting import Formatter
+from wizard.documents.formatting import Formatter, truncate_line
 from wizard.flow.export.bill_changes import with_changes_since_revision
 from wizard.flow.offer.revision_labels import is_renewable, with_next_revision
 from wizard.model.inputs.revisions import revision_with_kept_hardware
-from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer import Offer, OfferChange
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.ui.offer.documents.answers import AnswerButtons, QuickAnswer, project_answer
@@ -22,6 +24,42 @@ from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import clear_layout, create_label, create_separator, show_text
 
+_MAX_OPEN_ROWS: Final = 3
+"""A longer list is under More, so that the fields below it stay in view in a small window."""
+_MAX_OPEN_CHARACTERS: Final = 110
+
+
+class _ChangeRow(NamedTuple):
+    text: str
+    amount: str = ""
+
+
+class _ChangeList(QWidget):
+    """Changes with their amounts; hidden without any."""
+
+    def __init__(self, name: str, indent: int) -> None:
+        super().__init__()
+        self._name = name
+        self._rows: list[_ChangeRow] = []
+        self._grid = QGridLayout(self)
+        self._grid.setContentsMargins(indent, 0, 0, 6)
+        self._grid.setHorizontalSpacing(16)
+        self._grid.setVerticalSpacing(3)
+        self._grid.setColumnStretch(0, 1)
+        self.hide()
+
+    def show_rows(self, rows: list[_ChangeRow]) -> None:
+        if rows == self._rows:
+            return
+        self._rows = rows
+        clear_layout(self._grid)
+        for number, row in enumerate(rows):
+            self._grid.addWidget(create_label(row.text, "caption", wrap=True), number, 0)
+            amount = create_label(row.amount, "caption")
+            amount.setObjectName(f"{self._name}-{number}")
+            self._grid.addWidget(amount, number, 1, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
+        self.setVisible(bool(rows))
+
 
 class RevisionsRow(SubjectRow):
     """Hidden until a revision has been sent."""
@@ -30,16 +68,13 @@ class RevisionsRow(SubjectRow):
         super().__init__(session, tr("Revisions"), has_rule=False)
         self.summary.setObjectName("revision-state")
         self._files = create_label("", "caption", wrap=True)
-        self._changes = QGridLayout()
-        self._changes.setHorizontalSpacing(16)
-        self._changes.setVerticalSpacing(3)
-        self._changes.setColumnStretch(0, 1)
-        self._shown_changes: object = None
+        self._open_changes = _ChangeList("open-change", indent=23)
+        self._all_changes = _ChangeList("change", indent=0)
         self.history = RevisionHistory(session)
         self._next = AnswerButtons()
         self.body.addWidget(self._files)
-        self.body.addLayout(self._changes)
-        self.add_fold("more-revisions", self.history, self._next).set_title(tr("More"))
+        self.column.addWidget(self._open_changes)
+        self.add_fold("more-revisions", self._all_changes, self.history, self._next).set_title(tr("More"))
         self.column.addWidget(create_separator())
         self.column.addSpacing(4)
 
@@ -90,24 +125,40 @@ class RevisionsRow(SubjectRow):
 
     def _show_changes(self, offer: Offer | None) -> None:
         rows = [] if offer is None else _change_rows(offer)
-        if rows == self._shown_changes:
-            return
-        self._shown_changes = rows
-        clear_layout(self._changes)
-        for row, (text, amount) in enumerate(rows):
-            self._changes.addWidget(create_label(text, "small", wrap=True), row, 0)
-            label = create_label(amount, "small")
-            label.setObjectName(f"change-{row}")
-            self._changes.addWidget(label, row, 1, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignTop)
+        is_short = len(rows) <= _MAX_OPEN_ROWS and sum(len(row.text) for row in rows) <= _MAX_OPEN_CHARACTERS
+        self._open_changes.show_rows(rows if offer is None or is_short else _summary_rows(offer))
+        self._all_changes.show_rows([] if is_short else rows)
 
 
-def _change_rows(offer: Offer) -> list[tuple[str, str]]:
-    rows = [(localise(answer), ZERO) for answer in offer.changed_answers]
-    rows += [(f"{localise(change.cause)} · {localise(change.effect)}", change.net) for change in offer.changes]
-    if len(offer.changes) > 1 and (total := sum((change.net for change in offer.changes), ZERO)):
-        rows.append((tr("In total"), total))
+def _change_rows(offer: Offer) -> list[_ChangeRow]:
+    rows = [_ChangeRow(localise(answer)) for answer in offer.changed_answers]
+    rows += [_row_of(change, offer) for change in offer.changes]
+    if len(offer.changes) > 1 and _difference(offer):
+        rows.append(_ChangeRow(tr("In total"), _format_amount(_difference(offer), offer)))
     elif offer.changes_since and not offer.changes:
-        rows.append((tr("Quantities and prices are unchanged."), ZERO))
-    formatter = Formatter(i18n.current_language(), offer.currency)
-    # Without a selling price, an amount would be a cost.
-    return [(text, formatter.money(net, signed=True) if net and not offer.at_cost else "") for text, net in rows]
+        rows.append(_ChangeRow(tr("Quantities and prices are unchanged.")))
+    return rows
+
+
+def _summary_rows(offer: Offer) -> list[_ChangeRow]:
+    """Return the first change, which is that of the sites or servers if there is one, and the total of all."""
+    first = _row_of(offer.changes[0], offer) if offer.changes else _ChangeRow(localise(offer.changed_answers[0]))
+    total = tr("{n:change|changes} in total, listed under More", n=len(offer.changes) + len(offer.changed_answers))
+    return [
+        _ChangeRow(truncate_line(first.text, _MAX_OPEN_CHARACTERS), first.amount),
+        _ChangeRow(total, _format_amount(_difference(offer), offer)),
+    ]
+
+
+def _row_of(change: OfferChange, offer: Offer) -> _ChangeRow:
+    return _ChangeRow(f"{localise(change.cause)} · {localise(change.effect)}", _format_amount(change.net, offer))
+
+
+def _difference(offer: Offer) -> Decimal:
+    return sum((change.net for change in offer.changes), ZERO)
+
+
+def _format_amount(net: Decimal, offer: Offer) -> str:
+    if not net or offer.at_cost:  # Without a selling price, an amount would be a cost.
+        return ""
+    return Formatter(i18n.current_language(), offer.currency).money(net, signed=True)

@@ -1,0 +1,38 @@
+"""A second site joins a sent offer whose servers were changed by hand."""
+
+import pytest
+from PySide6.QtWidgets import QLabel, QRadioButton
+
+from tests.support.deals import deal_of
+from tests.support.ui.at_offer import open_documents
+from tests.support.ui.fakes import Answers
+from tests.support.ui.person import wait_while
+from wizard.app import build_services
+from wizard.flow.guided.steps import StepId
+from wizard.ui.offer.documents.changes import RevisionsRow
+from wizard.ui.sites.table import SiteTable
+
+pytestmark = pytest.mark.slow
+
+
+def test_an_early_click_gives_the_priced_project_and_its_changes_take_little_room(open_window):
+    person = open_window(build_services(), Answers())
+    person.window.resize(1366, 768)
+    person.session.open(deal_of(8).plus("memory_per_node").send().project, None)
+    person.go(StepId.SITES)
+    person.wait()
+    pricer = person.window.findChild(SiteTable).pricer
+    wait_while(lambda: pricer.busy)
+    priced = pricer.prices.rows["rooms"]
+    pricer.discard()
+    person.found(QRadioButton, "layout-rooms").click()
+    person.wait()
+    assert person.session.project == priced.project
+    assert person.session.offer_total() == priced.change.total_net
+
+    person.go(StepId.OFFER)
+    open_documents(person)
+    person.wait()
+    assert "4 nodes at 2 sites instead of 3 nodes at 1 site" in person.words().replace("\xa0", " ")
+    assert person.window.findChild(RevisionsRow).height() < 110
+    assert not person.found(QLabel, "open-change-1").font().bold()
