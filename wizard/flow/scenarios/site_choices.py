@@ -8,7 +8,6 @@ from functools import partial
 from itertools import chain
 from typing import Final, Literal, NamedTuple
 
-from wizard.flow.project.branch_standby import branch_rows, covers_branches, with_branches_covered
 from wizard.flow.project.site_layout import (
     SITE_RPO_PATH,
     STANDBY_RPO_MINUTES,
@@ -46,20 +45,11 @@ ROWS_BY_LAYOUT: Final[Mapping[MainLayout, tuple[RowKey, ...]]] = {
     "standby": STANDBY_ROWS,
     "rooms": ("rooms",),
 }
-BRANCH_COVER_KEY: Final = "standby-branches"
-BRANCH_COVER_TITLE: Final = Text("The standby site takes over the branches too")
 
 
 def layout_change(layout: MainLayout, language: Language) -> Change:
     """Return what a click on a layout does."""
     return Change(layout, LAYOUT_TITLES[layout], partial(with_main_layout, layout=layout, language=language))
-
-
-def price_branch_cover(pricer: ChangePricer) -> Iterator[PricedChange]:
-    """Yield what a click on the tick for the branches' VMs does, if the project has that choice."""
-    if branch_rows(pricer.project):
-        toggle = partial(with_branches_covered, is_covered=not covers_branches(pricer.project))
-        yield pricer.price(Change(BRANCH_COVER_KEY, BRANCH_COVER_TITLE, toggle))
 
 
 class RowPrice(NamedTuple):
