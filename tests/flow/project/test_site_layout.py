@@ -118,7 +118,7 @@ def test_a_new_branch_starts_without_ha_and_gets_its_own_vms():
     assert site_guest_count(with_site_guest_count(project, 1, 3, ENGLISH), "Branch") == 3
     shop = bundled_sizer().size(project, DAY, offered_only=True).chosen.clusters[1]
     assert (shop.count, [nodes.count for nodes in shop.nodes]) == (6, [1])
-    assert new_site(project, ENGLISH) == Site(name="Site 1", role="branch", ha=False)
+    assert new_site(project, ENGLISH) == Site(name="Branch 2", role="branch", ha=False)
     with pytest.raises(InputFault, match="number to 1"):
         with_site_role(project, 1, "standby")
 

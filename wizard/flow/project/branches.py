@@ -9,10 +9,9 @@ from wizard.flow.project.site_layout import (
     branch_sites,
     default_site_ha,
     groups_at,
-    new_site,
+    new_branch,
     with_new_site_group,
     with_site_ha,
-    with_site_role,
 )
 from wizard.model.inputs.answers import validated_copy, with_answers
 from wizard.model.inputs.project import Project
@@ -45,8 +44,7 @@ def count_branches(project: Project, names: BranchNames) -> int:
 
 def with_further_branch(project: Project, language: Language) -> Project:
     """Return the project with another kind of branch, which has no VMs yet."""
-    extended = validated_copy(project, sites=(*project.sites, new_site(project, language)))
-    return with_site_role(extended, len(project.sites), "branch")
+    return validated_copy(project, sites=(*project.sites, new_branch(project, language)))
 
 
 def has_listed_vms(project: Project, name: str) -> bool:

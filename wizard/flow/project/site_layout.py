@@ -172,7 +172,14 @@ def new_site(project: Project, language: Language) -> Site:
     # An empty list already implies one site.
     name = unused_site_name([site.name for site in project.sites] or [unused_site_name((), language)], language)
     is_branch = site_names(project, "branch") or site_layout(project) in ("rooms", "standby")
-    return _site_with_role(project, name, "branch") if is_branch else Site(name=name)
+    return new_branch(project, language) if is_branch else Site(name=name)
+
+
+def new_branch(project: Project, language: Language) -> Site:
+    """Return a further branch without HA, numbered after the present ones."""
+    taken = {site.name for site in project.sites}
+    names = (Text("Branch {n}", n=number).render(language) for number in count(len(branch_sites(project)) + 1))
+    return _site_with_role(project, next(name for name in names if name not in taken), "branch")
 
 
 def _plan_roles(
@@ -235,6 +242,9 @@ def list_removed_input(before: Project, after: Project) -> list[Text]:
         parts.append(Text("Sites removed, with their links: {names}.", names=abbreviate_names(removed)))
     if moved := sum(group.count for group in before.workload.groups if group.site in removed):
         parts.append(Text("{n:VM now runs|VMs now run} at the main site.", n=moved))
+        if any(site.count > 1 for site in before.sites if site.name in removed):
+            parts.append(Text("Of identical branches, only the VMs of one are kept."))
+        parts.append(Text("You can delete VMs under Workload."))
     rpo = get_answer(before, SITE_RPO_PATH)
     if get_answer(before, SITE_RTO_PATH) != get_answer(after, SITE_RTO_PATH):
         parts.append(Text("The limits for the loss of a site were cleared."))

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from wizard.documents.drawings.system.words import describe_drives
 from wizard.documents.offer.server_failure import ServerFailure
-from wizard.model.labels.names import join_with_and, lost_time
+from wizard.model.labels.names import join_texts, join_with_and, lost_time
 from wizard.model.results.design import ClusterDesign, Design
 from wizard.model.results.design_names import cluster_headline
 from wizard.model.sales.offer import Offer
@@ -36,7 +36,11 @@ def describe_branch_hardware(design: Design, names: Collection[str]) -> Text | N
         if is_single:
             text = Text("This branch has {nodes}. Existing servers are reused.")
     nodes = _describe_nodes(clusters[0], design) if len(clusters) == 1 else _summarise_nodes(clusters)
-    return text.filled(nodes=nodes)
+    text = text.filled(nodes=nodes)
+    standby = design.standby
+    if standby is not None and standby.mirrors_rbd and any(link.site in names for link in standby.links):
+        return join_texts((text, Text("Mirroring its VMs to the standby site requires Ceph.")), " ")
+    return text
 
 
 def _describe_nodes(cluster: ClusterDesign, design: Design) -> Text:
@@ -80,6 +84,15 @@ def describe_branch_loss(design: Design, names: Collection[str], *, asks_for_res
     if failure.lost_minutes:
         return Text("If a server fails, up to {time} of changes may be lost.", time=lost_time(failure.lost_minutes))
     return Text("If a server fails, no saved data is lost.")
+
+
+def describe_branch_outage(design: Design, names: Collection[str]) -> Text | None:
+    """Return the downtime and the data loss if a server of these branches fails, as the offer states them."""
+    designs = [cluster.design for cluster in clusters_at(design, names)]
+    if not designs:
+        return None
+    failure = ServerFailure.of(design, designs)
+    return join_texts((failure.work_stops, failure.data_loss), " ")
 
 
 def price_per_branch(offer: Offer, name: str) -> Decimal:

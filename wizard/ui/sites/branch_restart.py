@@ -10,8 +10,10 @@ from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.project.branches import BranchNames, count_branches, restart_answer
 from wizard.flow.project.site_layout import site_guest_count
+from wizard.flow.results.branches import describe_branch_outage
 from wizard.flow.scenarios.branch_restart import RESTART_TITLE, price_restart
 from wizard.model.results.change_pricing import PricedChange
+from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_label
@@ -35,6 +37,7 @@ class RestartTick(QWidget):
         self.scope = create_label("", "caption")
         self.price = create_label("", "amount")
         self.price.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
+        self.price.setToolTip(tr("This is the change of the total, including any witness at the main site."))
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(3)
@@ -67,7 +70,21 @@ class RestartTick(QWidget):
             scope.append(tr("for both") if branches == 2 else tr("for all {n:number}", n=branches))
         self.scope.setText(", ".join(scope) if has_vms else "")
         self.price.setText(price if has_vms else "")
-        self.checkbox.setAccessibleDescription(f"{self.price.text()} {self.scope.text()}".strip())
+        comparison = self._compare_outages(change, is_ticked=answer is True)
+        self.checkbox.setToolTip(comparison)
+        self.checkbox.setAccessibleDescription(f"{self.price.text()} {self.scope.text()} {comparison}".strip())
+
+    def _compare_outages(self, change: PricedChange | None, *, is_ticked: bool) -> str:
+        """Say what a failure costs now and after the click. A single server can lose far more data than a pair."""
+        offered = None if change is None or change.basis is None else change.basis.assessment.chosen
+        if change is None or change.design is None or offered is None:
+            return ""
+        now = describe_branch_outage(offered, self._names)
+        then = describe_branch_outage(change.design, self._names)
+        if now is None or then is None:
+            return ""
+        other = Text("Without the restart: {outage}") if is_ticked else Text("With the restart: {outage}")
+        return "\n".join((tr("As offered: {outage}", outage=now), localise(other.filled(outage=then))))
 
     def _on_clicked(self) -> None:
         self.checkbox.setTristate(False)
