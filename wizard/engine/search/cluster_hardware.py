@@ -152,11 +152,17 @@ def _propose_main_cluster(
     """Return the cluster that the main site would get as the only one, so that further sites do not change it."""
     context = search.cache.context
     alone = request.alone_in(context.answers)
-    cache = SearchCache(alone.context_in(context))
-    backup = None
-    if search.backup is not None:
-        backup = cached_for_site((alone.answers, BackupPlan), context, partial(plan_backup, cache))
-    return _best_new_cluster(kinds, _only_cluster_search(ProjectSearch.for_new_hardware(cache, backup)))
+    has_backup = search.backup is not None
+
+    def search_alone() -> ClusterProposal:
+        cache = SearchCache(alone.context_in(context))
+        backup = None
+        if has_backup:
+            backup = cached_for_site((alone.answers, BackupPlan), context, partial(plan_backup, cache))
+        return _best_new_cluster(kinds, _only_cluster_search(ProjectSearch.for_new_hardware(cache, backup)))
+
+    # Each kind of standby site has another shared backup, but the same main cluster.
+    return cached_for_site((alone.answers, tuple(kinds), has_backup), context, search_alone)
 
 
 def _best_new_cluster(
