@@ -74,6 +74,7 @@ def test_a_clear_list_needs_no_question(read, text, totals):
     ("text", "assumed", "first", "last"),
     [
         (with_column("Servers", 10, 2), PLAIN, COUNTED, PLAIN),
+        (with_column("Nodes", 3, 4), PLAIN, (7, 38, 280, 2300), PLAIN),
         (with_column("#", 10, 2), PLAIN, COUNTED, PLAIN),
         (with_column("Data", 200, 2000), PLAIN, (2, 10, 72, 2800), PLAIN),
         (with_column("Daten (TB)", "", 2), PLAIN, (2, 10, 72, 2648), PLAIN),
