@@ -46,7 +46,7 @@ class PlannedCluster:
         if way == "keep":
             return bool(self.servers) or self.is_running
         if way == "new-storage":
-            return bool(self.servers) and any(array.imported_size for array in self.arrays)
+            return bool(self.servers) and not self.is_running and any(array.imported_size for array in self.arrays)
         return way == "new" or bool(self.arrays)
 
     @property
@@ -106,9 +106,12 @@ def reusable_clusters(project: Project) -> list[PlannedCluster]:
     is_running = existing.configuration is not None or (existing.runs_proxmox and bool(existing.servers))
     if not is_running or not project.workload.groups:
         return planned_clusters(project)
-    way: HardwareWay = "keep" if existing.keep_nodes else "new"
-    label = TARGET_LABELS["main"]
-    return [PlannedCluster(MAIN_PLACE, label, existing.servers, (), way, is_running=True)]
+    # The array of a delivered configuration is part of it, and no card decides on it alone.
+    arrays = existing.storage if existing.configuration is None else ()
+    way: HardwareWay = "new-servers" if any(array.keep for array in arrays) else "new"
+    if existing.keep_nodes:
+        way = "keep"
+    return [PlannedCluster(MAIN_PLACE, TARGET_LABELS["main"], existing.servers, arrays, way, is_running=True)]
 
 
 def _label(place: Place, *, is_standby: bool) -> Text:
@@ -137,9 +140,8 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
     existing = project.existing
     places = ClusterPlaces(project)
     clusters = planned_clusters(project)
-    if not clusters and MAIN_PLACE in ways:  # a running cluster
-        keep_nodes = True if ways[MAIN_PLACE] == "keep" else None
-        return with_answers(project, {"existing.keep_nodes": keep_nodes, "existing.way": None})
+    if not clusters and MAIN_PLACE in ways:
+        return _with_way_of_running_cluster(project, ways[MAIN_PLACE])
     keeping = {cluster.place for cluster in clusters if ways.get(cluster.place, cluster.way) in WAYS_WITH_KEPT_SERVERS}
     replacing = set()
     if keeping:
@@ -158,3 +160,13 @@ def with_ways(project: Project, ways: Mapping[Place, HardwareWay]) -> Project:
         storage += (array.model_copy(update={"keep": keeps}) for array in arrays)
     changes = {"servers": servers, "storage": tuple(storage), "keep_nodes": bool(keeping), "way": None}
     return project.model_copy(update={"existing": existing.model_copy(update=changes)})
+
+
+def _with_way_of_running_cluster(project: Project, way: HardwareWay) -> Project:
+    existing = project.existing
+    answers: dict[str, object] = {"existing.keep_nodes": True if way == "keep" else None, "existing.way": None}
+    keeps_array = way in WAYS_WITH_KEPT_ARRAY
+    # Between two ways that keep storage, an array that the user has unticked stays so.
+    if existing.configuration is None and keeps_array != bool(existing.kept_storage):
+        answers |= {f"existing.storage.{row}.keep": keeps_array for row in range(len(existing.storage))}
+    return with_answers(project, answers)

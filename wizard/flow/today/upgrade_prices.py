@@ -9,7 +9,7 @@ from functools import partial
 from wizard.flow.offer.revision_labels import release_hardware
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.verdict import UpgradeOption, upgrade_options
-from wizard.flow.today.hardware_ways import planned_clusters, with_ways
+from wizard.flow.today.hardware_ways import reusable_clusters, with_ways
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.design_parts import BACKUP_PART, parts_of
 from wizard.model.inputs.project import ExtensionKind, Project
@@ -35,7 +35,7 @@ def _as_priced(option: UpgradeOption, priced: PricedChange) -> UpgradeOption:
 def with_upgrade_option(project: Project, way: ExtensionKind | None) -> Project:
     """Return the project set to an extension, or to buying new servers if ``way`` is None. Its backup stays."""
     if way is not None and not project.existing.keep_nodes:  # as on the Today step, with the arrays that they use
-        keepable = [cluster.place for cluster in planned_clusters(project) if "keep" in cluster.ways]
+        keepable = [cluster.place for cluster in reusable_clusters(project) if "keep" in cluster.ways]
         project = with_ways(project, dict.fromkeys(keepable, "keep")) if keepable else project
     clusters = (part for part in parts_of(project.configuration or NO_HARDWARE) if part != BACKUP_PART)
     project = release_hardware(project) if project.automatic is None else release_parts(project, clusters)

@@ -79,7 +79,7 @@ def _describe_storage(cluster: PlannedCluster, design: Design) -> Text | None:
 def way_title(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None) -> Text:
     """Return the name of a way. It does not promise to keep an array that the priced design replaces."""
     design = price.design if price else None
-    if way == "keep" and design is not None and not design.storage.existing:
+    if way == "keep" and design is not None and not (design.storage.existing and design.storage.specified):
         return Text("Keep servers")
     return cluster.title(way)
 
