@@ -114,7 +114,8 @@ def test_an_inventory_of_3000_guests(sit_down: Callable[..., Person], tmp_path: 
     drop_files(person, path)
     person.qtbot.waitUntil(lambda: not person.window.files.busy, timeout=60_000)
     person.wait()
-    assert person.window.view.step is StepId.EXISTING
+    assert person.window.view.step is StepId.WORKLOAD
+    person.click(person.window.view.next_button)
     assert person.step(StepId.WORKLOAD).note == "3,000 VMs"
     assert person.found(QPushButton, "vms-of-powered_off").text() == "10 powered-off VMs"
     person.answer_proposal("powered_off", "exclude")

@@ -172,7 +172,7 @@ def test_a_dropped_inventory_becomes_a_project(open_window: OpenWindow, tmp_path
     person.window.show_start()
     drop_files(person, tmp_path / "rv.xlsx")
     assert not person.window.at_start
-    assert person.window.view.step is StepId.EXISTING
+    assert person.window.view.step is StepId.WORKLOAD
     assert person.session.project.workload.groups[-1].name == "4 vCPU, 16 GiB"
     person.go(StepId.WORKLOAD)
     person.fill("workload.years", "5")

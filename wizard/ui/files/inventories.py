@@ -239,7 +239,9 @@ class InventoryCommands(QObject):
                 self._apply(request, result, keeps_date=is_review or not (request.replaces or request.updates))
                 if request.new_project is not None or not (is_review or session.plain):
                     shows_list = self._opens_in_table(request.machines) and not inventory.servers
-                    self._files.opened.emit(StepId.WORKLOAD if shows_list else StepId.EXISTING)
+                    # Only Workload asks for growth, so Next must not start behind it.
+                    is_first = request.new_project is not None or not project.workload.groups
+                    self._files.opened.emit(StepId.WORKLOAD if shows_list or is_first else StepId.EXISTING)
 
         self._run(build, on_built)
 

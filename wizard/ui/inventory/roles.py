@@ -13,7 +13,8 @@ from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.widgets.licences import software_label
 from wizard.ui.widgets.tables.records import RecordsTable
 
-_MAX_ROWS: Final = 10
+_MAX_ROWS: Final = 4
+"""More would push the question on growth off a small screen."""
 
 
 class RoleOverview(RecordsTable[RoleTotals]):
