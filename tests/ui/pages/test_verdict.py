@@ -84,6 +84,13 @@ def test_a_backup_server_alone_is_no_failure(owner: Person) -> None:
 
 
 @pytest.mark.slow
+def test_servers_that_are_replaced_get_no_verdict_among_the_alternatives(owner: Person) -> None:
+    set_answer(owner, "existing.keep_nodes", None)
+    open_detail(owner, "alternatives")
+    assert "sufficient?" not in owner.words()
+
+
+@pytest.mark.slow
 def test_a_self_assessment_shows_no_exact_price(owner: Person) -> None:
     extension = owner.session.assessment.extension
     owner.session.set_plain(plain=True)
@@ -106,6 +113,7 @@ def test_the_files_of_a_cluster_lead_to_a_verdict(
         drop_files(person, path)
     assert person.session.project.existing.version == "8.4.1"
     assert person.session.assessment.demand.guests == 16
+    person.go(StepId.EXISTING)
     assert re.search("servers have enough .*, so we keep them", person.words())
     person.go(StepId.DESIGN)
     open_detail(person, "servers")
