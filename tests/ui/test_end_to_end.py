@@ -53,7 +53,7 @@ def complete_wizard(person: Person) -> None:
     person.fill("workload.years", "3")
     person.click(person.window.view.next_button)
     person.fill("existing.switch_gbps", "25")
-    person.choose("existing.quorum_host", "yes")
+    person.choose("existing.quorum_host", "on an existing machine")
     person.click(person.window.view.next_button)
     person.click(person.window.view.next_button)
     person.fill("availability.node_failures", "1")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import TypeVar, cast
 
 from PySide6.QtCore import QEvent, QPoint, Qt
@@ -24,7 +25,7 @@ from wizard.ui.runtime.scheduler import StepScheduler
 from wizard.ui.shell.rail import StepButton
 from wizard.ui.shell.window import MainWindow
 from wizard.ui.today.bases import SizingBases
-from wizard.ui.today.equipment import EquipmentQuestion
+from wizard.ui.today.witness import WITNESS_HOSTS, WitnessField
 from wizard.ui.widgets.collapsible import LinkedSection, closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection
@@ -81,6 +82,12 @@ class Person:
                     event = QKeyEvent(kind, 0, Qt.KeyboardModifier.NoModifier, letter)
                     QApplication.sendEvent(self.focus(), event)
         self.rest()
+
+    def write_fields(self, *texts: str) -> None:
+        """Type each text, and press Tab after it."""
+        for text in texts:
+            self.write(text)
+            self.press("Tab")
 
     def click(self, widget: QWidget) -> None:
         """Click the centre of a visible widget."""
@@ -231,8 +238,6 @@ class Person:
                 elif isinstance(section, LinkedSection):
                     section.button.setChecked(True)
                     self.rest()
-                elif isinstance(section, EquipmentQuestion):
-                    self.click(self.found(QAbstractButton, "equipment-yes"))
         visible = [widget for widget in widgets if widget.isVisible()]
         assert len(visible) == 1, (name, visible)
         return visible[0]
@@ -283,7 +288,9 @@ class Person:
     def paths(self) -> set[str]:
         """Return the project paths that the page edits through form fields, table columns and rule lists."""
         page = self.window.tools.current or self.window.view.stack.currentWidget()
-        field_paths = {field.path for field in page.findChildren(FormField)}
+        field_paths = {re.sub(r"\.\d+\.", ".", field.path) for field in page.findChildren(FormField)}
+        if page.findChildren(WitnessField):
+            field_paths.update(WITNESS_HOSTS)
         for table in page.findChildren(RowsTable):
             field_paths |= {f"{table.path}.{field}" for column in table.model.columns for field in column.fields}
         return field_paths | {

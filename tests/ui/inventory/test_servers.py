@@ -1,14 +1,10 @@
-"""Entering existing servers: no input is lost or applied to another row."""
+"""The notations for the drives and ports of existing servers, and their site."""
 
 from __future__ import annotations
-
-from collections.abc import Callable
 
 import pytest
 
 from tests.support.documents import sample
-from tests.support.ui.person import Person
-from wizard.flow.guided.steps import StepId
 from wizard.flow.project.answers import remove_sites, rename_site, with_answer
 from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH
@@ -41,36 +37,6 @@ def test_drives_and_ports_are_parsed_from_common_notations(entry: FieldCodec, ty
 def test_incomplete_or_invalid_equipment_is_rejected(entry: FieldCodec, typed: str) -> None:
     with pytest.raises(INPUT_ERRORS):
         entry.parse(typed, ENGLISH)
-
-
-def add_server(person: Person, name: str) -> None:
-    person.click(person.table(SERVERS_PATH).add_button)
-    person.write(name)
-    person.press("Return")
-
-
-@pytest.mark.slow
-def test_details_stay_with_their_row(open_window: Callable[..., Person]) -> None:
-    person = open_window()
-    person.rest()
-    person.go(StepId.EXISTING)
-    add_server(person, "old")
-    person.fill(f"{SERVERS_PATH}.year", "2019")
-    add_server(person, "new")
-    person.cell(SERVERS_PATH, 1, 3, "512")
-    person.fill(f"{SERVERS_PATH}.ports", "2x25")
-    person.fill(f"{SERVERS_PATH}.drives", "some")
-    old, new = person.session.project.existing.servers
-    assert (old.year, old.ports, new.year, new.ports[0].gbps, new.memory) == (2019, (), None, 25, 512 * GIB)
-    person.select_row(SERVERS_PATH, 0)
-    assert (person.line(f"{SERVERS_PATH}.year").text(), person.line(f"{SERVERS_PATH}.drives").text()) == ("2019", "")
-    person.click(person.table(SERVERS_PATH).delete_button)
-    assert (person.line(f"{SERVERS_PATH}.year").text(), person.line(f"{SERVERS_PATH}.drives").text()) == ("", "some")
-    person.fill(f"{SERVERS_PATH}.drives", "1 TB")
-    while person.session.project.existing.servers:
-        person.session.undo()
-        person.rest()
-    assert "Details of row" not in person.words()
 
 
 def test_servers_follow_their_site() -> None:

@@ -22,7 +22,7 @@ def test_steps_start_with_few_fields_and_none_is_amber(open_window):
     person.go(StepId.WORKLOAD)
     person.wait()
     assert [person.step(step).state for step in StepId] == ["done"] + ["open"] * 6
-    for step, most in ((StepId.EXISTING, 1), (StepId.AVAILABILITY, 6), (StepId.BUDGET, 4)):
+    for step, most in ((StepId.EXISTING, 8), (StepId.AVAILABILITY, 6), (StepId.BUDGET, 4)):
         person.go(step)
         fields = person.window.view.stack.currentWidget().findChildren(FormField)
         assert sum(field.isVisible() for field in fields) <= most
@@ -35,10 +35,10 @@ def test_steps_start_with_few_fields_and_none_is_amber(open_window):
 def test_a_fold_names_its_answers_and_opens_for_a_problem(open_window):
     person = open_window()
     answers = {"backup.tape_sets": 7, "backup.sync": "pull", "availability.disk_failures": 1}
-    answers |= {"availability.survive_site_loss": False, "existing.quorum_host": False}
+    answers |= {"availability.survive_site_loss": False, "existing.quorum_host": True}
     person.session.open(with_answers(new_project(), answers), None)
     person.go(StepId.EXISTING)
-    assert fold(person).summary.text() == "Specified: Machine for the witness: no"
+    assert fold(person).summary.text() == "Specified: Witness, if one is needed"
     person.go(StepId.AVAILABILITY)
     assert fold(person).summary.text() == f"Specified: {FIELDS['backup.tape_sets'].name}"
 

@@ -37,12 +37,6 @@ def focus_site_of_group(person, row):
     return table.view.currentIndex()
 
 
-def type_with_tabs(person, *texts):
-    for text in texts:
-        person.write(text)
-        person.press("Tab")
-
-
 def test_a_standby_site_is_chosen_by_keyboard_and_undone_in_one_step(open_window):
     project = sites.project_with_sites({}, [sites.servers(8), sites.servers(2, name="Test")], {})
     person = open_sites(open_window, project)
@@ -180,7 +174,7 @@ def test_a_half_typed_branch_stores_no_vms_and_follows_its_line(open_window):
     groups = session.project.workload.groups
     person.click(person.found(QPushButton, "branch-add"))
     assert person.focus().visibleRegion().boundingRect() == person.focus().rect()
-    type_with_tabs(person, "8", "2", "4")
+    person.write_fields("8", "2", "4")
     assert "Still missing" not in person.words(person.window.view.pages[StepId.SITES])
     person.go(StepId.WORKLOAD)
     assert session.project.workload.groups == groups
@@ -189,7 +183,7 @@ def test_a_half_typed_branch_stores_no_vms_and_follows_its_line(open_window):
     person.click(person.found(QPushButton, "branch-remove-0"))
     assert "3 VMs now run at the main site." in person.words()
     person.line("sites:branch.0.vms.memory").setFocus()
-    type_with_tabs(person, "8", "1 TiB")
+    person.write_fields("8", "1 TiB")
     added = session.project.workload.groups[-1]
     assert (added.count, added.vcpus, added.memory, added.disk, session.drafts) == (2, 4, 8 * 2**30, 2**40, {})
     person.fill("sites:branch.0.vms.vcpus", "0")

@@ -128,10 +128,11 @@ def test_unknown_is_never_zero(open_window: OpenWindow) -> None:
     assert person.session.project.existing.switch_gbps == 25
     person.fill("existing.switch_gbps", "unknown")
     assert person.session.project.existing.switch_gbps is None
-    person.choose("existing.quorum_host", "no")
-    assert person.session.project.existing.quorum_host is False
-    person.choose("existing.quorum_host", "unknown")
-    assert person.session.project.existing.quorum_host is None
+    person.choose("existing.quorum_host", "on an existing machine")
+    assert person.session.project.existing.quorum_host is True
+    person.choose("existing.quorum_host", "on the storage system")
+    existing = person.session.project.existing
+    assert (existing.quorum_host, existing.qdevice_on_storage) == (None, True)
     assert person.step(StepId.EXISTING).state == "done"
 
 
@@ -277,7 +278,7 @@ def test_import_from_the_menu_on_the_start_page_opens_a_new_project(open_window:
     person.window.show_start()
     person.press("Ctrl+I")
     person.wait()
-    assert (person.window.at_start, person.window.view.step) == (False, StepId.EXISTING)
+    assert (person.window.at_start, person.window.view.step) == (False, StepId.WORKLOAD)
     assert sum(group.count for group in person.session.project.workload.groups) == 10
 
 
@@ -291,6 +292,7 @@ def test_an_inventory_is_imported_and_the_offer_exported(open_window: OpenWindow
     assert person.session.project.customer.name == "Muster"
     assert person.step(StepId.WORKLOAD).note == "Import: 1 point to check"
     assert sum(group.count for group in person.session.project.workload.groups) == 10
+    person.click(person.window.view.next_button)
     person.click(person.found(QPushButton, "import-doubts"))
     assert "2 templates were left out" in person.words()
     person.press("Ctrl+Z")

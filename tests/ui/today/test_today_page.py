@@ -17,8 +17,7 @@ from wizard.model.inputs.project import ExternalStorage, Project
 from wizard.model.parts.servers import Server
 from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GIB
-from wizard.ui.today.cluster_switches import ClusterSwitches
-from wizard.ui.widgets.collapsible import unfold
+from wizard.ui.configurator.cluster_switches import ClusterSwitches
 
 pytestmark = pytest.mark.slow
 
@@ -56,17 +55,15 @@ def test_an_import_is_cleaned_up_and_sized_as_used(person):
 def test_a_typed_host_load_offers_sizing_as_used(person):
     person.go(StepId.EXISTING)
     page = person.window.view.stack.currentWidget()
-    assert (page.estate.isVisible(), page.servers.isVisible()) == (False, False)
-    assert page.equipment.drop_area.isVisible()
-    click(person, "equipment-yes")
-    assert (page.equipment.drop_area.isVisible(), page.servers.isVisible()) == (False, True)
+    assert (page.estate.isVisible(), page.equipment.isVisible(), page.drop_area.isVisible()) == (False, True, True)
     server = Server(count=1, cores=8, memory=64 * GIB)
     person.session.apply_change(with_answer(person.session.project, "existing.servers", (server,)), Text("Servers"))
     person.wait()
+    assert not any(card.isVisible() for card in (page.estate, page.drop_area, page.bases))
+    click(person, "details-existing.servers.0")
     person.fill("existing.servers.load.cpu_percent", "10")
     click(person, "size-by-measured")
     person.wait()
-    assert "10 % of 8 cores" in person.words().replace("\xa0", " ")
     assert person.session.assessment.demand.reserve_percent == 30
     array = ExternalStorage(kind="nfs", usable=9000 * GIB)
     person.session.apply_change(with_answer(person.session.project, "existing.storage", (array,)), Text("Storage"))
@@ -93,8 +90,11 @@ def test_each_cluster_has_priced_ways(person):
     assert wait_while(lambda: not page.pricer.is_current or not page.pricer.prices.ways, 120_000)
     assert offered.replace("−", "-") == f"{person.session.offer_total() - before:+,.0f}"
     assert len(person.session.project.existing.storage) == 1
-    unfold(page.findChild(ClusterSwitches))
-    page.findChild(ClusterSwitches).fields["HQ", "DMZ"].checkbox.toggle()
+    assert not page.equipment.isVisible()
+    person.go(StepId.DESIGN)
+    click(person, "more-hardware")
+    person.click(person.window.findChild(ClusterSwitches).fields["HQ", "DMZ"].checkbox)
     assert person.session.project.clusters[0].own_switches
     person.session.open(empty, None)
-    assert not page.equipment.is_open
+    person.go(StepId.EXISTING)
+    assert page.equipment.isVisible()

@@ -56,7 +56,6 @@ _ALWAYS_UNDER_MORE: Final = (
     "availability.disk_failures",
     "availability.survive_rack_loss",
     "preferences.ups",
-    "backup.qdevice",
     "air_gapped",
 )
 MORE_PATHS: Final = (

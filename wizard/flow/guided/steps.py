@@ -135,9 +135,8 @@ def _existing_summary(project: Project, assessment: Assessment | None) -> Text |
         return Text("{n:server|servers}", n=sum(server.count for server in project.existing.servers))
     if project.existing.keep_nodes:
         return Text("servers reused")
-    if project.existing.kept_storage:
-        usable = sum(storage.usable for storage in project.existing.kept_storage)
-        return Text("{usable:size} existing", usable=usable)
+    if project.existing.storage:
+        return Text("{n:storage system|storage systems}", n=len(project.existing.storage))
     return Text("none entered")
 
 
@@ -382,13 +381,23 @@ def shown_step(step: StepId, *, plain: bool) -> WizardStep:
     return next((candidate for candidate in steps if candidate.id is step), substitute)
 
 
+_DESIGN_PATHS = (
+    "preferences.array",
+    "preferences.new_switches",
+    "preferences.two_cards",
+    "preferences.management_network",
+)
+
+
 def step_for_field(path: str) -> StepId:
     """Return the step that edits the field at ``path``, or the first step if none does."""
     if path in (SITE_LOSS_PATH, *SITE_TARGET_PATHS):
         return StepId.SITES
     if path in ("preferences.rebuild_hours", "preferences.ups", "existing.ups"):
         return StepId.AVAILABILITY
-    if path in _USAGE_PATHS:
+    if path in _DESIGN_PATHS:
+        return StepId.DESIGN
+    if path in (*_USAGE_PATHS, "backup.qdevice"):
         return StepId.EXISTING
     section = path.split(".")[0].split(":")[0].split("[")[0].strip()
     return next((step.id for step in WIZARD_STEPS if section in step.sections), StepId.WORKLOAD)

@@ -109,14 +109,6 @@ class RowChoiceField(ChoiceField):
         super().__init__(editing.session, f"preferences.{pin}", name, options, accessor=row_accessor(editing, pin))
         self.combo.installEventFilter(self)
 
-    def set_options(self, options: Sequence[FieldOption]) -> None:
-        """Replace the list, if its values differ."""
-        values = [value for value, _ in options]
-        if values != self._values:
-            self._values = values
-            self.combo.clear()
-            self.combo.addItems([localise(text) for _, text in options])
-
     def show_name(self, brief: str, full: str = "") -> None:
         """Show the value with these names, or by default with that of its entry."""
         self.refresh()

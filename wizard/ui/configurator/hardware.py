@@ -34,6 +34,7 @@ from wizard.model.parts.erasure import NO_ERASURE, describe_profile
 from wizard.model.parts.topology import Topology
 from wizard.model.results.design import Design
 from wizard.model.values.text import Text
+from wizard.ui.configurator.design_wishes import DesignWishes
 from wizard.ui.configurator.editing import RowEditing
 from wizard.ui.configurator.fields import RowChoiceField, StepperField
 from wizard.ui.configurator.last_action import LastActionLine
@@ -154,6 +155,7 @@ class HardwareCard(Card):
         self.more_button.toggled.connect(self._on_more_toggled)
         self.header.addWidget(self.more_button)
         self._separators = {kind: create_separator() for kind in self.headers if kind != "servers"}
+        self._wishes = DesignWishes(session)
         self._grid = grid = QGridLayout()
         grid.setHorizontalSpacing(4)
         grid.setColumnStretch(2, 1)
@@ -164,6 +166,7 @@ class HardwareCard(Card):
             for number, row in enumerate(HARDWARE_ROWS):
                 if row.part == kind:
                     self._add_row(grid, number, row)
+            self._wishes.add_to(grid, kind)
         self.body.addLayout(grid)
         self.body.setSpacing(2)
         self.body.addStretch(1)
@@ -236,6 +239,7 @@ class HardwareCard(Card):
         )
         rows = {row.key for row in HARDWARE_ROWS if self.shows_all or row.key in _MAIN_ROWS or pins.pinned(row.pins)}
         self._show_rows(rows | {"gpu"} if has_gpu else rows - {"gpu"}, details.get("array"))
+        self._wishes.show_fields(shows_all=self.shows_all)
         self._show_parts(design)
         self._show_message()
 
@@ -333,7 +337,8 @@ class HardwareCard(Card):
             cards = tuple(card for card in cards if card.ports.medium == medium)
         field = self.fields["storage_gbps"]
         assert isinstance(field, RowChoiceField)
-        field.set_options(_speed_options(Text("Storage {gbps} Gbit/s"), cards))
+        speeds = _speed_options(Text("Storage {gbps} Gbit/s"), cards)
+        field.set_options([(gbps, localise(label)) for gbps, label in speeds])
 
     def _show_message(self) -> None:
         """Mark the rows that had to follow, and say why; or name the limit, or why rows are locked."""

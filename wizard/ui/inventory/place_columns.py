@@ -7,6 +7,7 @@ from typing import Final
 from wizard.flow.project.site_layout import site_names
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import further_clusters
+from wizard.model.parts.servers import Placed
 from wizard.model.values.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
 from wizard.ui.text.i18n import tr
@@ -25,19 +26,19 @@ def _site_options(project: Project) -> list[CellOption]:
 
 def _cluster_options(project: Project) -> list[CellOption]:
     names = dict.fromkeys(cluster.name for cluster in further_clusters(project))
+    # Equipment can name a cluster whose VMs have gone.
+    equipment: list[Placed] = [*project.existing.servers, *project.existing.storage]
+    names |= dict.fromkeys(row.cluster for row in equipment if row.cluster)
     return [(None, tr("Main cluster")), *((name, name) for name in names)]
 
 
-PLACE_COLUMNS: Final = (
-    EditableColumn(
-        "site", Text("Site"), TextCodec(), 110, options=_site_options, is_visible=lambda project: bool(project.sites)
-    ),
-    EditableColumn(
-        "cluster",
-        Text("Cluster"),
-        TextCodec(),
-        120,
-        options=_cluster_options,
-        is_visible=lambda project: bool(further_clusters(project)),
-    ),
+SITE_COLUMN: Final = EditableColumn(
+    "site", Text("Site"), TextCodec(), 140, options=_site_options, is_visible=lambda project: bool(project.sites)
+)
+CLUSTER_COLUMN: Final = EditableColumn(
+    "cluster",
+    Text("Cluster"),
+    TextCodec(),
+    options=_cluster_options,
+    is_visible=lambda project: bool(further_clusters(project)),
 )

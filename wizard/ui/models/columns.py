@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from wizard.model.inputs.project import Project
+from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
 from wizard.ui.text.parsers import FieldCodec
 
@@ -61,6 +62,24 @@ class EditableColumn:
             if self.options is not None
             else self.entry.to_text(value, language)
         )
+
+    def create_parser(self, project: Project, language: Language) -> Callable[[str], Any]:
+        """Return a parser that raises an input error on failure. It knows an option by its label or its value."""
+        if self.options is None:
+            return lambda text: self.entry.parse(text, language)
+        options = self.options(project)
+        by_word = {str(value).casefold(): value for value, _ in options}
+        by_word |= {label.casefold(): value for value, label in options}
+
+        def parse_option(text: str) -> Any:
+            word = text.strip().casefold()
+            if word in by_word:
+                return by_word[word]
+            if self.guess_option is not None:
+                return self.guess_option(word)
+            raise InputFault(Text("“{text}” is not one of the choices", text=text.strip()[:40]))
+
+        return parse_option
 
     def cell_value(self, row: Any) -> Any:
         """Return the value of this column in a row."""

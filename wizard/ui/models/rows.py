@@ -13,7 +13,6 @@ from PySide6.QtCore import QObject, QPersistentModelIndex, Qt
 from wizard.flow.guided.glossary import terms_in_templates
 from wizard.flow.project.answers import get_answer, with_answer
 from wizard.model.inputs.project import Project
-from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.ui import theme
 from wizard.ui.models.columns import EditableColumn
@@ -187,24 +186,8 @@ class RowsModel(BaseTableModel[BaseModel, EditableColumn]):
         """Return a parser for pasted cells that uses the current options and raises an input error on failure."""
         project = self.session.project
         language = i18n.current_language()
-        options_by_column: dict[str, dict[str, Any]] = {}
-        for column in self.columns:
-            if column.options is not None:
-                options = column.options(project)
-                options_by_column[column.key] = {str(value).casefold(): value for value, _ in options}
-                options_by_column[column.key] |= {text.casefold(): value for value, text in options}
-
-        def parse_cell(column: EditableColumn, text: str) -> Any:
-            if column.key not in options_by_column:
-                return column.entry.parse(text, language)
-            word = text.strip().casefold()
-            if word not in options_by_column[column.key] and column.guess_option is not None:
-                return column.guess_option(word)
-            if word not in options_by_column[column.key]:
-                raise InputFault(Text("“{text}” is not one of the choices", text=text.strip()[:40]))
-            return options_by_column[column.key][word]
-
-        return parse_cell
+        parsers = {column.key: column.create_parser(project, language) for column in self.columns}
+        return lambda column, text: parsers[column.key](text)
 
     def _project_with_value(self, row: int, column: EditableColumn, value: Any) -> Project:
         if column.setter is not None:

@@ -2,61 +2,46 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Final
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 
-from wizard.flow.guided.steps import StepId
+from wizard.documents.drawings.equipment import export_file_scene
+from wizard.flow.guided.steps import StepId, StepProblem
 from wizard.flow.today.array_outlook import clusters_to_decide
-from wizard.flow.today.overview import describe_export_time, has_imported_hosts
+from wizard.flow.today.overview import describe_export_time, has_imported_estate, has_imported_hosts
 from wizard.flow.today.prices import TodayPrices, today_prices
 from wizard.model.inputs.stored_inventory import StoredInventory
 from wizard.model.results.change_pricing import ChangePricer
 from wizard.model.values.text import Text
-from wizard.ui.inventory.servers import ExistingServersCard
+from wizard.ui.inventory.drop_hint import DropHint
 from wizard.ui.pages.page import Page
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, localise, tr
 from wizard.ui.today.bases import SizingBases
-from wizard.ui.today.cluster_switches import ClusterSwitches
 from wizard.ui.today.controls import GAP
-from wizard.ui.today.equipment import EquipmentQuestion
+from wizard.ui.today.equipment import EquipmentCard
 from wizard.ui.today.estate import EstateCard
 from wizard.ui.today.moves import MovesCard
-from wizard.ui.today.storage import ImportedDatastores, create_storage_table
+from wizard.ui.today.rare_equipment import RareEquipment
 from wizard.ui.today.ways import HardwareWays
 from wizard.ui.widgets.base import (
     create_button,
     is_explicitly_hidden,
 )
-from wizard.ui.widgets.fields.project_fields import MoreSection, ProjectFields
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
 from wizard.ui.widgets.scroll import lay_out_now
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
+_LEAD: Final = Text(
+    "Enter the customer’s equipment to compare reusing it with buying new. If there is none, click Next."
+)
 _MIN_CARD_WIDTH: Final = 330
-_IMPORTED_PATHS: Final = (
-    "existing.servers.",
-    "existing.keep_nodes",
-    "existing.hypervisor",
-    "existing.topology",
-    "existing.replication",
-    "existing.version",
-    "existing.subscription",
-)
-_NETWORK_PATHS: Final = (
-    "existing.switch_gbps",
-    "existing.quorum_host",
-    "existing.qdevice_on_storage",
-    "preferences.management_network",
-    "preferences.new_switches",
-    "preferences.two_cards",
-)
 
 
 class TodayPage(Page):
@@ -82,34 +67,36 @@ class TodayPage(Page):
             self.title_row.addWidget(button)
 
     def create_cards(self) -> Iterator[QWidget]:
-        """Yield the estate and the decisions about it, then the editors for servers, storage and network."""
+        """Yield the imported estate or the rows of equipment, then the decisions about them."""
         session = self.session
         self.estate = EstateCard(session)
+        self.register_refreshable(self.estate)
+        yield self.estate
+        self.equipment = EquipmentCard(session)
+        for rows in self.equipment.lists:
+            rows.rearranged.connect(self._update_tab_order)
+        self.register_refreshable(self.equipment)
+        yield self.equipment
         self.ways = HardwareWays(session)
         self.ways.cluster_selected.connect(self._on_cluster_selected)
         self.dim_while_outdated(self.ways.sentence)
-        for card in (self.estate, self.ways):
-            self.register_refreshable(card)
-            yield card
+        self.register_refreshable(self.ways)
+        yield self.ways
+        yield self._create_drop_area()
         yield self._create_vm_cards()
-        self.servers = ExistingServersCard(session)
-        self.table = create_storage_table(session)
-        self.storage = self.create_card(tr("Existing storage"), ImportedDatastores(session), self.table)
-        fields = ProjectFields(session, *_NETWORK_PATHS)
-        network = self.create_card(tr("Switches and witness"), fields, ClusterSwitches(session))
-        array = self.create_card("", ProjectFields(session, "preferences.array"))
-        topics = tr("Details of servers and storage, switches, witness")
-        self.more = MoreSection(topics, self.servers, self.storage, self.servers.details, network, array)
+        self.more = RareEquipment(session)
         self.register_refreshable(self.more)
-        self.servers.table.view.selectionModel().currentRowChanged.connect(self.more.show_summary)
-        self.equipment = EquipmentQuestion(session)
-        self.equipment.body.addWidget(self.more)
-        self.register_refreshable(self.equipment)
-        self.equipment.import_button.clicked.connect(self.import_requested)
-        # The drop area has its own button.
-        self._import_link.hide()
-        self.equipment.toggled.connect(self._import_link.setVisible)
-        yield self.equipment
+        yield self.more
+
+    def _create_drop_area(self) -> QWidget:
+        self.drop_area = DropHint(
+            tr("Or drop an RVTools or Proxmox VE export here"),
+            tr("VMs, servers and storage are filled in for you. The file stays on this computer."),
+            export_file_scene(),
+        )
+        self.drop_area.setObjectName("today-drop")
+        self.drop_area.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        return self.drop_area
 
     def _create_vm_cards(self) -> QWidget:
         """Create the two decisions about the VMs side by side, and below both what they unfold."""
@@ -150,29 +137,43 @@ class TodayPage(Page):
         self._doubts.setText(tr("Import: {n:point|points} to check", n=doubts))
         self._doubts.setAccessibleName(self._doubts.text())
         self._doubts.setVisible(bool(doubts))
-        self.set_lead(localise(describe_export_time(self.session.project)))
+        project = self.session.project
+        is_imported = has_imported_estate(project)
+        self.set_lead(localise(describe_export_time(project) if is_imported else _LEAD))
         self._fold_equipment()
         yield from super().refresh_in_steps()
+        self.drop_area.setVisible(is_explicitly_hidden(self.ways) and not is_imported)
         self._vm_cards.setVisible(not all(map(is_explicitly_hidden, (self.bases, self.moves))))
         self._vm_columns.arrange_widgets()
-        set_visual_tab_order(self)
+        self._update_tab_order()
         self._show_prices()
         self._show_result()
 
+    def _update_tab_order(self) -> None:
+        set_visual_tab_order(self)
+
     def _fold_equipment(self) -> None:
-        """Fold the editors when an import has filled them, and open them when they are the only way to enter hosts."""
+        """Fold the rows when an import has filled them, and show them when they are the only way to enter hosts."""
         is_imported = has_imported_hosts(self.session.project)
-        if is_imported != self._had_imported_hosts:
-            self._had_imported_hosts = is_imported
-            self.more.unnamed_paths = _IMPORTED_PATHS if is_imported else ()
-            section = self.more if is_imported else self.equipment
-            for position, card in enumerate((self.servers, self.storage)):
-                section.body.insertWidget(position, card)
-                card.show()
+        if is_imported == self._had_imported_hosts:
+            return
+        self._had_imported_hosts = is_imported
+        if is_imported:
+            self.more.body.insertWidget(0, self.equipment)
+        else:
+            self.column.insertWidget(self.column.indexOf(self.estate) + 1, self.equipment)
+        self.equipment.show()
+
+    def show_problems(self, problems: Sequence[StepProblem]) -> bool:
+        """Lead to an unfinished row first, or to the details that hold invalid input."""
+        if problems and self.is_built and any(rows.show_problem() for rows in self.equipment.lists):
+            return True
+        return super().show_problems(problems)
 
     def _show_result(self) -> None:
         if self.is_built:
             self.ways.show_verdict()
+            self.more.witness.refresh()
             self.refresh_dimmers()
             self.pricer.update()
 

@@ -28,6 +28,7 @@ from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.ui.models.columns import EditableColumn
 from wizard.ui.sites.branch_restart import RestartTick
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
@@ -41,18 +42,19 @@ from wizard.ui.widgets.base import (
     set_style_property,
     show_text,
 )
-from wizard.ui.widgets.fields.form import LineField, ValueAccessor
-from wizard.ui.widgets.fields.record_fields import RecordAccessor, RecordFields, RecordPart
+from wizard.ui.widgets.fields.form import FormField, LineField, ValueAccessor
+from wizard.ui.widgets.fields.record_fields import RecordFields
+from wizard.ui.widgets.fields.record_form import RecordAttempt, RecordForm
 from wizard.ui.widgets.priced_choices import format_difference, format_side_changes
 from wizard.ui.widgets.results.dimmer import Dimmer
 
 BRANCH_PATH: Final = "sites:branch"
 """The drafts are numbered by line, because a site's position in the project changes with the layout."""
 _VM_PARTS: Final = (
-    RecordPart("count", Text("VMs in each"), NumberCodec(whole=True)),
-    RecordPart("vcpus", Text("vCPU / VM"), NumberCodec("vCPU", whole=True)),
-    RecordPart("memory", Text("Memory / VM"), GUEST_SIZE_CODEC),
-    RecordPart("disk", Text("Disk / VM"), GUEST_SIZE_CODEC),
+    EditableColumn("count", Text("VMs in each"), NumberCodec(whole=True)),
+    EditableColumn("vcpus", Text("vCPU / VM"), NumberCodec("vCPU", whole=True)),
+    EditableColumn("memory", Text("Memory / VM"), GUEST_SIZE_CODEC),
+    EditableColumn("disk", Text("Disk / VM"), GUEST_SIZE_CODEC),
 )
 _COLUMN_WIDTHS: Final = (62, 80, 68, 88, 88)
 _FIELD_GAP: Final = 7
@@ -143,9 +145,9 @@ class BranchLine(QWidget):
             self._add_summary()
         return fields
 
-    def _add_field(self, field: LineField, column: int) -> None:
+    def _add_field(self, field: FormField, column: int) -> None:
         label = create_label(localise(field.name), "small-label")
-        label.setBuddy(field.edit)
+        label.setBuddy(field)
         field.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._grid.addWidget(label, 0, column)
         self._grid.addWidget(field, 1, column)
@@ -154,10 +156,10 @@ class BranchLine(QWidget):
     def _add_vm_fields(self, path: str) -> None:
         name = self.shape.names[0]
         store = partial(with_branch_vms, name=name, language=i18n.current_language())
-        accessor = RecordAccessor(partial(branch_vms, name=name), store)
-        self.vms = RecordFields(self._session, path, Text("VMs at {site}", site=name), _VM_PARTS, accessor)
-        self.vms.setParent(self)
-        self.vms.message_changed.connect(self._show_message)
+        required = [part.key for part in _VM_PARTS]
+        form = RecordForm(Text("VMs at {site}", site=name), _VM_PARTS, required, partial(branch_vms, name=name), store)
+        self.vms = RecordFields(self._session, path, form, self)
+        self.vms.shown.connect(self._show_message)
         for column, field in enumerate(self.vms.fields.values(), start=1):
             self._add_field(field, column)
 
@@ -168,7 +170,7 @@ class BranchLine(QWidget):
             link = create_button(tr("Show the sites"), "link", name="branch-sites")
             link.clicked.connect(self.sites_requested)
         else:
-            title = localise(_VM_PARTS[0].name)
+            title = localise(_VM_PARTS[0].title)
             link = create_button(tr("Change under Workload …"), "link", name=f"branch-workload-{self._number}")
             link.clicked.connect(self._on_workload)
         row = QHBoxLayout()
@@ -242,14 +244,16 @@ class BranchLine(QWidget):
         return tr("{n:branch|branches} with {vms:VM|VMs} in total", n=count_branches(project, names), vms=vms)
 
     def _show_message(self) -> None:
-        error = "" if self.vms is None else self.vms.message
+        problem = RecordAttempt(None) if self.vms is None else self.vms.problem
         hint = ""
         if self.vms is not None and self.vms.stored is None:
             hint = tr("Enter the VMs of one branch. Until then, the offer includes no servers for the branches.")
             if self.shape.is_named:
                 hint = tr("Enter the VMs of one such branch. Until then, the offer includes no servers for it.")
-        set_style_property(self.message, "level", "blocker" if error else "warning")
-        show_text(self.message, error or hint)
+        set_style_property(
+            self.message, "level", "blocker" if problem.faulty and not problem.is_incomplete else "warning"
+        )
+        show_text(self.message, problem.message or hint)
 
     def _show_result(self, offer: Offer | None) -> None:
         names = self.shape.names

@@ -18,6 +18,7 @@ from wizard.flow.today.choices import (
     with_basis,
     with_usage_answers,
 )
+from wizard.flow.today.overview import has_imported_hosts
 from wizard.flow.today.prices import TodayPrices
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.results.exploration import BASIS_LABELS, BasisOption, SizingBasis
@@ -189,7 +190,7 @@ class SizingBases(DecisionCard):
         project = self._session.project
         self._options = unpriced_bases(project, current_language())
         note = ""
-        if not self._options and project.existing.servers:
+        if not self._options and has_imported_hosts(project):
             note = tr(
                 "The VMs are sized as allocated. To size them as used, import an export of RVTools, Live Optics or "
                 "Nutanix Collector, or enter the hosts and their CPU load under More."

@@ -1,85 +1,52 @@
-"""The question whether there is any equipment, which unfolds its editors."""
+"""The card in which the customer's servers and storage are entered."""
 
 from __future__ import annotations
 
-from wizard.documents.drawings.equipment import equipment_scene, export_file_scene
-from wizard.ui.inventory.drop_hint import DropHint
+from typing import Final
+
 from wizard.ui.state.session import Session
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise
 from wizard.ui.today.controls import GAP
-from wizard.ui.widgets.base import Card, create_button, set_checked_silently
-from wizard.ui.widgets.collapsible import CollapsibleSection
-from wizard.ui.widgets.fields.form import FormField
-from wizard.ui.widgets.priced_choices import PricedTile
-from wizard.ui.widgets.responsive_columns import ResponsiveColumns
+from wizard.ui.today.equipment_kinds import STORAGE_KIND, server_kind
+from wizard.ui.today.equipment_list import EquipmentList
+from wizard.ui.today.storage import ImportedDatastores
+from wizard.ui.widgets.base import CARD_PADDING, Card, create_label, create_separator
+from wizard.ui.widgets.fields.project_fields import ConditionalFields, create_field
 
-_MIN_TILE_WIDTH = 200
-_DROP_HEIGHT = 248
-_SERVER_PATHS = ("existing.servers.", "existing.hypervisor")
-"""These fields are shown only with a server, though an import may know the platform without one."""
+_PROXMOX_PATHS: Final = ("existing.topology", "existing.subscription", "existing.version", "existing.replication")
+_HYPERVISOR_WIDTH: Final = 170
 
 
-class EquipmentQuestion(CollapsibleSection):
-    """Asked only while nothing is entered, so that “No” never hides an answer."""
+class EquipmentCard(Card):
+    """Starts with one empty row of each kind, which stores nothing."""
 
     def __init__(self, session: Session) -> None:
-        super().__init__(tr("Existing servers"))
+        super().__init__()
         self._session = session
-        self.button.hide()
-        question = tr("Are there servers, storage or switches to keep or replace?")
-        self._no = PricedTile(
-            tr("No"),
-            tr("We plan with new servers and storage."),
-            name="equipment-no",
-            picture=equipment_scene(0, 3, keeps_array=False),
-        )
-        self._yes = PricedTile(
-            tr("Yes, enter them"),
-            tr("We compare reusing them with buying new."),
-            name="equipment-yes",
-            picture=equipment_scene(3, 0, keeps_array=True),
-        )
-        answers = ResponsiveColumns(2, _MIN_TILE_WIDTH, gaps=(GAP, GAP))
-        for answer in (self._no, self._yes):
-            answer.setAccessibleDescription(f"{question} {answer.description}")
-            answer.toggled.connect(self._on_answered)
-            answers.add(answer)
-        self._question = Card(question)
-        self._question.add(answers)
-        self.column.insertWidget(0, self._question)
-        self.drop_area = DropHint(
-            tr("Or drop an RVTools or Proxmox VE export here"),
-            tr("VMs, servers and storage are filled in for you. The file stays on this computer."),
-            export_file_scene(),
-        )
-        self.drop_area.setObjectName("today-drop")
-        self.drop_area.setFixedHeight(_DROP_HEIGHT)
-        self.import_button = create_button(tr("Import a VM list …"), name="import-today")
-        self.drop_area.add(self.import_button)
-        self.column.addWidget(self.drop_area)
-        session.replaced.connect(self._on_replaced)
-        self.toggled.connect(self._show_answer)
-        self._show_answer()
+        self.body.setContentsMargins(CARD_PADDING, GAP, CARD_PADDING, GAP)
+        self.body.setSpacing(8)
+        self.servers = EquipmentList(session, server_kind(session.services.today().year))
+        self._hypervisor = create_field(session, "existing.hypervisor").without_label()
+        self._hypervisor.setFixedWidth(_HYPERVISOR_WIDTH)
+        self._hypervisor_label = create_label(localise(self._hypervisor.name), "caption")
+        self.servers.foot.addWidget(self._hypervisor_label)
+        self.servers.foot.addWidget(self._hypervisor)
+        fields = [create_field(session, path).with_caption() for path in _PROXMOX_PATHS]
+        self._proxmox = ConditionalFields(session, *fields, columns=len(fields))
+        self.storage = EquipmentList(session, STORAGE_KIND)
+        self._datastores = ImportedDatastores(session)
+        self.storage.column.insertWidget(1, self._datastores)
+        self.lists = (self.servers, self.storage)
+        for widget in (self.servers, self._proxmox, create_separator(), self.storage):
+            self.add(widget)
 
     def refresh(self) -> None:
-        """Show the editors in place of the question once they hold something."""
+        """Show the project's equipment. A field that does not apply stays while it holds a value."""
         existing = self._session.project.existing
-        has_equipment = bool(existing.servers or existing.storage or existing.datastores or existing.configuration)
-        fields = (field for field in self.findChildren(FormField) if not field.path.startswith(_SERVER_PATHS))
-        is_answered = has_equipment or any(field.is_set() for field in fields)
-        self._question.setVisible(not is_answered)
-        if is_answered:
-            self.button.setChecked(True)
-
-    def _on_replaced(self) -> None:
-        self.button.setChecked(False)
-        self.refresh()
-
-    def _on_answered(self) -> None:
-        self.button.setChecked(self.sender() is self._yes)
-        self._show_answer()
-
-    def _show_answer(self) -> None:
-        self.drop_area.setVisible(not self.is_open)
-        set_checked_silently(self._yes, self.is_open)
-        set_checked_silently(self._no, not self.is_open)
+        for widget in (self.servers, self._hypervisor, self._datastores, self.storage):
+            widget.refresh()
+        for part in (self._hypervisor_label, self._hypervisor):
+            part.setVisible(bool(existing.servers) or self._hypervisor.is_set())
+        has_value = any(field.is_set() for field in self._proxmox.fields.values())
+        self._proxmox.setVisible(has_value or (existing.runs_proxmox and bool(existing.servers)))
+        self._proxmox.refresh()

@@ -13,6 +13,7 @@ from wizard.flow.today.overview import (
     asks_purchase_year,
     estate_at,
     estate_figures,
+    has_imported_estate,
     list_sites,
     rows_needing_drives,
 )
@@ -98,7 +99,7 @@ class HostDrives(QWidget):
 
 
 class EstateCard(Card):
-    """Shown once the project has hosts, datastores or several source clusters."""
+    """Shown once an import has brought hosts, datastores or several source clusters."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
@@ -136,7 +137,7 @@ class EstateCard(Card):
         project = self._session.project
         self.plan.refresh()
         self.drives.refresh()
-        self.setVisible(bool(self.plan.rows or project.existing.servers or project.existing.datastores))
+        self.setVisible(has_imported_estate(project) or bool(project.existing.datastores))
         if (sites := [None, *list_sites(project)]) != self._sites:
             self._sites = sites
             self.place.clear()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from functools import partial
 from typing import Final, cast
@@ -20,6 +20,7 @@ from wizard.model.parts.servers import Server
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping
+from wizard.ui.models.columns import CellOption
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, escape_tooltip, localise, tr
 from wizard.ui.today.controls import AnswerList
@@ -45,6 +46,12 @@ _HEADINGS: Final = (
 )
 
 
+def purchase_years(this_year: int, stored: Iterable[int | None]) -> list[CellOption]:
+    """Return the years to choose from, which include the stored ones."""
+    years = {*range(this_year - _YEARS_BACK, this_year + 1), *filter(None, stored)}
+    return [(None, tr("unknown")), *((year, str(year)) for year in sorted(years, reverse=True))]
+
+
 class PurchaseYear(ComboBox):
     """The year in which the imported hosts of a source cluster, or of all, were bought."""
 
@@ -63,9 +70,8 @@ class PurchaseYear(ComboBox):
         now = self._session.services.today().year
         year = min((server.year or 0 for server in servers), default=0) or None
         self.clear()
-        self.addItem(tr("unknown"), None)
-        for choice in sorted({*range(now - _YEARS_BACK, now + 1), year or now}, reverse=True):
-            self.addItem(str(choice), choice)
+        for choice, label in purchase_years(now, [year]):
+            self.addItem(label, choice)
         self.setCurrentIndex(max(0, self.findData(year)))
         self.setEnabled(bool(servers))
 

@@ -124,6 +124,12 @@ class FormField(QWidget):
         self._hint = ""
         return self
 
+    def with_caption(self) -> Self:
+        """Show the label as a small caption, for a dense group of fields."""
+        self._heading[0].setProperty("role", "caption")
+        self._column.setSpacing(0)
+        return self
+
     def set_unit(self, unit: str) -> None:
         """Change the unit shown after the control."""
         if self._unit_label is not None:
@@ -302,6 +308,15 @@ class ChoiceField(FormField):
         self.combo.activated.connect(self._on_activated)
         self.build_layout(self.combo)
 
+    def set_options(self, options: Sequence[tuple[Any, str]]) -> None:
+        """Replace the entries, unless they are the same: the list may be open."""
+        values = [value for value, _ in options]
+        labels = [label for _, label in options]
+        if values != self._values or labels != [self.combo.itemText(row) for row in range(self.combo.count())]:
+            self._values = values
+            self.combo.clear()
+            self.combo.addItems(labels)
+
     def create_combo(self) -> ComboBox:
         """Return the empty list."""
         return ComboBox()
@@ -350,6 +365,7 @@ class CheckField(FormField):
         row.addWidget(self.checkbox)
         if (glossary_button := create_glossary_button(name, hint)) is not None:
             row.addWidget(glossary_button)
+            self._heading = [glossary_button]
         row.addStretch(1)
         self._column.addLayout(row)
         self._column.addWidget(self._message)

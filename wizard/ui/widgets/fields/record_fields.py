@@ -2,100 +2,117 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
-from pydantic import ValidationError
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QObject, Qt, Signal
 from PySide6.QtWidgets import QApplication, QWidget
 
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import join_texts
-from wizard.model.values.faults import InputFault
-from wizard.model.values.text import Text
+from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.state.undo import InputDraft
-from wizard.ui.text import i18n
-from wizard.ui.text.i18n import localise, tr
-from wizard.ui.text.parsers import INPUT_ERRORS, FieldCodec, describe_input_error
-from wizard.ui.widgets.base import set_style_property
-from wizard.ui.widgets.fields.form import LineField
+from wizard.ui.text.i18n import tr
+from wizard.ui.widgets.base import not_none, set_style_property
+from wizard.ui.widgets.collapsible import unfold
+from wizard.ui.widgets.fields.form import ChoiceField, LineField
+from wizard.ui.widgets.fields.record_form import RecordAttempt, RecordForm, option_text
 
 _SEPARATOR: Final = "\t"
-"""Separates the texts of the fields in the record's draft."""
+"""Separates the texts of the fields in the record's draft, and the cells that a spreadsheet copies."""
 
 
-class RecordPart(NamedTuple):
-    """One field of a record."""
-
-    key: str
-    name: Text
-    codec: FieldCodec
-
-
-class RecordAccessor(NamedTuple):
-    """Reads a record, which may not exist yet, and stores the values of its fields."""
-
-    read: Callable[[Project], object | None]
-    store: Callable[[Project, Mapping[str, Any]], Project]
-
-
-class _Attempt(NamedTuple):
-    """The project with the typed record, or else the fields at fault and the reason."""
-
-    project: Project | None
-    faulty: Sequence[str] = ()
-    message: str = ""
-
-
-class PartField(LineField):
-    """A field without a label, whose record decides what becomes of its text."""
+class PartLine(LineField):
+    """A line without a label, whose record decides what becomes of its text."""
 
     is_compact = True
 
-    def __init__(self, record: RecordFields, part: RecordPart) -> None:
-        super().__init__(record.session, f"{record.path}.{part.key}", part.name, part.codec)
+    def __init__(self, record: RecordFields, column: EditableColumn) -> None:
+        super().__init__(record.session, f"{record.path}.{column.key}", column.title, column.entry)
         self._record = record
-        self._key = part.key
+        self._key = column.key
 
     def value(self) -> Any:
         return getattr(self._record.stored, self._key, None)
 
-    def show_part(self, typed: str | None, error: str) -> None:
-        """Show the typed text, or else the stored value."""
-        if typed is None:
+    def entered_text(self) -> str:
+        return self.edit.text()
+
+    def show_part(self, entered: str | None, error: str) -> None:
+        """Show the entered text, or else the stored value."""
+        if entered is None:
             self.refresh()
         else:
-            self._set_text(typed)
-        set_style_property(self.edit, "invalid", bool(error))
+            self._set_text(entered)
+        if not self.edit.hasFocus():
+            self.edit.home(False)  # A long name shows its beginning.
         self._update_accessible_description(error)
 
     def _on_edited(self, text: str) -> None:
-        self._record.apply_texts(self.path)
+        if _SEPARATOR in text.strip() and self._record.takes_tables:
+            self._set_text("")
+            self._record.refresh()
+            self._record.table_pasted.emit(self._key, text)
+        else:
+            self._record.apply_texts(self.path)
 
     def _on_editing_finished(self) -> None:
         self.session.end_edit()
-        if self._record.path not in self.session.drafts:
+        if self._record.draft is None:
             super()._on_editing_finished()
+
+
+class PartChoice(ChoiceField):
+    """A list without a label, whose record decides what becomes of its selection."""
+
+    is_compact = True
+
+    def __init__(self, record: RecordFields, column: EditableColumn) -> None:
+        super().__init__(record.session, f"{record.path}.{column.key}", column.title, ())
+        self._record = record
+        self._described = column
+
+    def value(self) -> Any:
+        return getattr(self._record.stored, self._described.key, None)
+
+    def entered_text(self) -> str:
+        index = self.combo.currentIndex()
+        return "" if index < 0 else option_text(self._values[index])
+
+    def show_part(self, entered: str | None, error: str) -> None:
+        """Select the entered entry, or else the stored one."""
+        self.set_options(not_none(self._described.options)(self.session.project))
+        wanted = option_text(self.value()) if entered is None else entered
+        texts = [option_text(value) for value in self._values]
+        self.combo.brief_text = "" if wanted in texts else tr("Choose …")
+        self.combo.setCurrentIndex(texts.index(wanted) if wanted in texts else -1)
+        self._update_accessible_description(error or self.combo.accessibleName())
+
+    def _on_activated(self, index: int) -> None:
+        self._record.apply_texts(self.path)
+        self.session.end_edit()
 
 
 class RecordFields(QObject):
     """Until all fields are valid, their texts are one draft. It is marked only once the focus has left them."""
 
-    message_changed = Signal()
+    shown = Signal()
+    table_pasted = Signal(str, str)
+    """Carries the key of the field and the text, if the owner has set ``takes_tables``."""
 
-    def __init__(
-        self, session: Session, path: str, name: Text, parts: Sequence[RecordPart], accessor: RecordAccessor
-    ) -> None:
-        super().__init__()
+    def __init__(self, session: Session, path: str, form: RecordForm, owner: QWidget, new_path: str = "") -> None:
+        """``new_path`` is the key of the draft while there is no record, for a row whose position can change."""
+        super().__init__(owner)
         self.session = session
         self.path = path
-        self._name = name
-        self._accessor = accessor
-        self.fields = {part.key: PartField(self, part) for part in parts}
-        self.message = ""
-        """The error to show below the fields."""
+        self._new_path = new_path or path
+        self._form = form
+        self.takes_tables = False
+        self.fields: dict[str, PartLine | PartChoice] = {}
+        for column in form.columns:
+            self.fields[column.key] = PartLine(self, column) if column.options is None else PartChoice(self, column)
+        self.problem = RecordAttempt(None)
+        """What the owner shows below the fields."""
         application = QApplication.instance()
         assert isinstance(application, QApplication)
         application.focusChanged.connect(self._on_focus_changed)
@@ -103,64 +120,66 @@ class RecordFields(QObject):
     @property
     def stored(self) -> object | None:
         """The project's record."""
-        return self._accessor.read(self.session.project)
+        return self._form.read(self.session.project)
+
+    @property
+    def draft(self) -> InputDraft | None:
+        """The texts that could not be stored."""
+        return self.session.drafts.get(self._draft_path(self.session.project))
+
+    def _draft_path(self, project: Project) -> str:
+        return self._new_path if self._form.read(project) is None else self.path
 
     def refresh(self) -> None:
         """Show the draft, or else the stored record."""
-        draft = self.session.drafts.get(self.path)
+        draft = self.draft
         texts = {} if draft is None else dict(zip(self.fields, draft.text.split(_SEPARATOR), strict=False))
-        attempt = _Attempt(None)
+        problem = RecordAttempt(None)
         if draft is not None and not draft.is_being_typed:
-            attempt = self._try(texts)
+            problem = self._form.attempt(self.session.project, texts)
         for key, field in self.fields.items():
-            field.show_part(texts.get(key), attempt.message if key in attempt.faulty else "")
-        if attempt.message != self.message:
-            self.message = attempt.message
-            self.message_changed.emit()
+            is_faulty = key in problem.faulty
+            field.show_part(texts.get(key), problem.message if is_faulty else "")
+            control = not_none(field.focusProxy())
+            set_style_property(control, "unanswered", is_faulty and problem.is_incomplete)
+            if draft is not None or field.path not in self.session.drafts:
+                set_style_property(control, "invalid", is_faulty and not problem.is_incomplete)
+        self.problem = problem
+        self.shown.emit()
 
-    def apply_texts(self, undo_key: str) -> None:
+    def focus_problem(self) -> bool:
+        """Move the focus to the first field at fault; return whether there is one."""
+        for key in self.problem.faulty[:1]:
+            unfold(self.fields[key])
+            self.fields[key].setFocus(Qt.FocusReason.TabFocusReason)
+        return bool(self.problem.faulty)
+
+    def apply_texts(self, field_path: str) -> None:
         """Store the record if it is complete, and a draft otherwise."""
         session = self.session
-        texts = {key: field.edit.text().replace(_SEPARATOR, " ") for key, field in self.fields.items()}
-        attempt = self._try(texts)
+        texts = {key: field.entered_text().replace(_SEPARATOR, " ") for key, field in self.fields.items()}
+        attempt = self._form.attempt(session.project, texts)
+        session.drop_draft(field_path)  # A recovery copy of version 0.8.0 has a draft for each cell.
         if attempt.project is not None:
-            session.drop_draft(self.path)
-            session.apply_change(attempt.project, self._name, undo_key)
+            session.drop_draft(self._draft_path(session.project))
+            session.apply_change(attempt.project, self._form.name, field_path)
         else:
-            draft = InputDraft(_SEPARATOR.join(texts.values()), attempt.message, self._name, is_being_typed=True)
-            session.store_draft(self.path, draft, undo_key)
+            draft = InputDraft(_SEPARATOR.join(texts.values()), attempt.message, self._form.name, is_being_typed=True)
+            # A draft takes back the earlier keystrokes in this field, which may be those that completed the record.
+            session.store_draft(self._draft_path(session.project_before_edit(field_path)), draft, field_path)
         self.refresh()
 
-    def _try(self, texts: Mapping[str, str]) -> _Attempt:
-        values = {}
-        for key, field in self.fields.items():
-            try:
-                values[key] = field.entry.parse(texts.get(key, ""), i18n.current_language())
-            except InputFault as error:
-                return self._rejection(key, error)
-        missing = [key for key, value in values.items() if value is None]
-        if len(missing) == len(values) and self.stored is None:
-            return _Attempt(self.session.project)
-        if missing:
-            names = join_texts(self.fields[key].name for key in missing)
-            return _Attempt(None, missing, tr("Still missing: {names}.", names=names))
-        try:
-            return _Attempt(self._accessor.store(self.session.project, values))
-        except INPUT_ERRORS as error:
-            location = error.errors()[0]["loc"] if isinstance(error, ValidationError) else ()
-            return self._rejection(next((key for key in self.fields if key in location), None), error)
-
-    def _rejection(self, key: str | None, error: InputFault | ValidationError) -> _Attempt:
-        message = describe_input_error(error)
-        if key is None:
-            return _Attempt(None, list(self.fields), message)
-        return _Attempt(None, [key], f"{localise(self.fields[key].name)}: {message}")
-
-    def _on_focus_changed(self, _old: QWidget | None, new: QWidget | None) -> None:
-        draft = self.session.drafts.get(self.path)
-        if draft is None or not draft.is_being_typed:
+    def _on_focus_changed(self, old: QWidget | None, new: QWidget | None) -> None:
+        if not self._contains(old) or self._contains(new):
             return
-        if not any(field.edit is new for field in self.fields.values()):
-            self.session.drafts[self.path] = replace(draft, is_being_typed=False)
+        draft = self.draft
+        if draft is not None and draft.is_being_typed:
+            self.session.drafts[self._draft_path(self.session.project)] = replace(draft, is_being_typed=False)
             self.session.state_changed.emit()
             self.refresh()
+
+    def _contains(self, widget: QWidget | None) -> bool:
+        # Unlike isAncestorOf, this also finds the open popup of a list.
+        while widget is not None and widget not in self.fields.values():
+            widget = widget.parentWidget()
+        return widget is not None

@@ -38,7 +38,6 @@ class ClusterSwitches(QWidget):
     def refresh(self) -> None:
         """Show the project's further clusters."""
         keys = [(cluster.site, cluster.name) for cluster in further_clusters(self._session.project)]
-        self.setVisible(bool(keys))
         for key in self.fields.keys() - set(keys):
             self.fields[key].hide()
             self.fields.pop(key).deleteLater()
