@@ -50,7 +50,7 @@ def _describe_nodes(cluster: ClusterDesign, design: Design) -> Text:
     nodes = kinds[0]
     parts = [Text("{n:core|cores}", n=nodes.cores), Text("{size:size}", size=nodes.memory_bytes)]
     parts += describe_drives(nodes.drives, design)
-    text = Text("1 node with {parts}") if nodes.count == 1 else Text("{n} nodes, each with {parts}", n=nodes.count)
+    text = Text("1 node with {parts}") if nodes.count == 1 else Text("{n:node|nodes}, each with {parts}", n=nodes.count)
     return text.filled(parts=join_with_and(parts))
 
 
@@ -65,7 +65,7 @@ def _summarise_nodes(clusters: Sequence[ClusterDesign]) -> Text:
     most = max(counts.values())
     if fewest == most:
         return Text("{n:node|nodes}", n=most)
-    return Text("{fewest} to {most} nodes", fewest=fewest, most=most)
+    return Text("{fewest} to {most:node|nodes}", fewest=fewest, most=most)
 
 
 def describe_branch_loss(design: Design, names: Collection[str], *, asks_for_restart: bool) -> Text | None:

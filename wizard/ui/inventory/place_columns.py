@@ -6,7 +6,7 @@ from typing import Final
 
 from wizard.flow.project.site_layout import site_names
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.site_settings import further_clusters
+from wizard.model.inputs.site_settings import default_site_name, further_clusters
 from wizard.model.parts.servers import Placed
 from wizard.model.values.text import Text
 from wizard.ui.models.columns import CellOption, EditableColumn
@@ -21,7 +21,7 @@ def main_site_label(project: Project) -> str:
 
 
 def _site_options(project: Project) -> list[CellOption]:
-    return [(None, main_site_label(project)), *((site.name, site.name) for site in project.sites)]
+    return [(None, default_site_name(project) or ""), *((site.name, site.name) for site in project.sites)]
 
 
 def _cluster_options(project: Project) -> list[CellOption]:

@@ -142,9 +142,9 @@ class EquipmentList(QWidget):
         self.add_button.setVisible(count > 0)
         hidden = count - sum(row < count for row in self.rows)
         self.show_all.setVisible(hidden > 0)
-        text = tr("Show all {n:number} rows", n=count)
+        text = tr("Show all {n:row|rows}", n=count)
         if count > self._limit + _ROWS_AT_ONCE:
-            text = tr("Show {n:number} more rows", n=_ROWS_AT_ONCE)
+            text = tr("Show {n:more row|more rows}", n=_ROWS_AT_ONCE)
         set_button_text(self.show_all, text)
 
     def _open_faulty_details(self) -> None:
@@ -209,7 +209,9 @@ class EquipmentList(QWidget):
         keys = keys[keys.index(first_key) :]
         lines = parse_clipboard_table(text)
         if len(lines) > _ROWS_AT_ONCE or any(any(cells[len(keys) :]) for cells in lines):
-            message = tr("Paste up to {n} rows, with the columns in this order and without headings.", n=_ROWS_AT_ONCE)
+            message = tr(
+                "Paste up to {n:row|rows}, with the columns in this order and without headings.", n=_ROWS_AT_ONCE
+            )
             show_text(self.paste_error, message)
             return
         for number, cells in enumerate(lines):

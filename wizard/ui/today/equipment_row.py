@@ -23,6 +23,8 @@ from wizard.ui.widgets.fields.record_fields import PartLine, RecordFields
 BUTTONS_WIDTH: Final = 100
 FIELD_GAP: Final = 7
 _KEEP_SHARE: Final = 130
+_MIN_WIDTHS: Final = {"count": 46, "memory": 92, "year": 112, "redundant": 112, "site": 100, "keep": 96}
+"""These cells do not give way in a narrow window, or their text would be cut off."""
 
 
 def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget) -> QHBoxLayout:
@@ -35,6 +37,7 @@ def _line_up(kind: EquipmentKind, cells: Mapping[str, QWidget], buttons: QWidget
         policy = cell.sizePolicy()
         policy.setHorizontalPolicy(QSizePolicy.Policy.Ignored)
         cell.setSizePolicy(policy)
+        cell.setMinimumWidth(_MIN_WIDTHS.get(key, 0))
         line.addWidget(cell, shares[key])
     buttons.setFixedWidth(BUTTONS_WIDTH)
     line.addWidget(buttons)

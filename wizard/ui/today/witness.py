@@ -49,4 +49,5 @@ class WitnessField(ChoiceField):
         if not (has_server or uses_own_server or self.value() == _ON_BACKUP):
             del hosts[_ON_BACKUP]
         self.set_options([(None, tr("on a new machine")), *hosts.items()])
+        self.combo.fit_to_entries()
         super().refresh()

@@ -81,8 +81,13 @@ class PartChoice(ChoiceField):
 
     def show_part(self, entered: str | None, error: str) -> None:
         """Select the entered entry, or else the stored one."""
-        self.set_options(not_none(self._described.options)(self.session.project))
         wanted = option_text(self.value()) if entered is None else entered
+        # The main site is both the default and a named site, but is listed once.
+        by_label = {}
+        for value, label in not_none(self._described.options)(self.session.project):
+            if label not in by_label or option_text(value) == wanted:
+                by_label[label] = value
+        self.set_options([(value, label) for label, value in by_label.items()])
         texts = [option_text(value) for value in self._values]
         self.combo.brief_text = "" if wanted in texts else tr("Choose …")
         self.combo.setCurrentIndex(texts.index(wanted) if wanted in texts else -1)

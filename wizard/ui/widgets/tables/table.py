@@ -167,9 +167,17 @@ class RowsTable(QWidget):
             widths[last] -= yielded
             granted = max(min(needed, room + yielded), 0)
             if room + yielded < 0:
-                widths[last] += (room + yielded) // 2
+                self._narrow_text_columns(widths, -(room + yielded))
         for number, width in widths.items():
             self.view.setColumnWidth(number, width + extras[number] * granted // max(needed, 1))
+
+    def _narrow_text_columns(self, widths: dict[int, int], lacking: int) -> None:
+        """Let the columns of text share a lack of width with the first one, as far as their titles allow."""
+        header = self.view.horizontalHeader()
+        texts = [number for number in widths if not self.model.columns[number].numeric]
+        for number in texts:
+            title_width = min(header.sectionSizeHint(number), widths[number])
+            widths[number] = max(widths[number] - lacking // 2, title_width)
 
     def add_beside_buttons(self, widget: QWidget) -> None:
         """Give a widget the free room in the row of buttons."""
