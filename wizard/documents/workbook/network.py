@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterator
 
 from wizard.documents.locations import location_name
 from wizard.documents.offer.cabling import CableCells, cable_cells, cable_runs_by_site
@@ -18,8 +19,9 @@ from wizard.documents.workbook.writer import (
 )
 from wizard.model.labels.names import NETWORK_LABELS
 from wizard.model.results.cabling import CableRun
-from wizard.model.results.design import Network, SiteDesign
+from wizard.model.results.design import Design, Network, SiteDesign
 from wizard.model.results.design_names import cluster_label
+from wizard.model.results.ports import nodes_lacking_ports
 from wizard.model.values.calculation import with_site_prefix
 from wizard.model.values.text import Text
 
@@ -61,8 +63,25 @@ def _write_network_sheet(book: WorkbookWriter) -> None:
     ports = source.offer.design.ports_per_node
     book.write_calculated(sheet, row + 1, 1, ports, INTEGER_FORMAT, bold=True)
     book.define_name(sheet, "Ports_per_node", row + 1, 1)
-    book.set_print_area(sheet, row + 1, len(titles) - 1)
+    last_row = row + 1
+    notes = list(_describe_existing_ports(source.offer.design))
+    if notes:
+        notes.insert(0, Text("The table shows the planned links. The existing servers provide these ports:"))
+        last_row += 1
+    for note in notes:
+        last_row += 1
+        book.write_text(sheet, last_row, 0, book.render(note), book.cell_format())
+    book.set_print_area(sheet, last_row, len(titles) - 1)
     book.protect_sheet(sheet)
+
+
+def _describe_existing_ports(design: Design) -> Iterator[Text]:
+    """Yield the ports of the existing servers on which networks share ports, or whose ports are unknown."""
+    clusters = [(cluster_label(site), site.design) for site in design.per_site] or [("", design)]
+    for name, cluster in clusters:
+        for kind in nodes_lacking_ports(cluster):
+            text = Text("{n:node|nodes}: {ports}", n=kind.nodes, ports=kind.describe())
+            yield Text("{sites}: {text}", sites=name, text=text) if name else text
 
 
 def _write_network(sheet: Worksheet, book: WorkbookWriter, row: int, network: Network, sites: dict[int, str]) -> None:

@@ -14,7 +14,7 @@ from wizard.engine.network.cable_selection import cheapest_cable
 from wizard.engine.network.cabling_table import cluster_links, find_cable
 from wizard.engine.network.card_selection import card_links, connection_for
 from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, min_storage_gbps
-from wizard.engine.network.switch_selection import SwitchPlanner, stack_request
+from wizard.engine.network.switch_selection import LanSpeed, SwitchPlanner, stack_request
 from wizard.engine.requirements.context import Context
 from wizard.engine.violations.network import lacks_fast_switches, missing_ports
 from wizard.model.parts.catalogue import Catalogue
@@ -176,7 +176,7 @@ def _switch_sets(cluster: ResolvedCluster, context: Context) -> Iterator[SwitchS
             continue
         kind = choose_port_class(need, cluster.hardware.groups, cluster, context)
         if kind is not None and (stack := planner.cheapest_stack(stack_request(cluster.shape, kind, [need], rules))):
-            yield planner.with_uplinks(stack, floor_exact(context.answers.switch_gbps)).as_configuration()
+            yield planner.with_uplinks(stack, LanSpeed.from_answers(context.answers)).as_configuration()
 
 
 def with_cables(

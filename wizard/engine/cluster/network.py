@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from wizard.engine.cluster.shape import Fabric, NetworkNeed
 from wizard.model.parts.catalogue import Connector, Switch
 from wizard.model.parts.configuration import Switches, SwitchSet
-from wizard.model.parts.port_types import link_types
+from wizard.model.parts.port_types import COPPER_MODULE_LINK, uplink_types
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,11 +54,16 @@ class SwitchStack:
 
     def with_lan_at(self, gbps: int | None) -> SwitchStack:
         """Return the stack with its uplinks at the speed of the customer's switches, if its ports can run that."""
-        _, *slower = link_types((self.kind.gbps, self.kind.connector))
+        _, *slower = uplink_types((self.kind.gbps, self.kind.connector))
         link = next((PortClass(speed, connector) for speed, connector in slower if speed == gbps), None)
         if link is None or "lan" not in dict(self.uplinks):
             return self
         return replace(self, slower_lan_link=link)
+
+    @property
+    def needs_copper_modules(self) -> bool:
+        """Whether each uplink to the customer's network needs a 1000BASE-T module."""
+        return self.slower_lan_link == PortClass(*COPPER_MODULE_LINK)
 
     def uplink_kind(self, target: str) -> PortClass:
         """Return the type of the cables to ``target``."""

@@ -10,7 +10,7 @@ from typing import NamedTuple, Self, get_args
 
 from wizard.engine.cluster.network import ClusterNetwork, PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
-from wizard.engine.network.switch_selection import NetworkPurchase, SwitchPlanner, uses_existing_switches
+from wizard.engine.network.switch_selection import LanSpeed, NetworkPurchase, SwitchPlanner, uses_existing_switches
 from wizard.model.parts.catalogue import Adapter, Catalogue, Connector
 from wizard.model.parts.node_group import Cables, Cards, Connection
 from wizard.model.parts.port_types import PortType, link_types, port_type
@@ -109,7 +109,7 @@ class CablingPlanner:
     ----------
     shape
         Topology and node count.
-    existing_gbps
+    lan
         Speed of the existing switches.
     catalogue
         Parts.
@@ -120,19 +120,33 @@ class CablingPlanner:
     def __init__(
         self,
         shape: Shape,
-        existing_gbps: int,
+        lan: LanSpeed,
         catalogue: Catalogue,
         card_sets: CardSetCache,
         switch_planner: SwitchPlanner,
     ) -> None:
         self._shape = shape
-        self._existing_gbps = existing_gbps
+        self._lan = lan
         self._switch_planner = switch_planner
         self._options = [
-            (ports, card_sets.sets_for(ports)) for ports in _port_assignments(shape, existing_gbps, catalogue)
+            (ports, card_sets.sets_for(ports, self._slot_saving_gbps(ports)))
+            for ports in _port_assignments(shape, lan.gbps, catalogue)
         ]
         self._shared_parts: dict[int, _SharedParts | None] = {}
         self._cache: dict[tuple[int, int], Cabling | None] = {}
+
+    def _slot_saving_gbps(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> int | None:
+        """Return the speed of the links that may run on a faster card to save a slot, if there are any.
+
+        Without this, a server with few slots would need new, faster switches although the customer's are sufficient.
+        """
+        lan = self._lan
+        if not lan.is_stated or self._shape.nodes > self._switch_planner.rules.whole("network.slot_saving_nodes"):
+            return None
+        for need, kind in ports:
+            if need.fabric is Fabric.PAIR and not uses_existing_switches(need, kind.gbps, lan.gbps):
+                return None  # Switches are bought anyway, and the VM network should share them.
+        return lan.gbps
 
     def cheapest_cabling(self, pcie: int, ocp: int) -> Cabling | None:
         """Return the cheapest cards, switches and cables for nodes with these free slots.
@@ -156,9 +170,7 @@ class CablingPlanner:
             if best is not None and card_cents >= best.cents:
                 continue
             if index not in self._shared_parts:
-                self._shared_parts[index] = _select_shared_parts(
-                    self._shape, ports, self._existing_gbps, self._switch_planner
-                )
+                self._shared_parts[index] = _select_shared_parts(self._shape, ports, self._lan, self._switch_planner)
             shared = self._shared_parts[index]
             if shared is None:
                 continue
@@ -241,9 +253,9 @@ class _SharedParts:
 
 
 def _select_shared_parts(
-    shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int, switch_planner: SwitchPlanner
+    shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], lan: LanSpeed, switch_planner: SwitchPlanner
 ) -> _SharedParts | None:
-    stacks = switch_planner.select_stacks(shape, ports, existing_gbps)
+    stacks = switch_planner.select_stacks(shape, ports, lan)
     if stacks is None:
         return None
     cables = _select_cables(shape, ports, stacks, switch_planner)
@@ -263,6 +275,8 @@ class _PortNeed(NamedTuple):
     has_free_ports: bool = False
     """Whether these are Ceph's ports on two cards, which leave a port free on each."""
     with_two_speeds: bool = False
+    may_save_slot: bool = False
+    """Whether these links may run on a faster and more expensive card to save a slot."""
 
 
 class CardSetCache:
@@ -273,7 +287,9 @@ class CardSetCache:
         self.slots = max((platform.pcie_slots + platform.ocp_slots for platform in catalogue.platforms), default=0)
         self._cache: dict[tuple[_PortNeed, ...], tuple[NetworkCards, ...]] = {}
 
-    def sets_for(self, ports: tuple[tuple[NetworkNeed, PortClass], ...]) -> tuple[NetworkCards, ...]:
+    def sets_for(
+        self, ports: tuple[tuple[NetworkNeed, PortClass], ...], slot_saving_gbps: int | None
+    ) -> tuple[NetworkCards, ...]:
         """Return the card sets that provide all ports: the cheapest, then those that fit where it does not."""
         required: dict[PortClass, int] = {}
         on_two_cards = set()
@@ -284,7 +300,10 @@ class CardSetCache:
         with_free_ports = [kind for need, kind in ports if need.name == "ceph" and need.pin.two_cards]
         # Not sorted: the cards follow the order of the ports, which must not depend on an earlier project.
         needs = tuple(
-            _PortNeed(kind, count, kind in on_two_cards, kind in with_free_ports) for kind, count in required.items()
+            _PortNeed(
+                kind, count, kind in on_two_cards, kind in with_free_ports, may_save_slot=kind.gbps == slot_saving_gbps
+            )
+            for kind, count in required.items()
         )
         if needs not in self._cache:
             self._cache[needs] = tuple(self._undominated_sets(needs))
@@ -295,17 +314,19 @@ class CardSetCache:
         return _undominated(chain.from_iterable(_enumerate_card_sets(way, self.slots, self.adapters) for way in ways))
 
 
-def _cards_for(kind: PortClass, adapters: tuple[Adapter, ...]) -> dict[PortType, list[Adapter]]:
+def _cards_for(
+    kind: PortClass, adapters: tuple[Adapter, ...], *, may_save_slot: bool = False
+) -> dict[PortType, list[Adapter]]:
     """Return the cards to buy for a type of link, by their own type of port.
 
     A faster card stands in only if no card of the link's type costs less. Bought merely to save a slot, it would favour
-    clusters of many small servers.
+    clusters of many small servers, so that requires ``may_save_slot``.
     """
     link = (kind.gbps, kind.connector)
     own_cents = min((card.cents for card in adapters if port_type(card) == link), default=None)
     by_type: dict[PortType, list[Adapter]] = {}
     for card in adapters:
-        is_worth_buying = port_type(card) == link or own_cents is None or card.cents < own_cents
+        is_worth_buying = may_save_slot or port_type(card) == link or own_cents is None or card.cents < own_cents
         if link in link_types(port_type(card)) and is_worth_buying:
             by_type.setdefault(port_type(card), []).append(card)
     return by_type
@@ -314,10 +335,11 @@ def _cards_for(kind: PortClass, adapters: tuple[Adapter, ...]) -> dict[PortType,
 def _on_shared_cards(needs: tuple[_PortNeed, ...], adapters: tuple[Adapter, ...]) -> tuple[_PortNeed, ...]:
     """Return the needs with slower links on the cards of a faster network, where those ports can run them."""
     cards_for: dict[PortClass, PortClass] = {}
+    slot_saving = {(need.kind.gbps, need.kind.connector) for need in needs if need.may_save_slot}
     for need in needs:
         _, *slower = link_types((need.kind.gbps, need.kind.connector))
         for link in slower:
-            if need.has_free_ports or set(_cards_for(PortClass(*link), adapters)) != {link}:
+            if need.has_free_ports or link in slot_saving or set(_cards_for(PortClass(*link), adapters)) != {link}:
                 cards_for[PortClass(*link)] = need.kind
     shared: dict[PortClass, _PortNeed] = {}
     for need in needs:
@@ -341,7 +363,7 @@ def _enumerate_card_sets(
         card_counts = range(fewest_cards, slots + 1)
         suitable = tuple(adapter for adapter in adapters if not (need.with_two_speeds and adapter.one_speed))
         # A bond spans only cards of one type, because links take the ports of their own type first.
-        by_type = _cards_for(need.kind, suitable)
+        by_type = _cards_for(need.kind, suitable, may_save_slot=need.may_save_slot)
         combinations = (_card_combinations(need.ports, card_counts, cards) for cards in by_type.values())
         choices_per_port_type.append(list(_undominated(map(_as_card_set, chain.from_iterable(combinations)))))
     for chosen in product(*choices_per_port_type):

@@ -37,12 +37,32 @@ def check_uplinks(cluster: ResolvedCluster, context: Context) -> Iterator[Findin
             if target == "lan":
                 # These ports are counted with the others that the existing network must have free.
                 yield from _check_lan_uplinks(stack, context)
+                yield from _check_copper_modules(stack, per_switch, cluster, context)
                 continue
             rule = "network.array_ports_per_switch" if target == "array" else "network.uplinks_per_switch"
             if cluster.hardware.array is None:
                 yield context.finding(Level.ADVICE, rule, _describe_uplinks(stack, target, per_switch))
             if target != "site":
                 yield from _check_storage_uplink(stack, target, rule, context)
+
+
+def _check_copper_modules(
+    stack: SwitchStack, per_switch: int, cluster: ResolvedCluster, context: Context
+) -> Iterator[Finding]:
+    """Name the modules that copper uplinks need. Switches that are delivered or shared have theirs already."""
+    if not stack.needs_copper_modules:
+        return
+    new_switches = 0
+    for switch_set in cluster.hardware.switch_sets:
+        if stack.networks[0] in switch_set.networks:
+            new_switches += sum(switches.count for switches in switch_set.switches if not switches.owned)
+    if new_switches:
+        text = Text(
+            "The uplinks to your 1 Gbit/s switches need {n:copper SFP module|copper SFP modules} (1000BASE-T) "
+            "compatible with the new switches. Such modules are not included.",
+            n=new_switches * per_switch,
+        )
+        yield context.advice("prerequisite", "network.uplinks_per_switch/copper-module", text)
 
 
 def _check_lan_uplinks(stack: SwitchStack, context: Context) -> Iterator[Finding]:

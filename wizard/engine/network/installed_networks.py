@@ -124,7 +124,7 @@ def machine_links(
     Links that the configuration does not list come first: they are assumed to use an existing server's own ports. The
     most demanding network chooses among these first.
     """
-    free_speeds = _server_port_speeds(group)
+    free_speeds = group.own_port_speeds()
     links: dict[str, tuple[PortClass, ...]] = {}
     for need in sorted(needs, key=lambda need: -need.gbps):
         kinds = _listed_links(group, need.name)
@@ -135,16 +135,6 @@ def machine_links(
             kinds = [PortClass(gbps, None)] * unlisted + kinds
         links[need.name] = tuple(kinds[: need.links])
     return tuple(links[need.name] for need in needs)
-
-
-def _server_port_speeds(group: NodeGroup) -> list[int]:
-    """Return the speed of each of an existing server's own ports, in ascending order."""
-    if group.server is None:
-        return []
-    speeds: list[int] = []
-    for ports in group.server.ports:
-        speeds += [floor_exact(ports.gbps)] * ports.count
-    return sorted(speeds)
 
 
 def _listed_links(group: NodeGroup, network: str) -> list[PortClass]:

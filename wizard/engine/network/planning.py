@@ -53,11 +53,28 @@ def needs_two_cards(need: NetworkNeed, shape: Shape, limits: Limits) -> bool:
     return limits.two_cards and need.fabric not in POINT_TO_POINT
 
 
+def needs_data_centre_switches(shape: Shape, limits: Limits, context: Context) -> bool:
+    """Return whether new switches must be of data-centre class.
+
+    A very small system is exempt if the switches only bring its VM network up to the usual speed. They carry no
+    storage traffic, and their price would be out of proportion to that of the servers.
+    """
+    if not limits.data_centre_switches:
+        return False
+    stated_gbps = context.answers.switch_gbps_stated
+    if stated_gbps is None or context.answers.new_switches:
+        return True
+    is_small = shape.nodes <= context.rules.whole("network.basic_switch_nodes")
+    lacks_usual_speed = stated_gbps < limits.vm_gbps <= context.rules.whole("network.production_gbps")
+    is_only_for_vms = all(need.fabric is not Fabric.PAIR for need in shape.networks[1:])
+    return not (is_small and lacks_usual_speed and is_only_for_vms)
+
+
 def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> NetworkNeed:
     limits = context.limits
     if need.gbps < limits.existing_switch_gbps and _may_use_existing_switches(need, context):
         need = replace(need, gbps=limits.existing_switch_gbps)
-    data_centre = limits.data_centre_switches and need.fabric is Fabric.PAIR
+    data_centre = need.fabric is Fabric.PAIR and needs_data_centre_switches(shape, limits, context)
     pin = need.pin._replace(data_centre=data_centre, two_cards=needs_two_cards(need, shape, limits))
     # Without a floor, the search is at its last resort: no port carries the load, and the evaluation warns.
     if need.name == CEPH_NETWORK and limits.ceph_gbps is not None:

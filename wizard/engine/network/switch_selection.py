@@ -9,9 +9,10 @@ from typing import NamedTuple
 from wizard.engine.cluster.network import PortClass, SwitchStack
 from wizard.engine.cluster.shape import Fabric, NetworkNeed, Shape
 from wizard.engine.network.cable_selection import cheapest_cable
+from wizard.engine.requirements.answers import Answers
 from wizard.model.parts.catalogue import Cable, Catalogue, Switch
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.units import ceil_div
+from wizard.model.values.units import ceil_div, floor_exact
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +23,18 @@ class NetworkPurchase:
     count: int
     networks: tuple[str, ...]
     cents: int
+
+
+class LanSpeed(NamedTuple):
+    """The port speed of the customer's switches, which is either stated or assumed."""
+
+    gbps: int
+    is_stated: bool
+
+    @classmethod
+    def from_answers(cls, answers: Answers) -> LanSpeed:
+        """Return the speed with which a project is planned."""
+        return cls(floor_exact(answers.switch_gbps), is_stated=answers.switch_gbps_stated is not None)
 
 
 def uses_existing_switches(need: NetworkNeed, gbps: int, existing_gbps: int) -> bool:
@@ -132,7 +145,7 @@ class SwitchPlanner:
         self._cable_cache: dict[PortClass, Cable | None] = {}
 
     def select_stacks(
-        self, shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], existing_gbps: int
+        self, shape: Shape, ports: tuple[tuple[NetworkNeed, PortClass], ...], lan: LanSpeed
     ) -> tuple[SwitchStack, ...] | None:
         """Return the switches: a pair per port type, and one switch for Corosync and the BMC ports.
 
@@ -145,18 +158,20 @@ class SwitchPlanner:
         for fabric in (Fabric.PAIR, Fabric.MANAGEMENT):
             groups: dict[PortClass, list[NetworkNeed]] = {}
             for need, kind in ports:
-                if need.fabric is fabric and not uses_existing_switches(need, kind.gbps, existing_gbps):
+                if need.fabric is fabric and not uses_existing_switches(need, kind.gbps, lan.gbps):
                     groups.setdefault(kind, []).append(need)
             for kind, needs in groups.items():
                 stack = self.cheapest_stack(stack_request(shape, kind, needs, self.rules))
                 if stack is None:
                     return None
-                selected.append(self.with_uplinks(stack, existing_gbps))
+                selected.append(self.with_uplinks(stack, lan))
         return tuple(selected)
 
-    def with_uplinks(self, stack: SwitchStack, existing_gbps: int) -> SwitchStack:
+    def with_uplinks(self, stack: SwitchStack, lan: LanSpeed) -> SwitchStack:
         """Return a stack whose uplinks have the speed of the customer's switches, where a cable for that exists."""
-        slower = stack.with_lan_at(existing_gbps)
+        slower = stack.with_lan_at(lan.gbps)
+        if slower.needs_copper_modules and not lan.is_stated:
+            return stack  # An assumption is no reason to limit the uplinks to 1 Gbit/s.
         return slower if self.cable_for_port(slower.uplink_kind("lan")) else stack
 
     def cable_for_port(self, kind: PortClass) -> Cable | None:

@@ -33,6 +33,7 @@ from wizard.model.parts.servers import Server
 from wizard.model.values.faults import FieldFault
 from wizard.model.values.input_model import InputModel, Name
 from wizard.model.values.text import Text
+from wizard.model.values.units import floor_exact
 
 PartT_co = TypeVar("PartT_co", bound=Part, covariant=True)
 
@@ -351,6 +352,15 @@ class NodeGroup(InputModel):
         if is_quoted(other) and other.chassis_id != self.chassis_id:
             return self  # quoted cards leave with their server
         return self.changed(cards=other.cards, connections=other.connections, cables=other.cables)
+
+    def own_port_speeds(self) -> list[int]:
+        """Return the speed of each of an existing server's own ports, in ascending order."""
+        if self.server is None:
+            return []
+        speeds: list[int] = []
+        for ports in self.server.ports:
+            speeds += [floor_exact(ports.gbps)] * ports.count
+        return sorted(speeds)
 
     def connections_to(self, network: str) -> tuple[Connection, ...]:
         """Return the machine's ports in a network."""

@@ -13,6 +13,8 @@ PortType = tuple[int, Connector | None]
 
 _SLOWER_LINKS: Final[dict[PortType, PortType]] = {(25, "SFP28"): (10, "SFP+")}
 """An SFP28 cage takes an SFP+ cable."""
+COPPER_MODULE_LINK: Final[PortType] = (1, "RJ45")
+"""The link of a 1000BASE-T module, which fits an SFP+ or SFP28 cage."""
 
 
 def port_type(card: Adapter) -> PortType:
@@ -25,6 +27,14 @@ def link_types(port: PortType) -> tuple[PortType, ...]:
     if port in _SLOWER_LINKS:
         return port, _SLOWER_LINKS[port]
     return (port,)
+
+
+def uplink_types(port: PortType) -> tuple[PortType, ...]:
+    """Return the links from a new switch's port to the customer's network, its own type first."""
+    _, connector = port
+    if connector in ("SFP+", "SFP28"):
+        return (*link_types(port), COPPER_MODULE_LINK)
+    return link_types(port)
 
 
 def running_types(cards: Sequence[Adapter], links: Counter[PortType]) -> list[list[PortType]]:
