@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from tests.support.choices import priced_choices
+from tests.support.choices import priced_choices, switch_choices
 from tests.support.days import DAY
 from tests.support.deals import Deal, deal_of, own_price_sizer, with_budget
 from tests.support.estates import example_estate, inventory_of
@@ -58,6 +58,7 @@ DEALS = {
 }
 EXPLORED = ("small-company-ha", "branch-office", "discount", "budget and fixed parts", "second revision")
 """``--explore`` takes thirty sizings, so only these deals include it."""
+WITH_SWITCH_SPEEDS = ("discount", "budget with data loss", "sent revision", "budget and fixed parts")
 
 
 def applied(deal, choice):
@@ -82,6 +83,8 @@ def test_every_priced_choice_gives_its_total(name):
     deal = DEALS[name]()
     choices = priced_choices(deal, with_exploration=name in EXPLORED)
     assert len(choices) >= 10
+    if name in WITH_SWITCH_SPEEDS:
+        choices += switch_choices(deal)
     totals = defaultdict(set)
     had = items_in(deal.hardware.backup)
     for choice in choices:

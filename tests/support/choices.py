@@ -1,6 +1,7 @@
 """Every priced choice that a view, a command or a document offers for a deal."""
 
 from decimal import Decimal
+from itertools import takewhile
 from typing import NamedTuple
 
 from tests.support.days import DAY
@@ -20,6 +21,7 @@ from wizard.flow.sizing import with_recommended_hardware
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.hardware_ways import reusable_clusters
 from wizard.flow.today.prices import today_prices
+from wizard.flow.today.switches import price_speeds, speed_change, speed_label
 from wizard.flow.today.upgrade_prices import price_upgrade_options
 from wizard.flow.today.way_prices import way_change
 from wizard.model.inputs.design_parts import BACKUP_PART
@@ -90,7 +92,8 @@ def branch_choices(deal):
 def today_choices(deal):
     choices = _listed("today", (change for _, change in price_upgrade_options(deal.pricer)))
     for cluster in reusable_clusters(deal.project)[:1]:
-        *_, prices = today_prices(deal.pricer.project, deal.sizer.size, DAY, ENGLISH, cluster)
+        steps = today_prices(deal.pricer.project, deal.sizer.size, DAY, ENGLISH, cluster)
+        *_, prices = takewhile(lambda prices: not prices.switches, steps)
         for way, price in prices.ways.items():
             change = way_change(cluster, way)
             choices.append(Choice("today", str(change.title), change.apply(deal.project), price.total_net))
@@ -98,6 +101,21 @@ def today_choices(deal):
             total = option.figures and option.figures.total_net
             choices.append(Choice("today", basis, with_basis(deal.project, ENGLISH, basis), total))
     return choices
+
+
+def switch_choices(deal):
+    *_, prices = price_speeds(deal.pricer)
+    return [
+        Choice(
+            "today",
+            f"Switches: {speed_label(speed)}",
+            speed_change(speed).apply(deal.project),
+            change.total_net,
+            change,
+        )
+        for speed, change in prices.items()
+        if speed != deal.project.existing.switch_gbps
+    ]
 
 
 def offer_choices(deal):

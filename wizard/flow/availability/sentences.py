@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from wizard.flow.availability.options import describe_standby_copy
 from wizard.flow.availability.side_effects import describe_removed_copies, removed_copies
@@ -23,14 +22,8 @@ from wizard.model.inputs.project import Keep
 from wizard.model.results.design import Design
 from wizard.model.results.missing_copy import MISSING_COPY_KEY, describe_missing_copy
 from wizard.model.values.scales import MINUTES_PER_HOUR
+from wizard.model.values.sentence import Sentence
 from wizard.model.values.text import Text
-
-
-class Sentence(NamedTuple):
-    """A statement below a row."""
-
-    text: Text
-    is_warning: bool = False
 
 
 def describe_target(state: BackupState, *, compares_entries: bool = False) -> Iterator[Sentence]:

@@ -1,4 +1,4 @@
-"""The prices of the ways and the sizing bases. Each needs an assessment, so they arrive one by one."""
+"""The prices of the ways, sizing bases and switch speeds. Each needs an assessment, so they arrive one by one."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ from wizard.engine.explore.allocated_and_used import can_size_by_usage, priced_b
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.hardware_ways import PlannedCluster
+from wizard.flow.today.switches import SwitchPrices, price_speeds
 from wizard.flow.today.way_prices import WayPrice, price_way
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
-from wizard.model.results.change_pricing import SizeFunction
+from wizard.model.results.change_pricing import ChangePricer, SizeFunction
 from wizard.model.results.exploration import BasisOption, SizingBasis
 from wizard.model.results.scenario import ScenarioRunner, design_sizer
 from wizard.model.results.side_changes import describe_side_changes
@@ -28,6 +29,7 @@ class TodayPrices:
     bases: Mapping[SizingBasis, BasisOption] = field(default_factory=dict)
     side_changes: Mapping[SizingBasis, Text | None] = field(default_factory=dict)
     """What else each basis does to the design."""
+    switches: SwitchPrices = field(default_factory=dict)
 
 
 def today_prices(
@@ -52,3 +54,5 @@ def today_prices(
             effect = describe_side_changes(runner.size(project).chosen, runner.size(changed).chosen)
             prices = replace(prices, side_changes={**prices.side_changes, basis: effect})
         yield prices
+    for switches in price_speeds(ChangePricer(project, runner.size(project), size, on)):
+        yield replace(prices, switches=switches)

@@ -13,10 +13,10 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.flow.availability.options import BackupOption
 from wizard.flow.availability.result import BackupFigure
-from wizard.flow.availability.sentences import Sentence
 from wizard.flow.availability.side_effects import describe_side_effects
 from wizard.model.labels.names import join_texts
 from wizard.model.results.change_pricing import PricedChange
+from wizard.model.values.sentence import Sentence
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import (

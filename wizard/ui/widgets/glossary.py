@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QToolButton, QVBoxLayout, QWidget
 from wizard.flow.guided.glossary import GlossaryTerm, terms_in_texts
 from wizard.model.values.text import Text
 from wizard.ui.text import i18n
-from wizard.ui.text.i18n import tr
+from wizard.ui.text.i18n import localise, tr
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.widgets.base import create_label
 
@@ -80,6 +80,20 @@ class HelpButton(QToolButton):
         self.setProperty("role", "term")
         self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self.setCursor(Qt.CursorShape.WhatsThisCursor)
+
+
+class ExplanationButton(HelpButton):
+    """Opens a fixed explanation, which is also its tooltip."""
+
+    def __init__(self, title: Text, explanation: Text) -> None:
+        super().__init__()
+        self._texts = {localise(title): localise(explanation)}
+        self.setAccessibleName(localise(title))
+        self.setToolTip(localise(explanation))
+        self.clicked.connect(self._on_clicked)
+
+    def _on_clicked(self) -> None:
+        HelpPopup(self._texts, self).open_below(self)
 
 
 class GlossaryButton(HelpButton):

@@ -13,7 +13,7 @@ from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
-from wizard.ui.widgets.base import create_button, set_button_text, set_checked_silently
+from wizard.ui.widgets.base import create_button, is_explicitly_hidden, set_button_text, set_checked_silently
 from wizard.ui.widgets.fields.form import FormField
 
 
@@ -79,7 +79,8 @@ class WrappingSegments(Segments):
             button.setText(button.accessibleName().replace(" · ", separator))
 
     def _fits_side_by_side(self) -> bool:
-        return sum(button.sizeHint().width() for button in self.buttons.values()) <= self.contentsRect().width()
+        shown = (button for button in self.buttons.values() if not is_explicitly_hidden(button))
+        return sum(button.sizeHint().width() for button in shown) <= self.contentsRect().width()
 
     def minimumSizeHint(self) -> QSize:
         """Request the width of a single button."""

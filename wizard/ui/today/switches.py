@@ -1,0 +1,152 @@
+"""The speed of the customer's switches, with the price of each usual speed."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
+
+from wizard.flow.results.outcome import offered_solution
+from wizard.flow.today.prices import TodayPrices
+from wizard.flow.today.switches import (
+    SPEED_PATH,
+    USUAL_SPEEDS,
+    SwitchPrices,
+    SwitchSpeed,
+    describe_priced_speed,
+    describe_selected_speed,
+    speed_change,
+    speed_label,
+)
+from wizard.model.values.text import Text
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.state.session import Session
+from wizard.ui.text.i18n import escape_tooltip, localise
+from wizard.ui.widgets.base import create_label, set_style_property
+from wizard.ui.widgets.fields.segments import WrappingSegments
+from wizard.ui.widgets.glossary import ExplanationButton
+from wizard.ui.widgets.priced_choices import format_difference, format_side_changes
+
+_TITLE: Final = Text("Existing switches")
+_HELP: Final = Text(
+    "The port speed of the customer’s switches. If it is unknown, the offer lists the ports that are needed. If there "
+    "are no switches, add new ones on the Design step."
+)
+_SPEEDS: Final = {str(speed or "unknown"): speed for speed in USUAL_SPEEDS}
+_OTHER: Final = "other"
+_MIN_WIDTH_FOR_ONE_ROW: Final = 1000
+_SEGMENTS_STRETCH: Final = 5
+_SENTENCE_STRETCH: Final = 3
+
+
+class ExistingSwitches(QWidget):
+    """A segment for each usual speed, and a sentence on what the selected one means for the design."""
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self._session = session
+        self._prices: SwitchPrices = {}
+        self._is_wide = False
+        self._is_one_row: bool | None = None
+        labels = {key: speed_label(speed) for key, speed in _SPEEDS.items()}
+        self.segments = WrappingSegments("switches", _TITLE, {**labels, _OTHER: _TITLE})
+        self.segments.chosen.connect(self._choose)
+        self.sentence = create_label("", "caption", wrap=True)
+        self.help = ExplanationButton(_TITLE, _HELP)
+        heading = QHBoxLayout()
+        heading.setSpacing(6)
+        heading.addWidget(create_label(localise(_TITLE), "heading"))
+        heading.addWidget(self.help)
+        self._grid = QGridLayout(self)
+        self._grid.setContentsMargins(0, 0, 0, 0)
+        self._grid.setHorizontalSpacing(12)
+        self._grid.setVerticalSpacing(4)
+        self._grid.addLayout(heading, 0, 0)
+        self._grid.addWidget(self.segments, 0, 1, Qt.AlignmentFlag.AlignVCenter)
+        self._grid.setColumnStretch(1, _SEGMENTS_STRETCH)
+        self._place_sentence()
+        session.project_changed.connect(self._discard_prices)
+        session.assessed.connect(self.refresh)
+        self.refresh()
+
+    def set_wide(self, *, is_wide: bool) -> None:
+        """Say whether the sentence may stand beside the segments, where there is room for it."""
+        self._is_wide = is_wide
+        self._place_sentence()
+
+    def show_prices(self, prices: TodayPrices) -> None:
+        """Show the prices that are known for the session's project."""
+        self._prices = prices.switches
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Show the project's speed, and what is known about its design."""
+        selected = self._session.project.existing.switch_gbps
+        selected_key = next((key for key, speed in _SPEEDS.items() if speed == selected), _OTHER)
+        speeds: dict[str, SwitchSpeed] = {**_SPEEDS, _OTHER: selected}
+        self.segments.buttons[_OTHER].setVisible(selected_key == _OTHER)
+        self.segments.show_choice(selected_key)
+        self.segments.show_labels({key: self._format_label(speed) for key, speed in speeds.items()})
+        for key, speed in speeds.items():
+            self.segments.buttons[key].setToolTip(self._format_tooltip(speed))
+        self._show_sentence()
+
+    def _format_label(self, speed: SwitchSpeed) -> str:
+        project = self._session.project
+        label = localise(speed_label(speed))
+        has_prices = bool(project.workload.groups) and self._session.assessment is not None
+        if speed == project.existing.switch_gbps or not has_prices:
+            return label
+        return f"{label} · {format_difference(self._prices.get(speed))}"
+
+    def _format_tooltip(self, speed: SwitchSpeed) -> str:
+        if speed not in self._prices:
+            return ""
+        lines = [localise(text) for text in describe_priced_speed(speed, self._prices)]
+        lines += format_side_changes([replace(self._prices[speed], title=speed_label(speed))])
+        return escape_tooltip("\n".join(lines)) if lines else ""
+
+    def _show_sentence(self) -> None:
+        session = self._session
+        design = offered_solution(session.assessment)
+        sentences = []
+        if design is not None and session.assessed_project is session.project:
+            sentences = list(describe_selected_speed(session.project.existing.switch_gbps, design, self._prices))
+        # An empty sentence keeps its line, so that the cards below do not jump after each edit.
+        self.sentence.setText(" ".join(localise(sentence.text) for sentence in sentences))
+        is_warning = any(sentence.is_warning for sentence in sentences)
+        set_style_property(self.sentence, "level", "warning" if is_warning else "")
+
+    def _discard_prices(self) -> None:
+        self.show_prices(TodayPrices())
+
+    def _choose(self, key: str) -> None:
+        session = self._session
+        self.segments.buttons[key].setFocus()  # A screen reader toggles it while the focus is still in a field.
+        session.drop_draft(SPEED_PATH)
+        if key != _OTHER and _SPEEDS[key] != session.project.existing.switch_gbps:
+            change = speed_change(_SPEEDS[key])
+            session.end_edit()
+            session.apply_change(change.apply(session.project), change.title)
+        self.refresh()
+
+    def _place_sentence(self) -> None:
+        is_one_row = self._is_wide and self.width() >= _MIN_WIDTH_FOR_ONE_ROW
+        if is_one_row == self._is_one_row:
+            return
+        self._is_one_row = is_one_row
+        self._grid.removeWidget(self.sentence)
+        if is_one_row:
+            self._grid.addWidget(self.sentence, 0, 2)
+        else:
+            self._grid.addWidget(self.sentence, 1, 1)
+        self._grid.setColumnStretch(2, _SENTENCE_STRETCH if is_one_row else 0)
+
+    @guard_exceptions
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Move the sentence below the segments if the row becomes too narrow."""
+        super().resizeEvent(event)
+        self._place_sentence()
