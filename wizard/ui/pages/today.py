@@ -29,6 +29,7 @@ from wizard.ui.today.equipment import EquipmentCard
 from wizard.ui.today.estate import EstateCard
 from wizard.ui.today.moves import MovesCard
 from wizard.ui.today.rare_equipment import RareEquipment
+from wizard.ui.today.switches import ExistingSwitches
 from wizard.ui.today.ways import HardwareWays
 from wizard.ui.widgets.base import (
     create_button,
@@ -76,6 +77,8 @@ class TodayPage(Page):
         for rows in self.equipment.lists:
             rows.rearranged.connect(self._update_tab_order)
         self.register_refreshable(self.equipment)
+        self.switches = ExistingSwitches(session)
+        self.equipment.add(self.switches)
         yield self.equipment
         self.ways = HardwareWays(session)
         self.ways.cluster_selected.connect(self._on_cluster_selected)
@@ -163,6 +166,11 @@ class TodayPage(Page):
         else:
             self.column.insertWidget(self.column.indexOf(self.estate) + 1, self.equipment)
         self.equipment.show()
+        # The switches end the first card, which must not be the folded one.
+        (self.estate if is_imported else self.equipment).add(self.switches)
+        self.equipment.last_separator.setVisible(not is_imported)
+        self.switches.set_wide(is_wide=is_imported)
+        self.switches.show()
 
     def show_problems(self, problems: Sequence[StepProblem]) -> bool:
         """Lead to an unfinished row first, or to the details that hold invalid input."""
@@ -183,6 +191,7 @@ class TodayPage(Page):
         prices = self.pricer.prices if self.pricer.is_current else TodayPrices()
         self.ways.show_prices(prices)
         self.bases.show_prices(prices)
+        self.switches.show_prices(prices)
 
     def _prices(self, pricer: ChangePricer) -> Iterator[TodayPrices]:
         project = pricer.project

@@ -37,7 +37,9 @@ class EquipmentCard(Card):
         self._datastores = ImportedDatastores(session)
         self.storage.column.insertWidget(1, self._datastores)
         self.lists = (self.servers, self.storage)
-        for widget in (self.servers, self._proxmox, create_separator(), self.storage):
+        self.last_separator = create_separator()
+        """Stands above the switches, which the page adds."""
+        for widget in (self.servers, self._proxmox, create_separator(), self.storage, self.last_separator):
             self.add(widget)
 
     def refresh(self) -> None:
