@@ -192,7 +192,7 @@ def test_the_cards_say_where_data_can_be_lost_and_price_every_click():
     assert str(offered.changes[0]) == f"{DATA_LOSS} at Shop"
     choices = price_failure_levels(deal.pricer)
     assert choices.current == "takeover"
-    assert "may be lost (Shop only)." in str(describe_card(choices.cards["takeover"]))
+    assert "may be lost, but only at Shop." in str(describe_card(choices.cards["takeover"]))
     lossless = choices.cards["lossless"]
     assert deal.total < lossless.total_net == deal.apply(lossless.project).total
     assert not deal.hardware.replicated_clusters
@@ -212,7 +212,7 @@ def test_the_offer_says_where_and_why_data_can_be_lost(tmp_path):
     path.write_text(project_text(deal_with_replicating_branches().project_to_edit), encoding="utf-8")
     assert main(["quote", str(path), "--on", DAY.isoformat(), "--language", "en", "--out", str(tmp_path)]) == 0
     pages = pdf_pages(next(tmp_path.glob("*.pdf")).read_bytes())
-    assert all("may be lost (Shop only)." in page for page in pages[:2])
+    assert all("may be lost, but only at Shop." in page for page in pages[:2])
     text = " ".join(pages)
     assert text.count("To lower the price") == 1
     assert f"our standard. We have chosen replication, which means {DATA_LOSS} at Shop." in text

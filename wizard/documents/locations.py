@@ -140,6 +140,7 @@ def group_equal_needs(design: Design, formatter: Formatter) -> Iterator[tuple[st
 
 def equal_locations_title(locations: Sequence[Location], design: Design, formatter: Formatter) -> str:
     """Name locations to each of which the same figures apply."""
-    names = abbreviate_names([location_title(location, design, formatter) for location in locations])
+    titles = [location_title(location, design, formatter) for location in locations]
+    names = abbreviate_names(titles, [location.count for location in locations])
     is_single = sum(location.count for location in locations) == 1
     return formatter.render(names if is_single else Text("{sites}, each", sites=names))

@@ -67,7 +67,7 @@ def is_fulfilled(name, text):
         ("two-rooms", WORK_CONTINUES, ["Another site takes over", "15 minutes of changes"]),
         ("three-rooms", WORK_CONTINUES, ["No saved data is lost"]),
         ("rbd", WORK_STOPS, ["An administrator starts the VMs", "about 2 hours", "30 minutes of changes"]),
-        ("partial", WORK_STOPS, ["An administrator starts the VMs", "does not apply to 10 VMs (Main)"]),
+        ("partial", WORK_STOPS, ["An administrator starts the VMs", "takes over 20 of 30 VMs"]),
     ],
 )
 def test_first_page_states_the_loss_of_a_site(name, outcome, phrases):
@@ -181,7 +181,7 @@ def test_a_remedy_for_one_site_does_not_change_the_others():
 
 def test_the_opening_counts_the_vms_that_the_standby_site_lacks():
     opening = next(introduction_blocks(offer_source(offer_of("partial"), ENGLISH))).text
-    assert "does not apply to 10 VMs (Main)" in opening
+    assert "takes over 20 of 30 VMs" in opening
 
 
 @pytest.mark.parametrize(("vms", "event"), [(12, "A drive fails"), (200, "A drive or a switch fails")])

@@ -11,6 +11,7 @@ from wizard.app import build_services
 from wizard.flow.guided.steps import StepId
 from wizard.ui.offer.documents.changes import RevisionsRow
 from wizard.ui.sites.table import SiteTable
+from wizard.ui.widgets.collapsible import LinkedSection
 
 pytestmark = pytest.mark.slow
 
@@ -36,3 +37,6 @@ def test_an_early_click_gives_the_priced_project_and_its_changes_take_little_roo
     assert "4 nodes at 2 sites instead of 3 nodes at 1 site" in person.words().replace("\xa0", " ")
     assert person.window.findChild(RevisionsRow).height() < 110
     assert not person.found(QLabel, "open-change-1").font().bold()
+    person.window.findChild(RevisionsRow).findChild(LinkedSection).button.click()
+    person.wait()
+    assert person.words().replace("\xa0", " ").count("4 nodes at 2 sites instead of") == 1

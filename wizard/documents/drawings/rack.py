@@ -49,6 +49,8 @@ class RackElevation:
 
     location: str
     machines: tuple[MountedDevice, ...]
+    count: int = 1
+    """The number of such racks, with one at each identical branch."""
 
     @property
     def units(self) -> int:
@@ -66,7 +68,7 @@ def build_rack_elevations(design: Design, formatter: Formatter) -> list[RackElev
         for number, indexes in enumerate(contents, start=1):
             name = Text("{site}, rack {n}", site=site, n=number) if site else Text("Rack {n}", n=number)
             title = site if len(contents) == 1 else formatter.render(name)
-            racks.append(RackElevation(title, tuple(mounted[index] for index in indexes)))
+            racks.append(RackElevation(title, tuple(mounted[index] for index in indexes), location.count))
     return racks
 
 
@@ -86,10 +88,15 @@ def _device_colour(devices: RackDevices) -> ColourRole:
 
 def merge_identical_racks(racks: Sequence[RackElevation], formatter: Formatter) -> list[RackElevation]:
     """Merge the racks of a fleet that hold the same machines."""
-    locations: dict[tuple[MountedDevice, ...], list[str]] = {}
+    by_machines: dict[tuple[MountedDevice, ...], list[RackElevation]] = {}
     for rack in racks:
-        locations.setdefault(rack.machines, []).append(rack.location)
-    return [RackElevation(formatter.render(abbreviate_names(names)), machines) for machines, names in locations.items()]
+        by_machines.setdefault(rack.machines, []).append(rack)
+    merged = []
+    for machines, identical in by_machines.items():
+        counts = [rack.count for rack in identical]
+        names = abbreviate_names([rack.location for rack in identical], counts)
+        merged.append(RackElevation(formatter.render(names), machines, sum(counts)))
+    return merged
 
 
 def rack_scene(

@@ -10,9 +10,9 @@ from collections.abc import Iterator, Mapping
 from typing import Final, NamedTuple
 
 from wizard.documents.offer.server_failure import ServerFailure, describe_lost_work
-from wizard.documents.offer.site_names import short_site_name
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, unchecked_backup_notice
+from wizard.model.parts.standby import VmCoverage
 from wizard.model.parts.topology import Topology
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.backup import OffsiteCopy, ProviderLine
@@ -246,18 +246,14 @@ def describe_growth(assessment: Assessment) -> Text | None:
 
 
 def describe_uncovered_vms(design: Design) -> Iterator[Text]:
-    """Yield the exception to a manual failover, if there is one: the VMs that no other site takes over."""
+    """Yield how many VMs a manual failover covers, if it leaves some out."""
     standby = design.standby
     if standby is None or not standby.unprotected_guests:
         return
-    vms = Text("{n:VM|VMs}", n=standby.unprotected_guests)
-    sites = standby.unprotected_sites
-    if len(sites) == 1:
-        vms = Text("{vms} ({site})", vms=vms, site=short_site_name(sites[0]))
-    elif sites:
-        vms = Text(
-            "{vms} ({site} and {n:other site|other sites})", vms=vms, site=short_site_name(sites[0]), n=len(sites) - 1
-        )
-    yield Text("This does not apply to {vms}, which no other site takes over.", vms=vms)
+    if standby.site is None:
+        total = standby.guests + standby.unprotected_guests
+        yield Text("This applies to {n:number} of {total:VM|VMs}.", n=standby.guests, total=total)
+    else:
+        yield VmCoverage(standby.guests, standby.unprotected_guests).describe()
     if (missing_copy := describe_missing_copy(design)) is not None:
         yield missing_copy

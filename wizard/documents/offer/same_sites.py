@@ -65,8 +65,9 @@ def with_equal_sites_merged(offer: Offer, formatter: Formatter, *, is_short: boo
         groups += _equal_sites(room_lines, offer, _MIN_ROOMS_TO_MERGE)
     rows: list[tuple[Sequence[OfferLine], str, int]] = []
     for branches in groups:
-        sites = sum(lines[0].location_count for lines in branches.values())
-        names = abbreviate_names([location_name(name, formatter) for name in branches])
+        counts = [lines[0].location_count for lines in branches.values()]
+        sites = sum(counts)
+        names = abbreviate_names([location_name(name, formatter) for name in branches], counts)
         if sites > _MIN_ROOMS_TO_MERGE:
             names = Text("{name}, {n:site|sites}", name=names, n=sites)
         title = formatter.render(names)

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
-from wizard.model.labels.names import abbreviate_names
 from wizard.model.results.design import SiteDesign
 from wizard.model.results.design_names import cluster_label
 from wizard.model.values.text import Text
@@ -22,9 +21,18 @@ def short_cluster_name(site: SiteDesign) -> str:
     return truncate_cluster_label(replace(site, count=1), MAX_NAME_LENGTH // 2)
 
 
-def abbreviate_clusters(sites: Sequence[SiteDesign]) -> Text:
-    """Return the short names of the first clusters, and the number of remaining ones."""
-    return abbreviate_names([short_cluster_name(site) for site in sites])
+def describe_any_cluster(sites: Sequence[SiteDesign]) -> Text:
+    """Return the words after “at” for any of some clusters. Beyond two, the others are counted with every branch."""
+    first, *others = sites
+    name = short_cluster_name(first)
+    if not others:
+        return Text("{name}", name=name)
+    if len(others) == 1:
+        return Text("{others} or {last}", others=name, last=short_cluster_name(others[0]))
+    count = sum(site.count for site in others)
+    if any(site.cluster or site.design.rooms for site in others):
+        return Text("{site} or in one of {n:other cluster|other clusters}", site=name, n=count)
+    return Text("{site} or one of {n:other site|other sites}", site=name, n=count)
 
 
 def truncate_cluster_label(site: SiteDesign, length: int) -> str:

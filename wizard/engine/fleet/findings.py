@@ -192,7 +192,8 @@ def merge_site_deviations(sites: tuple[SiteDesign, ...]) -> Iterator[Deviation]:
 
 def _at_sites(text: Text, sites: Sequence[SiteDesign], site_count: int) -> Text:
     if len(sites) < site_count or len(sites) == 1:
-        return Text("{sites}: {text}", sites=abbreviate_names([cluster_label(site) for site in sites]), text=text)
+        names = abbreviate_names([cluster_label(site) for site in sites], [site.count for site in sites])
+        return Text("{sites}: {text}", sites=names, text=text)
     if any(site.cluster for site in sites):
         return Text("In each of the {n:cluster|clusters}: {text}", n=sum(site.count for site in sites), text=text)
     return Text("At each of the {n:site|sites}: {text}", n=sum(site.count for site in sites), text=text)

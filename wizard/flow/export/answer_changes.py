@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from wizard.flow.export.standby_changes import describe_coverage_change, differ_only_in_coverage
 from wizard.flow.project.answer_values import format_answer
 from wizard.flow.project.site_layout import SITE_TARGET_PATHS
 from wizard.model.inputs.answers import get_answer, with_answers
@@ -70,6 +71,10 @@ def describe_customer_changes(
 
     With ``has_site_rows``, the offer says elsewhere which sites were added or removed.
     """
+    coverage = tuple(describe_coverage_change(before, after))
+    if differ_only_in_coverage(before, after):
+        workload = after.workload.model_copy(update={"groups": before.workload.groups})
+        after = after.model_copy(update={"workload": workload})
     if has_site_rows:
         roles = {(site.name, site.role) for site in before.sites}
         lasting = {site.name for site in after.sites if (site.name, site.role) in roles}
@@ -77,7 +82,7 @@ def describe_customer_changes(
         lapsed = [path for path in SITE_TARGET_PATHS if get_answer(after, path) is None]
         before = _without_layout(with_answers(before, dict.fromkeys(lapsed)), lasting)
         after = _without_layout(after, lasting)
-    return tuple(
+    return coverage + tuple(
         text
         for path, text in _answer_changes(before, after, part_names)
         if path in _CUSTOMER_PATHS or path.partition(".")[0] in _CUSTOMER_PATHS

@@ -26,11 +26,14 @@ from wizard.model.labels.names import (
 from wizard.model.parts.configuration import storage_family
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import ESTIMATE_PREFIX
+from wizard.model.results.design import Design
 from wizard.model.results.design_names import design_headline
 from wizard.model.results.line_keys import SPARES_SUFFIX, split_key
 from wizard.model.sales.offer import Offer, OfferChange, OfferLine
+from wizard.model.stored.sent_result import sent_design
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.model.values.units import MINUTES_PER_HOUR
 
 _SERVER_HEADINGS: Final = ("nodes", "backup", "quorum")
 _MAX_LISTED_PRICES: Final = 5
@@ -59,9 +62,14 @@ class _Item:
     quantity: Decimal = ZERO
     net: Decimal = ZERO
     """Its share of the total, before the discounts on headings and on the offer."""
-    unit_prices: set[Decimal] = field(default_factory=set)
+    prices_by_position: dict[str, Decimal] = field(default_factory=dict)
     unit: str = "piece"
     is_on_request: bool = False
+
+    @property
+    def unit_prices(self) -> set[Decimal]:
+        """The different prices of its positions."""
+        return set(self.prices_by_position.values())
 
     @property
     def is_included(self) -> bool:
@@ -91,6 +99,7 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
     changes = [*of_sites, *_topology_changes(sent, offer, old_sites, new_sites)]
     if sent.configuration is not None:
         changes += server_changes(sent.configuration, offer.sized.configuration, sent.asked, project)
+    changes += _backup_interval_changes(sent_design(sent), offer.design)
     changes += _quantity_changes(before, after, has_site_rows=bool(of_sites))
     changes += _term_changes(sent, offer)
     if project.offer.package_price or sent.asked.offer.package_price:
@@ -126,7 +135,7 @@ def _sum_items(positions: Iterable[SentPosition | OfferLine], terms: OfferTerms,
         item.unit = position.unit
         stated = position if isinstance(position, OfferLine) else position.terms
         item.is_on_request |= stated is not None and stated.on_request
-        item.unit_prices.add(position.unit_net)
+        item.prices_by_position[position.key] = position.unit_net
         if position.counted:
             item.net += position.net * (years if position.per == "year" else 1)
     return dict(items)
@@ -160,6 +169,22 @@ def _topology_changes(
     yield OfferChange(Text("Topology"), effect, ZERO)
 
 
+def _backup_interval_changes(old: Design | None, new: Design) -> Iterator[OfferChange]:
+    if old is None or not old.includes_backup or not new.includes_backup:
+        return
+    was = _describe_backup_interval(old)
+    now = _describe_backup_interval(new)
+    if was != now:
+        yield OfferChange(Text("Backups"), Text("{now} instead of {was}", now=now, was=was), ZERO)
+
+
+def _describe_backup_interval(design: Design) -> Text:
+    minutes = design.backup_interval_minutes
+    if minutes is None:
+        return Text("daily")
+    return Text("hourly") if minutes == MINUTES_PER_HOUR else Text("every {interval:minutes}", interval=minutes)
+
+
 def _quantity_changes(
     before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item], *, has_site_rows: bool
 ) -> Iterator[OfferChange]:
@@ -179,9 +204,17 @@ def _quantity_changes(
             effect = Text("{quantity} removed", quantity=old.describe_quantity())
         else:
             effect = Text("{now} instead of {was}", now=new.describe_quantity(), was=old.describe_quantity())
-            if old.unit_prices != new.unit_prices:
+            if _is_repriced(old, new):
                 effect = join_texts((effect, _describe_new_price(old, new)))
         yield OfferChange(_item_title(key, items[key]), effect, new.net - old.net)
+
+
+def _is_repriced(old: _Item, new: _Item) -> bool:
+    """Return whether a price was replaced. A position that joins or leaves with a price of its own replaces none."""
+    if any(new.prices_by_position.get(key, price) != price for key, price in old.prices_by_position.items()):
+        return True
+    # A position gets another key when its site gets a name.
+    return bool(old.unit_prices - new.unit_prices) and bool(new.unit_prices - old.unit_prices)
 
 
 def _describe_new_price(old: _Item, new: _Item) -> Text:

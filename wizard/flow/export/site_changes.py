@@ -90,7 +90,7 @@ def _describe_number(old: dict[str, int], new: dict[str, int]) -> Text | None:
         return None
     if not now:
         return Text("no longer included")
-    names = abbreviate_names([site_label(name, count) for name, count in new.items()])
+    names = abbreviate_names([site_label(name, count) for name, count in new.items()], list(new.values()))
     if not was:
         return Text("added: {names}", names=names)
     return Text("{now} instead of {was}: {names}", now=now, was=was, names=names)

@@ -46,7 +46,7 @@ from wizard.model.parts.servers import Server, server_model
 from wizard.model.values.text import Language
 from wizard.persistence.rulebook import bundled_rulebook
 
-_DERIVED_FIELDS: Final = (
+DERIVED_FIELDS: Final = (
     "name",
     "count",
     "disk",
@@ -58,7 +58,7 @@ _DERIVED_FIELDS: Final = (
     "members",
     "stopped",
 )
-_DEFAULTS: Final = {name: info.default for name, info in GuestGroup.model_fields.items() if name not in _DERIVED_FIELDS}
+_DEFAULTS: Final = {name: info.default for name, info in GuestGroup.model_fields.items() if name not in DERIVED_FIELDS}
 
 
 @dataclass

@@ -15,24 +15,11 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, default_site_name
 from wizard.model.inputs.stored_inventory import SourceVm, StoredInventory
 from wizard.model.inputs.workload import GuestGroup
+from wizard.model.parts.standby import VmCoverage
 from wizard.model.values.text import Language, Text
 
 VmKey = str | int
 """The name of an imported VM, or the index of a workload row whose VMs share one tick."""
-
-
-class VmCoverage(NamedTuple):
-    """The numbers of VMs that are taken over and left out, counting every branch."""
-
-    covered: int
-    left_out: int
-
-    def describe(self) -> Text:
-        """Return how many of the VMs the standby site takes over."""
-        total = self.covered + self.left_out
-        if self.left_out or total == 1:
-            return Text("The standby site takes over {n:number} of {total:VM|VMs}.", n=self.covered, total=total)
-        return Text("The standby site takes over all {n:VM|VMs}.", n=total)
 
 
 def standby_coverage(project: Project) -> VmCoverage | None:

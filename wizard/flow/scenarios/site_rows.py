@@ -15,9 +15,11 @@ from wizard.flow.scenarios.site_savings import has_offsite_backup
 from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts, lost_time
+from wizard.model.parts.topology import ClusterRole
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.location import mbps_between
+from wizard.model.results.side_changes import describe_side_changes
 from wizard.model.results.site_loss import site_failovers
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.scales import GB, MB, MINUTES_PER_HOUR
@@ -79,7 +81,11 @@ def describe_other_changes(key: RowKey, price: RowPrice) -> Text | None:
         return None
     keeps_storage = main_site_design(before).storage.kind == main_site_design(change.design).storage.kind
     spans_sites = bool(before.failover_rooms or change.design.failover_rooms)
-    side_changes = change.describe_side_changes(shows_topology=keeps_storage and (spans_sites or key == "mirror"))
+    was_mirrored = before.standby is not None and before.standby.method != "backup-sync"
+    shown_roles: list[ClusterRole] = ["standby"]
+    if keeps_storage and (spans_sites or was_mirrored or key == "mirror"):
+        shown_roles.append("main")
+    side_changes = describe_side_changes(before, change.design, shown_roles=shown_roles)
     sentences = list(filter(None, (side_changes, *describe_lost_price(change, before))))
     return join_texts(sentences, " ") if sentences else None
 
@@ -152,11 +158,24 @@ def needed_mbps(key: RowKey, design: Design) -> int:
     return max(needs)
 
 
+def _describe_branch_bandwidth(design: Design) -> Text:
+    """Return what the backups of the branches need, for a row that has no link of its own."""
+    needs: set[int] = set()
+    for location in design.locations:
+        if location.role == "branch":
+            needs.update(link.mbps_needed for link in location.links if link.purpose == "backup" and link.mbps_needed)
+    if not needs:
+        return Text("none")
+    if len(needs) == 1:
+        return Text("{mbps:number} Mbit/s per branch", mbps=max(needs))
+    return Text("{least:number}–{most:number} Mbit/s per branch", least=min(needs), most=max(needs))
+
+
 def _line_cell(key: RowKey, design: Design, project: Project) -> RowCell:
     mbps = needed_mbps(key, design)
     if not mbps:
         is_unknown = design.relies_on_existing_backup or key != "single"
-        return RowCell(_UNKNOWN if is_unknown else Text("none"))
+        return RowCell(_UNKNOWN if is_unknown else _describe_branch_bandwidth(design))
     needed_gbps = Fraction(mbps * MB, GB)
     stated_gbps = link_value(project, "rooms" if key == "rooms" else "standby", "gbps")
     text = Text("{mbps:number} Mbit/s", mbps=mbps)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Annotated, Literal
+from typing import Annotated, Literal, NamedTuple
 
 from pydantic import Field
 
@@ -19,6 +19,8 @@ REPLICATION_LABELS: dict[ReplicationMethod, Text] = {
     "backup-sync": Text("Backup sync with standby nodes"),
 }
 MANUAL_FAILOVER_NOTICE = Text("Failover is manual: an administrator decides and starts the VMs at the other site.")
+_STANDBY_WORDS = ("standby", "ausweich")
+"""A site keeps its name in every language, so these are not translated."""
 
 
 class SiteReplication(InputModel):
@@ -75,6 +77,20 @@ class Standby:
         return sum(link.mbps_needed * link.count for link in self.links)
 
 
+class VmCoverage(NamedTuple):
+    """The numbers of VMs that are taken over and left out, counting every branch."""
+
+    covered: int
+    left_out: int
+
+    def describe(self) -> Text:
+        """Return how many of the VMs the standby site takes over."""
+        total = self.covered + self.left_out
+        if self.left_out or total == 1:
+            return Text("The standby site takes over {n:number} of {total:VM|VMs}.", n=self.covered, total=total)
+        return Text("The standby site takes over all {n:VM|VMs}.", n=total)
+
+
 def describe_interval(standby: Standby) -> Text:
     """Return how often the changes are sent to the other site."""
     if standby.method == "rbd-journal":
@@ -105,5 +121,7 @@ def describe_bandwidth(link: StandbyLink) -> Text:
 
 
 def standby_site_label(name: str | Text) -> Text:
-    """Return the name of the standby site, marked as such."""
+    """Return the name of the standby site, marked as such unless the name says so."""
+    if any(word in str(name).casefold() for word in _STANDBY_WORDS):
+        return Text("{name}", name=name)
     return Text("{site} (standby)", site=name)

@@ -2,25 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from typing import Literal
 
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_with_and
 from wizard.model.parts.node_group import NodeGroup, is_quoted
-from wizard.model.parts.topology import Topology
+from wizard.model.parts.topology import ClusterRole, Topology
 from wizard.model.results.design import ClusterDesign, Design
+from wizard.model.results.design_names import cluster_headline
 from wizard.model.values.text import Text
 
 SideChange = Literal["topology", "array", "quoted-nodes", "quoted-backup"]
 
 
-def side_changes(before: Design | None, after: Design | None) -> dict[SideChange, Text]:
-    """Return a phrase for each such difference between two designs."""
+def side_changes(
+    before: Design | None, after: Design | None, shown_roles: Container[ClusterRole] = ()
+) -> dict[SideChange, Text]:
+    """Return a phrase for each such difference between two designs, except for the topologies of ``shown_roles``."""
     if before is None or after is None:
         return {}
     changes: dict[SideChange, Text] = {}
     pairs = list(_same_clusters(before, after))
-    if rebuilt := list(_describe_topologies(pairs, names_site=len(after.clusters) > 1)):
+    unseen = [(old, new) for old, new in pairs if new.role not in shown_roles]
+    if rebuilt := list(_describe_topologies(unseen, names_site=len(after.clusters) > 1)):
         changes["topology"] = join_with_and(rebuilt)
     if any(old.design.storage.existing and not new.design.storage.existing for old, new in pairs):
         changes["array"] = Text("leaves the existing storage system unused")
@@ -38,8 +42,16 @@ def side_changes(before: Design | None, after: Design | None) -> dict[SideChange
 def _describe_topologies(pairs: Iterable[tuple[ClusterDesign, ClusterDesign]], *, names_site: bool) -> Iterator[Text]:
     """Yield a phrase for each change of topology, with its site if it concerns only one of several."""
     sites: dict[tuple[Topology, bool], list[str]] = {}
+    branches: dict[Text, list[ClusterDesign]] = {}
     for old, new in pairs:
-        if new.topology is not old.topology:
+        if new.topology is old.topology:
+            continue
+        was = cluster_headline(old.design)
+        now = cluster_headline(new.design)
+        if new.role == "branch" and was != now:
+            # The number of nodes explains the price, which the name of a topology does not.
+            branches.setdefault(Text("{now} instead of {was}", now=now, was=was), []).append(new)
+        else:
             is_recabled = (old.topology, new.topology) == (Topology.HCI_CEPH_MESH, Topology.HCI_CEPH)
             sites.setdefault((new.topology, is_recabled), []).append(new.name)
     for (topology, is_recabled), names in sites.items():
@@ -52,6 +64,15 @@ def _describe_topologies(pairs: Iterable[tuple[ClusterDesign, ClusterDesign]], *
             yield Text("changes to “{topology}” at {site}", topology=TOPOLOGY_LABELS[topology], site=site)
         else:
             yield Text("changes to “{topology}”", topology=TOPOLOGY_LABELS[topology])
+    for hardware, clusters in branches.items():
+        yield _describe_branches(hardware, clusters)
+
+
+def _describe_branches(hardware: Text, clusters: list[ClusterDesign]) -> Text:
+    count = sum(cluster.count for cluster in clusters)
+    if count == 1:
+        return Text("uses {hardware} at {site}", hardware=hardware, site=clusters[0].name)
+    return Text("uses {hardware} at each of {n:branch|branches}", hardware=hardware, n=count)
 
 
 def _same_clusters(before: Design, after: Design) -> Iterator[tuple[ClusterDesign, ClusterDesign]]:
@@ -67,9 +88,15 @@ def _drops_quote(servers: Iterable[NodeGroup], after: Design) -> bool:
     return any(is_quoted(group) and group.chassis_id not in after.configuration.parts() for group in servers)
 
 
-def describe_side_changes(before: Design | None, after: Design | None, *, shows_topology: bool = False) -> Text | None:
+def describe_side_changes(
+    before: Design | None,
+    after: Design | None,
+    *,
+    shows_topology: bool = False,
+    shown_roles: Container[ClusterRole] = (),
+) -> Text | None:
     """Return those differences as one sentence. ``shows_topology`` says that a title or picture has that already."""
-    changes = side_changes(before, after)
+    changes = side_changes(before, after, shown_roles)
     if shows_topology:
         changes.pop("topology", None)
     return Text("This {changes}.", changes=join_with_and(list(changes.values()))) if changes else None

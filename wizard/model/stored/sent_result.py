@@ -9,6 +9,7 @@ from functools import lru_cache
 from wizard.model.inputs.project import PROJECT_FORMAT, Project, Revision
 from wizard.model.inputs.revisions import is_unchanged_since_sent
 from wizard.model.results.assessment import Assessment
+from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.model.stored.snapshot import (
     USUAL_MAX_BYTES,
@@ -64,7 +65,16 @@ def _read_result(project: Project) -> Offer | Text | None:
     """Return the result of an unchanged last revision, or why it cannot be used; None if there is none."""
     if not is_unchanged_since_sent(project) or not project.revisions[-1].result:
         return None
-    sent = project.revisions[-1]
+    return _checked_result(project.revisions[-1])
+
+
+def sent_design(sent: Revision) -> Design | None:
+    """Return the design that a revision offered, if its result is stored and can be used."""
+    result = _checked_result(sent) if sent.result else None
+    return result.design if isinstance(result, Offer) else None
+
+
+def _checked_result(sent: Revision) -> Offer | Text | None:
     result = _restore(sent.result, _max_bytes(sent))
     if isinstance(result, Offer) and not _has_sent_amounts(result, sent):
         return Text("the stored result does not match the amounts that were sent")

@@ -74,7 +74,10 @@ class RevisionsRow(SubjectRow):
         self._next = AnswerButtons()
         self.body.addWidget(self._files)
         self.column.addWidget(self._open_changes)
-        self.add_fold("more-revisions", self._all_changes, self.history, self._next).set_title(tr("More"))
+        self._more = self.add_fold("more-revisions", self._all_changes, self.history, self._next)
+        self._more.set_title(tr("More"))
+        self._more.toggled.connect(self._show_changes)
+        self._draft: Offer | None = None
         self.column.addWidget(create_separator())
         self.column.addSpacing(4)
 
@@ -91,7 +94,8 @@ class RevisionsRow(SubjectRow):
             return
         self.show_summary(self._describe(offer))
         show_text(self._files, "" if offer.draft else "\n".join(file.name for file in project.revisions[-1].files))
-        self._show_changes(with_changes_since_revision(offer, project) if offer.draft else None)
+        self._draft = with_changes_since_revision(offer, project) if offer.draft else None
+        self._show_changes()
 
     def _describe(self, offer: Offer) -> str:
         project = self.session.project
@@ -123,10 +127,14 @@ class RevisionsRow(SubjectRow):
         text = Text("Size again")
         yield project_answer(session, "size-again", text, lambda project: with_next_revision(project, "size-again"))
 
-    def _show_changes(self, offer: Offer | None) -> None:
+    def _show_changes(self) -> None:
+        offer = self._draft
         rows = [] if offer is None else _change_rows(offer)
         is_short = len(rows) <= _MAX_OPEN_ROWS and sum(len(row.text) for row in rows) <= _MAX_OPEN_CHARACTERS
-        self._open_changes.show_rows(rows if offer is None or is_short else _summary_rows(offer))
+        if offer is None or is_short:
+            self._open_changes.show_rows(rows)
+        else:
+            self._open_changes.show_rows([] if self._more.is_open else _summary_rows(offer))
         self._all_changes.show_rows([] if is_short else rows)
 
 
