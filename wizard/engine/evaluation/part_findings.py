@@ -197,7 +197,9 @@ def efficiency_cores_finding(cpu: str, share: Fraction, context: Context) -> Fin
         "Each {cpu} core counts as {share:percent} of a two-thread core: it suits many small VMs, but not databases."
     )
     limits = enforced_limits(context.answers, context.rules)
-    level = Level.ADVICE if limits.efficiency_cores and limits is not NO_LIMITS else Level.WARNING
+    # Without VMs, a standard has no rule on processors, and so does not accept these either.
+    is_accepted = limits.efficiency_cores and limits is not NO_LIMITS and bool(context.answers.groups)
+    level = Level.ADVICE if is_accepted else Level.WARNING
     return context.finding(level, "default.vcpus_per_core", text.filled(cpu=cpu, share=share))
 
 

@@ -140,6 +140,8 @@ def _other_candidates(project: Project, first: _Candidate, size: SizeFunction, o
     if others or project.comparison is not None:
         yield from map(build, others)
         return
+    if not project.workload.groups:  # Nobody has asked for an alternative to specified hardware.
+        return
     hardware = first.offer and first.offer.sized.configuration
     for standard in dict.fromkeys((project.preferences.standard or DEFAULT_STANDARD, *DESIGN_STANDARDS)):
         if (design := ComparedDesign(standard=standard)) != first.design:

@@ -30,8 +30,10 @@ def without_own_hardware(project: Project) -> Project:
 
 
 def select_standard(project: Project, standard: DesignStandard) -> Project:
-    """Return the project with the automatic design of a standard."""
-    return with_answer(without_own_hardware(project), "preferences.standard", standard)
+    """Return the project with the automatic design of a standard. Without VMs, the specified hardware stays."""
+    if project.workload.groups:
+        project = without_own_hardware(project)
+    return with_answer(project, "preferences.standard", standard)
 
 
 def _stored_fields(project: Project, design: Design) -> dict[str, Any]:
