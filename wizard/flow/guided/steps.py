@@ -101,6 +101,8 @@ def workload_totals(project: Project) -> Mapping[str, int | None]:
 
 def _workload_summary(project: Project, assessment: Assessment | None) -> Text | None:
     guests = workload_totals(project)["guests"] or 0
+    if not guests:
+        return Text("hardware specified") if project.can_be_sized else Text("none entered")
     return Text("{n:VM|VMs}", n=guests)
 
 

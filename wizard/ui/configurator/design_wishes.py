@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QGridLayout
 
 from wizard.model.inputs.design_parts import DesignPartKind
 from wizard.model.labels.field_table import FIELDS
+from wizard.model.results.design import Design
 from wizard.model.values.text import Text
 from wizard.ui.configurator.cluster_switches import ClusterSwitches
 from wizard.ui.state.session import Session
@@ -45,11 +46,15 @@ class DesignWishes:
             for widget in (*self._ticks, self._clusters):
                 grid.addWidget(widget, grid.rowCount(), 0, 1, 3)
 
-    def show_fields(self, *, shows_all: bool) -> None:
+    def show_fields(self, design: Design | None, *, shows_all: bool) -> None:
         """Show the project's values. A field that has just been cleared keeps its place while it has the focus."""
         self._clusters.refresh()
+        # Without VMs, only the user's choice of a topology can call for an array.
+        has_vms = bool(self._array.session.project.workload.groups)
+        may_need_array = has_vms or design is None or design.storage_system is not None
         for field in (self._array, *self._ticks, *self._clusters.fields.values()):
             field.refresh()
-            field.setVisible(shows_all or field.is_set() or field.hasFocus())
+            applies = shows_all and (may_need_array or field is not self._array)
+            field.setVisible(applies or field.is_set() or field.hasFocus())
         self._array_label.setVisible(not self._array.isHidden())
         self._clusters.setVisible(any(not field.isHidden() for field in self._clusters.fields.values()))

@@ -19,6 +19,7 @@ from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.loads import Load, fastest_growth, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.results.runway import RESOURCE_LABELS, first_limit, runway_label
+from wizard.model.values.scales import GIB
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
@@ -34,6 +35,9 @@ class LoadButton(FigureButton):
     def arrange_labels(self) -> None:
         """Put the bar between the name and the figures."""
         self.bar = LoadBar()
+        policy = self.bar.sizePolicy()
+        policy.setRetainSizeWhenHidden(True)
+        self.bar.setSizePolicy(policy)
         self.name.setProperty("role", "")
         self.value.setProperty("role", "small")
         self.value.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
@@ -50,6 +54,7 @@ class LoadButton(FigureButton):
             # Demand without any capacity is drawn as an overload.
             share = Fraction(2 if load.needed else 0)
         self.bar.shares = (share / growth, share, limit)
+        self.bar.show()
         self.bar.update()
         self.show_figure(format_load(load, format_value))
         level = ""
@@ -58,6 +63,12 @@ class LoadButton(FigureButton):
         elif share > limit:
             level = "warning"
         set_style_property(self.value, "level", level)
+
+    def show_capacity(self, text: Text) -> None:
+        """Show what is available, since there is no load without VMs."""
+        self.bar.hide()
+        self.show_figure(localise(text))
+        set_style_property(self.value, "level", "")
 
 
 class LoadCard(Card):
@@ -81,6 +92,9 @@ class LoadCard(Card):
         """Show the loads of the cluster that the hardware rows describe."""
         (_, years) = growth_parameters(assessment)
         (_, design) = shown_site(whole, scope)
+        if not (assessment.demand.guests or assessment.demand.disk_bytes):
+            self._show_capacities(design)
+            return
         loads = resource_loads(design)
         caption = Text("Utilisation today")
         if fastest_growth(assessment) and years:
@@ -110,6 +124,29 @@ class LoadCard(Card):
             self.heading.setText(_describe_runway(first.until, design))
             self.heading.setToolTip(tr("First to run out: {what}.", what=runway_label(first)))
         self.caption.setVisible(self.caption.text() != self.heading.text())
+
+    def _show_capacities(self, design: Design) -> None:
+        """Show what remains for VMs after the planned failure, which is what tenders ask for."""
+        compute = design.compute
+        heading = Text("Available for VMs")
+        if compute.plans_failure:
+            heading = Text("{load}, with {n:node|nodes} down", load=heading, n=compute.failures_tolerated)
+        self.heading.setText(localise(heading))
+        self.heading.setToolTip("")
+        self.caption.hide()
+        shown = {
+            "cores": Text("{n:number}", n=compute.cores_after_failure),
+            "memory": Text("{n:number} GiB", n=compute.memory_after_failure_bytes // GIB),
+        }
+        if design.storage.specified:
+            for pool in pool_loads(design):
+                shown[storage_figure_key(pool.medium)] = Text("{size:sold} ({size:size})", size=pool.there)
+        for key, button in self.buttons.items():
+            button.setVisible(key in shown)
+            if key in shown:
+                button.show_capacity(shown[key])
+        _align([self.buttons[key].name for key in shown])
+        _align([self.buttons[key].value for key in shown])
 
 
 def _describe_runway(until: date, design: Design) -> str:

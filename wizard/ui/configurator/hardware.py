@@ -24,6 +24,8 @@ from wizard.flow.configurator.rows import (
     shown_cluster,
     site_choices,
 )
+from wizard.flow.guided.steps import StepId
+from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.design_parts import DesignPartKind
 from wizard.model.labels.names import PART_LABELS, TOPOLOGY_LABELS
 from wizard.model.labels.part_kinds import drive_type_name
@@ -43,7 +45,15 @@ from wizard.ui.configurator.part_header import CONTROL_HEIGHT, PartHeader
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import current_language, escape_tooltip, localise, tr
 from wizard.ui.text.parsers import NumberCodec, SizeCodec
-from wizard.ui.widgets.base import Card, ComboBox, create_button, create_label, create_separator, set_style_property
+from wizard.ui.widgets.base import (
+    Card,
+    ComboBox,
+    create_button,
+    create_label,
+    create_separator,
+    set_button_text,
+    set_style_property,
+)
 from wizard.ui.widgets.fields.form import FieldOption
 from wizard.ui.widgets.results.figure_button import ElidedLabel
 from wizard.ui.widgets.results.price import format_amount
@@ -199,6 +209,10 @@ class HardwareCard(Card):
             heading = self.headers["backup"].row
             heading.insertWidget(heading.count() - 1, self._details[row.key])
             heading.insertSpacing(heading.count() - 1, 12)
+            self._capacity_link = create_button(tr("Capacity …"), "link", name="backup-capacity")
+            self._capacity_link.setAccessibleDescription(localise(PART_LABELS["backup"]))
+            self._capacity_link.clicked.connect(self._on_capacity)
+            controls.addWidget(self._capacity_link)
         elif row.key in self._details:
             controls.addWidget(
                 self._details[row.key], all(pin in (*_COUNT_NAMES, "memory_per_node", "erasure") for pin in row.pins)
@@ -239,13 +253,15 @@ class HardwareCard(Card):
         )
         rows = {row.key for row in HARDWARE_ROWS if self.shows_all or row.key in _MAIN_ROWS or pins.pinned(row.pins)}
         self._show_rows(rows | {"gpu"} if has_gpu else rows - {"gpu"}, details.get("array"))
-        self._wishes.show_fields(shows_all=self.shows_all)
+        self._wishes.show_fields(design, shows_all=self.shows_all)
         self._show_parts(design)
         self._show_message()
 
     @property
     def shows_all(self) -> bool:
-        """Without a design, the rows are the only way to one."""
+        """Without a design, the rows are the only way to one. Without VMs, they are the requirements."""
+        if not self._session.project.workload.groups:
+            return True
         return self.more_button.isChecked() or (self.editing.design is None and not self._session.busy)
 
     @property
@@ -270,7 +286,11 @@ class HardwareCard(Card):
         self._details["drives"].setVisible(self.shows_all or array is not None)
         self._grid.setVerticalSpacing(3 if self.shows_all else 6)
         self.more_button.setText(tr("Less") if self.shows_all else tr("More …"))
-        self.more_button.setVisible(self.editing.design is not None)
+        has_vms = bool(self._session.project.workload.groups)
+        self.more_button.setVisible(self.editing.design is not None and has_vms)
+        self._capacity_link.setVisible(not has_vms and not self._session.project.backup_product)
+        has_backup = self.editing.design is not None and self.editing.design.includes_backup
+        set_button_text(self._capacity_link, tr("Capacity …") if has_backup else tr("Add by capacity …"))
         self.more_button.setAccessibleName(tr("Topology, models and ports"))
 
     def _on_more_toggled(self) -> None:
@@ -372,6 +392,12 @@ class HardwareCard(Card):
         self._session.end_edit()
         for pin in self.fields:
             self._session.drop_draft(f"preferences.{pin}")
+
+    def _on_capacity(self) -> None:
+        session = self._session
+        if not session.project.asks_for_backup:  # This buys nothing until the capacity is entered.
+            session.apply_change(with_answer(session.project, "backup.wanted", True), PART_LABELS["backup"])
+        session.step_requested.emit(StepId.AVAILABILITY)
 
     def _on_site_chosen(self) -> None:
         self._drop_drafts()

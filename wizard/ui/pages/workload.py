@@ -9,9 +9,10 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
 
-from wizard.flow.guided.steps import workload_totals
+from wizard.flow.guided.steps import StepId, workload_totals
 from wizard.flow.inventory.vm_search import VmSearch
 from wizard.flow.project.from_totals import find_average_groups
+from wizard.flow.project.given_hardware import with_hardware_instead_of_totals
 from wizard.model.values.text import Text
 from wizard.ui.guided.open_questions import OpenQuestionsCard
 from wizard.ui.inventory.guest_columns import default_guest_group, guest_columns
@@ -172,7 +173,18 @@ class WorkloadPage(Page):
         self._totals_hint = create_label("", "caption", wrap=True)
         self._totals_editor = TotalsEditor(self.session)
         self.totals_section = TabSection(tr("Totals"), "workload-totals", self._totals_hint, self._totals_editor)
+        text = tr("Are these physical cores and memory? Specify the hardware instead …")
+        self._hardware_link = create_button(text, "link", name="totals-hardware")
+        self._hardware_link.clicked.connect(self._specify_hardware)
+        self.totals_section.body.addWidget(self._hardware_link, 0, Qt.AlignmentFlag.AlignLeft)
         return self.totals_section
+
+    def _specify_hardware(self) -> None:
+        session = self.session
+        session.drop_drafts(TOTALS_PATH)
+        project = with_hardware_instead_of_totals(session.project, i18n.current_language())
+        session.apply_change(project, Text("Specify hardware"))
+        self.step_requested.emit(StepId.DESIGN)
 
     def _build_import(self) -> TabSection:
         self.import_button = create_button(
@@ -202,6 +214,7 @@ class WorkloadPage(Page):
         yield from super().refresh_in_steps()
         can_type = only_totals or any(path.startswith(TOTALS_PATH) for path in self.session.drafts)
         self._totals_editor.setVisible(can_type)
+        self._hardware_link.setVisible(only_totals)
         hint = tr("No list? Enter totals for all VMs. Empty fields use the default size per VM.")
         self._totals_hint.setText(
             hint if can_type else tr("These totals are calculated from the list. Edit the list to change them.")

@@ -115,7 +115,8 @@ class Cluster:
 def placed_vms(state: Failure | None) -> dict[str, int]:
     """Return the VMs of each node in normal operation, which every result of the drill contains."""
     nodes = () if state is None else state.nodes
-    return {node.device: node.own.run + node.own.restart + node.own.down for node in nodes}
+    placed = {node.device: node.own.run + node.own.restart + node.own.down for node in nodes}
+    return placed if any(placed.values()) else {}
 
 
 def read_clusters(design: Design, vms: Mapping[str, int]) -> list[Cluster]:
