@@ -30,11 +30,11 @@ def describe_branch_hardware(design: Design, names: Collection[str]) -> Text | N
     if not clusters:
         return None
     is_single = _count_sites(clusters) == 1
-    text = Text("This branch gets {nodes}.") if is_single else Text("Each branch gets {nodes}.")
+    text = Text("The branch gets {nodes}.") if is_single else Text("Each branch gets {nodes}.")
     if any(nodes.owned for cluster in clusters for nodes in cluster.nodes if nodes.role == "compute"):
         text = Text("Each branch has {nodes}. Existing servers are reused.")
         if is_single:
-            text = Text("This branch has {nodes}. Existing servers are reused.")
+            text = Text("The branch has {nodes}. Existing servers are reused.")
     nodes = _describe_nodes(clusters[0], design) if len(clusters) == 1 else _summarise_nodes(clusters)
     text = text.filled(nodes=nodes)
     standby = design.standby
