@@ -19,6 +19,8 @@ _EVERYDAY_WORDING: Final = {
     Text("Each node then has {cores:core|cores} and {memory:size}."): Text(
         "Each server then has {cores:core|cores} and {memory:size}."
     ),
+    Text("{n:node|nodes}, each with {parts}"): Text("{n:server|servers}, each with {parts}"),
+    Text("{fewest} to {most:node|nodes}"): Text("{fewest} to {most:server|servers}"),
     Text("More nodes can join without recabling."): Text("More servers can join without recabling."),
     Text("A node stays connected if a network card fails."): Text("A server stays connected if a network card fails."),
     Text("The nodes stay; other models replace these items: {parts}."): Text(
