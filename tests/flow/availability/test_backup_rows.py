@@ -77,7 +77,8 @@ def test_more_shows_the_answers_that_no_other_control_shows(answers, added):
 
 def test_every_backup_answer_beside_the_list_can_appear_under_more():
     names = {path.split(".")[1] for path in fields.MORE_PATHS if path.startswith("backup.")}
-    assert Backup.model_fields.keys() - names == {"wanted", "target"}
+    # The witness is chosen on Current setup.
+    assert Backup.model_fields.keys() - names == {"wanted", "target", "qdevice"}
 
 
 def test_a_field_leads_to_the_step_that_shows_it():

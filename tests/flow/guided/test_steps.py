@@ -47,7 +47,7 @@ def test_subtitles_show_the_key_figure_of_each_step() -> None:
     subtitles = {step.id: str(step.subtitle(project, assessment)) for step in WIZARD_STEPS}
     assert subtitles[StepId.WORKLOAD] == "255 VMs"
     assert subtitles[StepId.SITES] == "3 sites"
-    assert subtitles[StepId.EXISTING] == "40 TiB existing"
+    assert subtitles[StepId.EXISTING] == "1 storage system"
     assert subtitles[StepId.AVAILABILITY] == "N+1 redundancy"
     assert subtitles[StepId.BUDGET] == "150,000 EUR"
     assert subtitles[StepId.DESIGN] == "4 nodes with Ceph"
@@ -91,7 +91,7 @@ def test_a_witness_site_cannot_host_guests() -> None:
     ("step", "changes", "words"),
     [
         (StepId.OFFER, {"customer.name": ""}, None),
-        (StepId.WORKLOAD, {"workload.groups": ()}, "0 VMs"),
+        (StepId.WORKLOAD, {"workload.groups": ()}, "none entered"),
         (StepId.WORKLOAD, {"workload.groups": (GuestGroup(vcpus=1, memory=1, disk=1),)}, "1 VM"),
         (StepId.SITES, {"site_links": (), "sites": ()}, "1 site"),
         (StepId.AVAILABILITY, {"availability": None}, "N+1 redundancy"),

@@ -83,12 +83,12 @@ def test_a_way_to_the_budget_is_applied_at_its_total(open_window):
     assert page.answer.verdict.text().startswith("The budget is sufficient")
 
 
-def test_a_branch_that_gets_ha_starts_with_a_visible_rpo_unless_the_project_states_one():
+def test_a_branch_that_gets_ha_starts_with_a_visible_rpo_whatever_the_main_site_requires():
     sites = [{"name": "HQ"}, {"name": "Shop", "role": "branch", "ha": False}]
     with_ha = with_site_ha(project(sites=sites), 1, ha=True)
     assert with_ha.sites[1].rpo_minutes == 15
     assert with_site_ha(with_ha, 1, ha=False).sites[1].rpo_minutes is None
-    assert with_site_ha(project(sites=sites, availability={"rpo_minutes": 0}), 1, ha=True).sites[1].rpo_minutes is None
+    assert with_site_ha(project(sites=sites, availability={"rpo_minutes": 0}), 1, ha=True).sites[1].rpo_minutes == 15
 
 
 @pytest.mark.slow
