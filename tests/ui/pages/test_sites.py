@@ -178,7 +178,7 @@ def test_a_half_typed_branch_stores_no_vms_and_follows_its_line(open_window):
     assert "Still missing" not in person.words(person.window.view.pages[StepId.SITES])
     person.go(StepId.WORKLOAD)
     assert session.project.workload.groups == groups
-    assert "Still missing: Memory / VM, Disk / VM." in str(blocking_problems(session)[0])
+    assert "a row is incomplete" in str(blocking_problems(session)[0])
     person.go(StepId.SITES)
     person.click(person.found(QPushButton, "branch-remove-0"))
     assert "3 VMs now run at the main site." in person.words()

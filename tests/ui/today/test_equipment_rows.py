@@ -56,7 +56,7 @@ def test_a_half_typed_row_survives_another_step_and_new_servers_and_blocks_sendi
     session = seller.session
     seller.write_fields("R740", "3")
     seller.go(StepId.SITES)
-    assert "Still missing: Cores per server, Memory per server." in str(blocking_problems(session)[0])
+    assert "a row is incomplete" in str(blocking_problems(session)[0])
     other = Server(name="Imported", count=1, cores=8, memory=GIB)
     session.apply_change(with_answer(session.project, "existing.servers", (other,)), Text("Servers"))
     seller.go(StepId.EXISTING)
@@ -67,7 +67,7 @@ def test_a_half_typed_row_survives_another_step_and_new_servers_and_blocks_sendi
     assert (session.drafts, session.project.existing.servers) == ({}, (other,))
     seller.fill("existing.servers.0.cores", "")
     seller.go(StepId.SITES)
-    assert "Still missing: Cores per server." in str(blocking_problems(session)[0])
+    assert "a row is incomplete" in str(blocking_problems(session)[0])
 
 
 def test_details_stay_with_their_row(seller):
@@ -101,3 +101,12 @@ def test_rows_of_a_spreadsheet_are_pasted_whole_or_not_at_all(seller):
     assert (len(rows), seller.session.project.existing.servers[11].year) == (8, 2021)
     click(seller, "all-existing.servers")
     assert seller.line("existing.servers.11.name").text() == "Host 11"
+
+
+def test_an_imported_size_is_shown_rounded_and_stays_exact(seller):
+    array = ExternalStorage(kind="fc", usable=14_073_748_835_533)
+    seller.session.open(with_answer(seller.session.project, "existing.storage", (array,)), None)
+    seller.go(StepId.EXISTING)
+    assert seller.line("existing.storage.0.usable").text() == "12.8 TiB"
+    seller.choose("existing.storage.0.redundant", "yes")
+    assert seller.session.project.existing.storage == (array.model_copy(update={"redundant": True}),)

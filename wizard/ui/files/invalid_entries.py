@@ -16,5 +16,5 @@ def confirm_invalid_entries(session: Session, dialogs: Dialogs, parent: QWidget)
     if not entries:
         return True
     title = tr("{n:entry is|entries are} invalid.", n=len(entries))
-    effect = tr("The files would use the earlier value or a default instead, so the sizing or the price may be wrong.")
+    effect = tr("The files would leave out this input, so the sizing or the price may be wrong.")
     return dialogs.confirm(parent, title, [effect, "", *map(localise, entries)], tr("Export anyway"))

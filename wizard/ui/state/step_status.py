@@ -26,9 +26,9 @@ _COST_PATHS: Final = ("offer.position", "offer.margin", "offer.markup", "offer.u
 def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     """Return a step's problems: invalid input, sizing errors and open questions."""
     result = [
-        StepProblem(path, _describe_draft(path, draft), blocking=not draft.is_being_typed)
+        StepProblem(path, _describe_draft(path, draft), blocking=True)
         for path, draft in session.drafts.items()
-        if _is_shown_at(session, path, step)
+        if _is_shown_at(session, path, step) and not draft.is_being_typed
     ]
     from_step = step.problems(session.project, session.assessment)
     result += from_step if session.plain else from_step + open_question_problems(session.project, step.id)

@@ -101,7 +101,7 @@ def server_kind(this_year: int) -> EquipmentKind:
         title=Text("Existing servers"),
         hint=Text("Use one row for identical servers. The model and the year are optional."),
         columns=(
-            EditableColumn("name", Text("Model"), TextCodec(), 200),
+            EditableColumn("name", Text("Model or name"), TextCodec(), 200),
             EditableColumn("count", Text("Count"), _INTEGER, 60, numeric=True),
             EditableColumn("cores", Text("Cores per server"), _INTEGER, 110, numeric=True),
             EditableColumn("memory", Text("Memory per server"), GUEST_SIZE_CODEC, 130, numeric=True),

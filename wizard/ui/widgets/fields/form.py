@@ -245,7 +245,7 @@ class LineField(FormField):
         if draft is not None:
             self._set_text(draft.text)
         elif not (self.edit.hasFocus() and self._parses_to_current_value(self.edit.text())):
-            self._set_text(self.entry.to_text(self.value(), i18n.current_language()))
+            self._set_text(self.stored_text())
         self._show_validation(draft.message if draft else "")
 
     def _parses_to_current_value(self, text: str) -> bool:
@@ -284,7 +284,11 @@ class LineField(FormField):
         if self.path not in self.session.drafts:
             # A row's field also loses focus when that row is deleted.
             with suppress(IndexError):
-                self._set_text(self.entry.to_text(self.value(), i18n.current_language()))
+                self._set_text(self.stored_text())
+
+    def stored_text(self) -> str:
+        """Return the project's value as the field shows it."""
+        return self.entry.to_text(self.value(), i18n.current_language())
 
 
 class ChoiceField(FormField):

@@ -16,7 +16,7 @@ from wizard.ui.text.i18n import tr
 from wizard.ui.widgets.base import not_none, set_style_property
 from wizard.ui.widgets.collapsible import unfold
 from wizard.ui.widgets.fields.form import ChoiceField, LineField
-from wizard.ui.widgets.fields.record_form import RecordAttempt, RecordForm, option_text
+from wizard.ui.widgets.fields.record_form import RecordAttempt, RecordForm, option_text, rounded_text
 
 _SEPARATOR: Final = "\t"
 """Separates the texts of the fields in the record's draft, and the cells that a spreadsheet copies."""
@@ -30,10 +30,13 @@ class PartLine(LineField):
     def __init__(self, record: RecordFields, column: EditableColumn) -> None:
         super().__init__(record.session, f"{record.path}.{column.key}", column.title, column.entry)
         self._record = record
-        self._key = column.key
+        self._described = column
 
     def value(self) -> Any:
-        return getattr(self._record.stored, self._key, None)
+        return getattr(self._record.stored, self._described.key, None)
+
+    def stored_text(self) -> str:
+        return rounded_text(self._described, self.value()) or super().stored_text()
 
     def entered_text(self) -> str:
         return self.edit.text()
@@ -52,7 +55,7 @@ class PartLine(LineField):
         if _SEPARATOR in text.strip() and self._record.takes_tables:
             self._set_text("")
             self._record.refresh()
-            self._record.table_pasted.emit(self._key, text)
+            self._record.table_pasted.emit(self._described.key, text)
         else:
             self._record.apply_texts(self.path)
 
@@ -169,7 +172,8 @@ class RecordFields(QObject):
             session.drop_draft(self._draft_path(session.project))
             session.apply_change(attempt.project, self._form.name, field_path)
         else:
-            draft = InputDraft(_SEPARATOR.join(texts.values()), attempt.message, self._form.name, is_being_typed=True)
+            message = tr("a row is incomplete") if attempt.is_incomplete else attempt.message
+            draft = InputDraft(_SEPARATOR.join(texts.values()), message, self._form.name, is_being_typed=True)
             # A draft takes back the earlier keystrokes in this field, which may be those that completed the record.
             session.store_draft(self._draft_path(session.project_before_edit(field_path)), draft, field_path)
         self.refresh()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from pydantic import ValidationError
 
@@ -15,7 +15,9 @@ from wizard.model.values.text import Text
 from wizard.ui.models.columns import EditableColumn
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.text.parsers import INPUT_ERRORS, describe_input_error
+from wizard.ui.text.parsers import INPUT_ERRORS, SizeCodec, describe_input_error
+
+_MAX_EXACT_LENGTH: Final = 11
 
 
 class RecordAttempt(NamedTuple):
@@ -40,12 +42,18 @@ class RecordForm:
 
     def attempt(self, project: Project, texts: Mapping[str, str]) -> RecordAttempt:
         """Store the record that the texts describe. Without any text, no record is added."""
-        if self.read(project) is None and not "".join(texts.values()).strip():
+        stored = self.read(project)
+        if stored is None and not "".join(texts.values()).strip():
             return RecordAttempt(project)
         values = {}
         for column in self.columns:
+            text = texts.get(column.key, "")
+            value = getattr(stored, column.key, None)
+            if text == rounded_text(column, value):  # An edit of another field must not round this one.
+                values[column.key] = value
+                continue
             try:
-                values[column.key] = _parse(column, texts.get(column.key, ""), project)
+                values[column.key] = _parse(column, text, project)
             except InputFault as error:
                 return self._rejection(column, error)
         missing = [column for column in self.columns if column.key in self.required and values[column.key] is None]
@@ -68,6 +76,14 @@ class RecordForm:
 def option_text(value: object) -> str:
     """Return what stands for an entry of a list in a draft, in any language."""
     return "" if value is None else str(value)
+
+
+def rounded_text(column: EditableColumn, value: Any) -> str | None:
+    """Return what stands for a size that is too long to read, as an imported one can be; None for other values."""
+    language = i18n.current_language()
+    if isinstance(column.entry, SizeCodec) and len(column.entry.to_text(value, language)) > _MAX_EXACT_LENGTH:
+        return language.size(value)
+    return None
 
 
 def _parse(column: EditableColumn, text: str, project: Project) -> Any:
