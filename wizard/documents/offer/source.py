@@ -178,8 +178,19 @@ class DocumentSource:
         """Whether this is the customer's own report, in plain language."""
         return self.edition == "self-assessment"
 
+    @property
+    def has_workload(self) -> bool:
+        """Whether any VMs or data are known. Otherwise, a figure that is calculated from them means nothing."""
+        demand = self.offer.assessment.demand
+        return bool(demand.guests or demand.disk_bytes)
+
     @cached_property
     def calculations(self) -> tuple[Calculation, ...]:
+        """The calculations that the document shows. Without a workload, those that come to zero are left out."""
+        return tuple(figure for figure in self.all_calculations if self.has_workload or figure.result != 0)
+
+    @cached_property
+    def all_calculations(self) -> tuple[Calculation, ...]:
         """All calculations: demand, offered design, downtime, costs, expansion and alternatives."""
         offer = self.offer
         calculations = [*offer.assessment.calculations, *self._sizing_calculations()]
@@ -199,8 +210,8 @@ class DocumentSource:
 
     @property
     def failures(self) -> tuple[Failure, ...]:
-        """The simulated failures; omitted with blockers, as the hardware may not run at all."""
-        return () if self.has_blockers else self.offer.design.failures
+        """The simulated failures; omitted with blockers, as the hardware may not run at all, and without VMs."""
+        return () if self.has_blockers or not self.has_workload else self.offer.design.failures
 
     @property
     def downtime(self) -> Downtime | None:

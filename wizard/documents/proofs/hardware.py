@@ -70,7 +70,9 @@ def server_proofs(offer: Offer, nodes: list[NodeSet]) -> Iterator[Proof]:
     if standby:
         yield count_proof("standby servers", "compute", Text("Standby servers, not counted as capacity"), standby)
     guests = offer.assessment.demand.guests
-    yield count_proof("guests", "compute", Text("Current VMs covered by the sizing"), guests)
+    # Earlier releases also stated this figure without VMs, and an answer that cites it needs its page.
+    if guests or any(answer.cites("guests") for answer in offer.project.tender):
+        yield count_proof("guests", "compute", Text("Current VMs covered by the sizing"), guests)
     total = sum(node_set.count for node_set in design.nodes)
     label = Text("All servers, including backup and quorum servers")
     yield count_proof("servers", "compute", label, total, "at most", key="servers/all")

@@ -40,7 +40,11 @@ def write_capacity_sheet(book: WorkbookWriter) -> None:
     sheet = book.add_sheet(Text("Capacity"), _WIDTHS)
     write_changed_servers_warning(sheet, book, row=1, column=0)
     row = _write_storage(sheet, book, 2)
-    row = _write_compute(sheet, book, row + 1)
+    if book.source.has_workload:
+        row = _write_compute(sheet, book, row + 1)
+    else:  # Partners' formulas may use these names, so they refer to an empty cell.
+        for name in ("Needed_bytes", "Cores_used_after_failure", "Memory_used_after_failure"):
+            book.define_name(sheet, name, row, 1)
     row = _write_gpus(sheet, book, row)
     row = _write_growth(sheet, book, row + 1)
     book.set_print_area(sheet, row, len(_WIDTHS) - 1)
@@ -72,12 +76,13 @@ def _write_storage(sheet: Worksheet, book: WorkbookWriter, row: int) -> int:
     book.write_header_row(sheet, row, [render(title) for title in titles], range(1, 5))
     nominal_note = f"{describe_storage_kinds(storage, book.source)}; {layout}"
     usable_note = book.source.format_sentence(storage.limited_by)
-    steps = (
+    steps = [
         (raw, storage.raw_bytes, "Raw_bytes", ""),
         (nominal, storage.nominal_bytes, "Nominal_bytes", nominal_note),
         (usable, storage.usable_bytes, "Usable_bytes", usable_note),
-        (Text("Required at the end of the planning period"), storage.needed_bytes, "Needed_bytes", ""),
-    )
+    ]
+    if book.source.has_workload:
+        steps.append((Text("Required at the end of the planning period"), storage.needed_bytes, "Needed_bytes", ""))
     for data_row, (text, size, name, note) in enumerate(steps, start=row + 1):
         book.write_text(sheet, data_row, 0, render(text))
         book.write_calculated(sheet, data_row, 1, size, INTEGER_FORMAT)
@@ -209,6 +214,8 @@ def _write_capacity_bar(sheet: Worksheet, book: WorkbookWriter, row: int) -> int
             }
         )
     spare_row = row + len(parts)
+    if not book.source.has_workload:
+        return _add_capacity_chart(sheet, book, spare_row, series, y_axis={"visible": False})
     book.write_text(sheet, spare_row, 0, render(Text("Spare at the end of the planning period")))
     spare_bytes = storage.usable_bytes - storage.needed_bytes
     book.write_size(sheet, spare_row, 2, "(Usable_bytes-Needed_bytes)/2^40", Fraction(spare_bytes, TIB))
