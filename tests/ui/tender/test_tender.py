@@ -118,6 +118,7 @@ def test_answers_are_stored_in_the_project_undone_and_written(person: Person, tm
     for _, number in tool.checklist.products.fields.values():
         number.setText(number.text() or "EX-1")
     click_button(person, "offer-products")
+    assert person.focus() is tool.checklist.blockers.heading
     assert "no product name" not in blockers(tool)
     tool.checklist.price.lines[0].actions[0].apply()
     person.wait()

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import partial
+from itertools import pairwise
 from typing import NamedTuple
 
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QHBoxLayout, QLabel, QVBoxLayout
+from PySide6.QtWidgets import QHBoxLayout, QLabel, QPushButton, QVBoxLayout, QWidget
 
 from wizard.ui.tender.action_row import Action
 from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator
@@ -41,6 +42,8 @@ class LineCard(Card):
         self.body.setContentsMargins(16, 12, 16, 8)
         self.body.setSpacing(5)
         self.heading = create_label(heading, "name")
+        self.heading.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        self._buttons: list[QPushButton] = []
         self.header.addWidget(self.heading, 1)
         self.header.addWidget(create_label(hint, "caption"))
         self.header.setContentsMargins(0, 0, 0, 4)
@@ -53,7 +56,11 @@ class LineCard(Card):
         self.lines = lines
         if is_same:
             return
+        if self.window().focusWidget() in self._buttons:
+            # Qt would pass the focus to another card, and scroll there.
+            self.heading.setFocus()
         clear_layout(self._rows)
+        self._buttons = []
         for number, line in enumerate(lines):
             row = _blocker_row(line) if self._has_blockers else _task_row(line)
             for position, action in enumerate(line.actions):
@@ -62,8 +69,11 @@ class LineCard(Card):
                 button.setAccessibleDescription(f"{line.title} {line.text} {line.amount}")
                 button.clicked.connect(partial(self._apply, number, position))
                 row.addWidget(button)
+                self._buttons.append(button)
             self._rows.addWidget(create_separator())
             self._rows.addLayout(row)
+        for before, after in pairwise((self.heading, *self._buttons)):
+            QWidget.setTabOrder(before, after)
 
     def _apply(self, number: int, position: int) -> None:
         self.lines[number].actions[position].apply()
