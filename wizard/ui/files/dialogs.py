@@ -10,7 +10,19 @@ from typing import TYPE_CHECKING, Any, Final
 
 from PySide6.QtCore import Qt, QUrl
 from PySide6.QtGui import QColor, QDesktopServices
-from PySide6.QtWidgets import QColorDialog, QFileDialog, QInputDialog, QLineEdit, QMessageBox, QWidget
+from PySide6.QtWidgets import (
+    QColorDialog,
+    QDialog,
+    QDialogButtonBox,
+    QFileDialog,
+    QInputDialog,
+    QLabel,
+    QLineEdit,
+    QMessageBox,
+    QPlainTextEdit,
+    QVBoxLayout,
+    QWidget,
+)
 
 from wizard.model.values.text import Text
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
@@ -29,6 +41,8 @@ PDF_SUFFIX = ".pdf"
 _SAVE_FOLDER: Final = "save_folder"
 _PRICE_FOLDER: Final = "price_folder"
 _LAST_FOLDER: Final = "last_folder"
+_MAX_MESSAGE_LINES = 20
+_MAX_MESSAGE_LENGTH = 1000
 _ORDER_FILES: Final[dict[str, tuple[Text, str]]] = {
     "certificate": (Text("Certificate with private key (PKCS#12)"), "*.p12 *.pfx"),
     "template": (Text("Your Excel template"), "*.xlsx"),
@@ -168,11 +182,14 @@ class Dialogs:
 
     def confirm(self, parent: QWidget, title: str, lines: Sequence[str], action: str) -> bool:
         """Ask for confirmation of an irreversible action."""
+        text = "\n".join(lines)
+        if len(lines) > _MAX_MESSAGE_LINES or len(text) > _MAX_MESSAGE_LENGTH:
+            return bool(_create_scrolling_question(parent, title, lines, action).exec())
         box = _create_message_box(parent)
         box.setIcon(QMessageBox.Icon.Question)
         box.setWindowTitle(title)
         box.setText(title)
-        box.setInformativeText("\n".join(lines[:20]))
+        box.setInformativeText(text)
         yes = box.addButton(action, QMessageBox.ButtonRole.AcceptRole)
         no = box.addButton(tr("Cancel"), QMessageBox.ButtonRole.RejectRole)
         box.setDefaultButton(no)
@@ -279,6 +296,26 @@ class Dialogs:
     def show_folder(self, path: Path) -> None:
         """Open a folder in the file manager."""
         QDesktopServices.openUrl(QUrl.fromLocalFile(str(path)))
+
+
+def _create_scrolling_question(parent: QWidget, title: str, lines: Sequence[str], action: str) -> QDialog:
+    """Create a question on more text than a message box can fit on the screen."""
+    dialog = QDialog(parent)
+    apply_style_sheet(dialog)
+    dialog.setWindowTitle(title)
+    text = QPlainTextEdit("\n\n".join(lines), readOnly=True, tabChangesFocus=True)
+    text.setAccessibleName(title)
+    buttons = QDialogButtonBox()
+    buttons.addButton(action, QDialogButtonBox.ButtonRole.AcceptRole)
+    cancel = buttons.addButton(tr("Cancel"), QDialogButtonBox.ButtonRole.RejectRole)
+    buttons.accepted.connect(dialog.accept)
+    buttons.rejected.connect(dialog.reject)
+    column = QVBoxLayout(dialog)
+    for widget in (QLabel(title, textFormat=Qt.TextFormat.PlainText), text, buttons):
+        column.addWidget(widget)
+    cancel.setDefault(True)
+    dialog.resize(720, 480)
+    return dialog
 
 
 def _create_message_box(parent: QWidget) -> QMessageBox:
