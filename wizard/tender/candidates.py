@@ -10,6 +10,8 @@ from typing import Final, NamedTuple, TypeVar
 
 from wizard.documents.proofs.parts import cpu_kinds, drive_kinds
 from wizard.engine.compute.memory import platform_memory_sets
+from wizard.engine.requirements.defaults import resolve_answers
+from wizard.engine.requirements.design_standard import enforced_limits
 from wizard.flow.configurator.rows import design_values, shown_cluster
 from wizard.flow.project.defaults import add_assumed_retention
 from wizard.flow.sizing import Sizer
@@ -28,6 +30,8 @@ from wizard.tender.parsing.conditions import UPPER_LIMITS, RequirementCondition
 _PartT = TypeVar("_PartT", bound=Part)
 _MAX_CANDIDATES: Final = 4
 """Number of parts or sizes tried for one condition; each takes a sizing."""
+BACKUP_SUBJECTS: Final = ("backup space", "backup", "kept", "tape", "elsewhere")
+"""The capacity comes first: without VMs, nothing else buys a backup server."""
 _CPU_SUBJECTS: Final = ("processors", "processor cores", "cores", "threads", "clock")
 
 
@@ -52,6 +56,19 @@ class Situation:
             if applies and condition.amount and proof.amount and proof.amount.number:
                 return Fraction(condition.amount.number) / proof.amount.number
         return None
+
+    def needed_per_node(self, condition: RequirementCondition, installed: int) -> Fraction:
+        """Return the cores, threads or memory with which each node reaches a total; 0 if the design has no figure."""
+        shortfall = self.shortfall(condition)
+        if not shortfall or self.design is None or condition.amount is None:
+            return Fraction(0)
+        is_specified = not self.project.workload.groups and self.project.preferences.standard is not None
+        if condition.scope != "failed" or not is_specified:
+            return installed * shortfall
+        # Specified hardware starts with the smallest nodes. They are mostly overhead, which must not be scaled.
+        survivors = sum(nodes.count for nodes in self.design.active_nodes) - self.design.compute.failures_tolerated
+        missing = condition.amount.number * (1 - 1 / shortfall)
+        return installed + missing / max(survivors, 1)
 
 
 def _own_priced(parts: Iterable[_PartT]) -> list[_PartT]:
@@ -107,10 +124,10 @@ def _cpu_suits(cpu: Cpu, sockets: int, condition: RequirementCondition, situatio
     if condition.scope == "each" or condition.amount is None:
         return _accepts(condition, per_node[condition.subject])
     cluster = situation.design and shown_cluster(situation.design)
-    shortfall = situation.shortfall(condition)
-    if not cluster or shortfall is None or condition.subject not in ("cores", "threads"):
+    if not cluster or condition.subject not in ("cores", "threads"):
         return True
-    return bool(per_node[condition.subject] >= getattr(main_nodes(cluster), condition.subject) * shortfall)
+    installed = getattr(main_nodes(cluster), condition.subject)
+    return per_node[condition.subject] >= situation.needed_per_node(condition, installed)
 
 
 def _processors(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
@@ -154,7 +171,7 @@ def _memory_per_node(condition: RequirementCondition, situation: Situation) -> F
     if condition.scope == "each":
         return Fraction(condition.amount.number)
     installed: int = design_values(situation.design).get("memory_per_node", 0)
-    return installed * (situation.shortfall(condition) or Fraction(0))
+    return situation.needed_per_node(condition, installed)
 
 
 def _takes_wanted_memory(platform: Platform, situation: Situation) -> bool:
@@ -229,6 +246,22 @@ class _DriveSet(NamedTuple):
     drive_count: int
     drive: Drive
 
+    @property
+    def cents(self) -> int:
+        return self.drive_count * self.drive.cents
+
+
+def _within_standard(drive_sets: Sequence[_DriveSet], situation: Situation, *, is_ceph: bool) -> list[_DriveSet]:
+    """Return the sets with a type and number of drives that the design standard accepts, cheapest first."""
+    rules = situation.sizer.rulebook.with_changes(situation.project.rules)
+    limits = enforced_limits(resolve_answers(situation.project, rules), rules)
+    accepted = [drive_set for drive_set in drive_sets if limits.allows_flash(drive_set.drive, is_ceph=is_ceph)]
+    if is_ceph and limits.max_osds is not None:
+        accepted = [
+            _DriveSet(max(count, limits.min_osds), drive) for count, drive in accepted if count <= limits.max_osds
+        ]
+    return sorted(accepted, key=lambda drive_set: drive_set.cents)
+
 
 def _capacities(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
     """Yield the cheapest drives that scale the raw capacity of a node by the shortfall."""
@@ -247,9 +280,10 @@ def _capacities(condition: RequirementCondition, situation: Situation) -> Iterat
         count = max(least, ceil_exact(pools[0].raw_bytes * shortfall / drive.bytes))
         if count <= bays:
             drive_sets.append(_DriveSet(count, drive))
-    by_price = sorted(drive_sets, key=lambda drive_set: drive_set.drive_count * drive_set.drive.cents)
+    by_price = sorted(drive_sets, key=lambda drive_set: drive_set.cents)
     fewest = sorted(by_price, key=lambda drive_set: drive_set.drive_count)[:1]
-    for count, drive in (*by_price[:_MAX_CANDIDATES], *fewest):
+    accepted = _within_standard(by_price, situation, is_ceph=pools[0].layout == "osd")
+    for count, drive in dict.fromkeys((*by_price[:_MAX_CANDIDATES], *fewest, *accepted[:_MAX_CANDIDATES])):
         for drives in (count, count + 1):  # Mirrors need an even number.
             yield {"preferences.drive": drive.class_id or drive.id, "preferences.drives_per_node": drives}
 
@@ -292,7 +326,7 @@ def _requirements(condition: RequirementCondition, situation: Situation) -> Iter
         case "backup":
             yield {"backup.wanted": True, **({"backup.encrypted": True} if "encrypted" in condition.kinds else {})}
         case "backup space" if condition.amount is not None and condition.comparison not in UPPER_LIMITS:
-            yield {"backup.min_capacity": _whole_amount(condition)}
+            yield _backup_of(_whole_amount(condition), situation)
         case "tape":
             yield {"backup.tape": True}
         case "elsewhere":
@@ -302,6 +336,14 @@ def _requirements(condition: RequirementCondition, situation: Situation) -> Iter
             yield add_assumed_retention(situation.project, situation.sizer.rulebook, monthly)
         case "kept" if condition.amount is not None and condition.amount.unit == "seconds":
             yield _retention_of(_whole_amount(condition, SECONDS_PER_DAY), situation)
+
+
+def _backup_of(capacity: int, situation: Situation) -> AnswerChanges:
+    """Return a backup capacity [bytes]. It asks for a backup by itself, unless that was declined."""
+    backup = situation.project.backup
+    if backup is not None and backup.wanted is False:
+        return {"backup.wanted": True, "backup.min_capacity": capacity}
+    return {"backup.min_capacity": capacity}
 
 
 def _retention_of(days: int, situation: Situation) -> AnswerChanges:
@@ -324,7 +366,7 @@ CANDIDATES: Final[Mapping[str, Callable[[RequirementCondition, Situation], Itera
     **dict.fromkeys(("capacity", "raw"), _capacities),
     "ports": _port_speeds,
     "form": _chassis,
-    **dict.fromkeys(("backup", "kept", "backup space", "tape", "elsewhere"), _requirements),
+    **dict.fromkeys(BACKUP_SUBJECTS, _requirements),
     "subscription": _subscriptions,
 }
 """By subject, in the order in which conditions are met: later ones depend on the earlier choices."""

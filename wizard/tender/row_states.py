@@ -8,7 +8,7 @@ from typing import Final, Literal
 from wizard.model.inputs.tender import MET_STATUSES, Answer, Proof, RequirementClass
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
-from wizard.tender.answers import describe_answer_status
+from wizard.tender.answers import NO_BACKUP_SERVER, describe_answer_status
 from wizard.tender.citing import has_fixed_facts
 from wizard.tender.fact_card import brief_fact
 
@@ -60,6 +60,8 @@ def describe_offered(answer: Answer) -> Text:
         texts = [Text("“{words}”", words=answer.own_words)]
     elif not texts:
         texts = list(filter(None, (answer.value, answer.comment)))
+    if answer.missing_backup is not None and row_state(answer) == "missed":
+        texts.insert(0, NO_BACKUP_SERVER)
     is_written = answer.status is None and "answer" in answer.kept
     if answer.status not in (None, "fulfilled", "not") or is_written or answer.asks_scope or answer.asks_machine:
         texts.insert(0, describe_answer_status(answer))

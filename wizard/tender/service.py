@@ -78,6 +78,13 @@ class BidDraft:
     internal: Offer | None = None
     """The bidder's view of the offer."""
 
+    def answers(self, project: Project) -> tuple[Answer, ...]:
+        """Return the proposed answers, replaced by the bidder's own where a project has any."""
+        from wizard.tender.answers import apply_bidder_answers
+
+        lacks_backup = self.offer.design.lacks_backup
+        return apply_bidder_answers(self.proposed, project, self.proofs, self.hardware, lacks_backup=lacks_backup)
+
     def is_current(self, project: Project) -> bool:
         """Return whether a project differs from the sized one in nothing but its answers and offer number."""
         terms = project.offer.model_copy(update={"number": self.project.offer.number})
@@ -195,7 +202,7 @@ class TenderService:
 
         if not draft.is_current(project):
             return apply_bidder_answers([Answer(answer.requirement, None) for answer in draft.proposed], project)
-        return apply_bidder_answers(draft.proposed, project, draft.proofs, draft.hardware)
+        return draft.answers(project)
 
     def remember_list(self, project: Path, requirements: Path) -> None:
         """Note a saved project's list in the settings; the project itself goes to other computers."""

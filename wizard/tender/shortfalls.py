@@ -25,13 +25,34 @@ _COUNT: Final = re.compile(
 
 
 def smaller_figures(text: str, figures: Sequence[Proof]) -> dict[Proof, Amount]:
-    """Return the sizes or clock rates, each with the row's smallest such amount, if all of them are below it."""
+    """Return the sizes, clock rates or cores after a failure, if all are below the row's smallest such amount."""
     short: dict[Proof, Amount] = {}
     for unit in ("bytes", "gigahertz"):
         comparable = [proof for proof in figures if proof.amount is not None and proof.amount.unit == unit]
         if comparable:
             short |= _all_below(comparable, [amount for amount, _ in stated_minimums(text) if amount.unit == unit])
+    for proof, amount in amounts_after_failure(text, figures).items():
+        short |= _all_below([proof], [amount])
     return short
+
+
+def figures_after_failure(text: str, subjects: Sequence[str], proofs: Sequence[Proof]) -> tuple[Proof, ...]:
+    """Return the figure for a row such as “96 usable cores after N+1”, which the installed total would seem to meet."""
+    if set(subjects) not in ({"cores", "failures"}, {"memory", "failures"}):
+        return ()
+    return tuple(amounts_after_failure(text, [proof for proof in proofs if proof.subject in subjects]))
+
+
+def amounts_after_failure(text: str, figures: Sequence[Proof]) -> dict[Proof, Amount]:
+    """Return the cores and memory after a failure, each with the smallest usable amount that a row names for it."""
+    asked = {}
+    for proof in figures:
+        if proof.scopes == ("failed",) and proof.amount is not None:
+            minimums = stated_minimums(text, is_memory=proof.subject == "memory")
+            amounts = [amount for amount, kinds in minimums if "usable" in kinds and amount.unit == proof.amount.unit]
+            if amounts:
+                asked[proof] = min(amounts, key=lambda amount: amount.number)
+    return asked
 
 
 def smaller_counts(text: str, cited: Sequence[Proof]) -> dict[Proof, Amount]:

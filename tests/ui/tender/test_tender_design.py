@@ -7,7 +7,10 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtCore import Qt, QTimer
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QDialog, QPlainTextEdit, QPushButton, QWidget
+from pytestqt.qtbot import QtBot
 
 from tests.support.days import DAY
 from tests.support.importers.books import write_workbook
@@ -31,6 +34,7 @@ from wizard.model.inputs.answers import with_answer
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import TenderAnswer
 from wizard.model.values.text import Text
+from wizard.ui.files.dialogs import Dialogs
 
 pytestmark = pytest.mark.slow
 
@@ -60,14 +64,33 @@ def test_one_click_turns_the_list_into_hardware(open_tool: Callable[[Project], P
     tool = current_tool(person := open_tool(EMPTY))
     assert "2 processors per node, 512 GiB of memory" in tool.answers.strip.label.text()
     assert (cell_text(tool, 3, "status"), tool.draft_button.isEnabled()) == ("Still open", False)
+    proposal = tool.answers.strip.label.text()
+    assert "Topology: Hyper-converged Ceph. Switches: 2 ×" in proposal
     person.click(person.found(QPushButton, "apply-requirements"))
     wait_until_idle(person)
+    assert person.session.project.preferences.standard == "standard"
+    assert f"Total: {tool.draft.offer.total_net:,.2f} EUR" in proposal
     assert [cell_text(tool, row, "status") for row in range(4)] == ["Proven"] * 4
     assert not tool.answers.strip.isVisible()
     write_draft(person)
     wait_until_idle(person)
     (filled,) = (tmp_path / "bid" / "draft").glob("*.csv")
     assert filled.read_text("utf-8").count(";fulfilled;") == 4
+
+
+def test_totals_lead_to_design_instead_of_the_smallest_nodes(
+    open_tool: Callable[[Project], Person], tmp_path: Path
+) -> None:
+    write_list(tmp_path, "Minimum 96 usable cores after N+1", "Backup capacity: minimum 60 TB")
+    person = open_tool(EMPTY)
+    assert current_tool(person).advisor.advice.proposal is None
+    person.click(person.found(QPushButton, "specify-hardware"))
+    person.wait()
+    assert person.window.view.step == "design"
+    person.window.tools.open_tender()
+    wait_until_idle(person)
+    assert [cell_text(current_tool(person), row, "status") for row in range(2)] == ["Not met"] * 2
+    assert cell_text(current_tool(person), 1, "offered") == "No backup server"
 
 
 def test_a_missed_requirement_shows_its_fix(open_tool: Callable[[Project], Person], tmp_path: Path) -> None:
@@ -165,3 +188,12 @@ def test_every_sheet_is_answered_and_an_unclear_one_is_decided_once(
     wait_until_idle(person)
     click_button(person, "tab-checklist")
     assert "they were not read: Cover, HCI appliance." in person.words(tool.checklist.files)
+
+
+def test_a_long_confirmation_shows_every_line(qtbot: QtBot) -> None:
+    parent = QWidget()
+    qtbot.addWidget(parent)
+    lines = [str(number) for number in range(50)]
+    QTimer.singleShot(0, lambda: QTest.keyClick(parent.findChild(QDialog), Qt.Key.Key_Return))
+    assert not Dialogs().confirm(parent, "Are these answers true?", lines, "Confirm")
+    assert parent.findChild(QPlainTextEdit).toPlainText().split() == lines

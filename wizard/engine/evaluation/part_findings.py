@@ -21,6 +21,8 @@ from wizard.model.values.text import Text
 
 MEMORY_LIMIT_RULE = "host.memory_limit_share"
 
+UNSUPPORTED_POPULATION_KEY = "host.module_step/population"
+
 
 def check_chassis(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn if the catalogue omits the chassis's CPU cooling limit or its slots with a single processor."""
@@ -61,7 +63,7 @@ def check_memory_population(cluster: ResolvedCluster, context: Context) -> Itera
                 n=modules,
                 channels=channels * group.cpus.count,
             )
-            yield context.finding(Level.WARNING, "host.module_step/population", text)
+            yield context.finding(Level.WARNING, UNSUPPORTED_POPULATION_KEY, text)
 
 
 def is_at_memory_limit(group: NodeGroup, context: Context) -> bool:

@@ -119,13 +119,14 @@ def parse_sentence(text: str) -> ParsedSentence:
     return _parse_cached(text) if len(text) <= _MAX_SENTENCE_LENGTH else ParsedSentence((), ())
 
 
-def stated_minimums(text: str) -> Iterator[tuple[Amount, set[str]]]:
+def stated_minimums(text: str, *, is_memory: bool = False) -> Iterator[tuple[Amount, set[str]]]:
     """Yield each amount that is no upper limit, with its clause's kinds, even if the sentence is not understood."""
     clauses, _, _ = _split_clauses(" ".join(normalize("NFC", text[:_MAX_SENTENCE_LENGTH]).casefold().split()))
     for clause in clauses:
         for comparison, amount in clause.amounts:
             if comparison not in UPPER_LIMITS:
-                yield amount, clause.kinds
+                factor = clause.binary_factor if is_memory and amount.unit == "bytes" else 1
+                yield Amount(amount.unit, amount.number * factor), clause.kinds
 
 
 @lru_cache(maxsize=4096)

@@ -19,6 +19,7 @@ from wizard.model.inputs.tender import Answer, Requirement
 from wizard.model.labels.names import abbreviate_names
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
+from wizard.tender.answers import NO_BACKUP_SERVER
 from wizard.tender.products import ProductName, propose_products
 from wizard.tender.row_states import row_state, short_facts
 from wizard.tender.tasks import BidTask, TaskPlace
@@ -175,7 +176,10 @@ class BidChecklist(ScrollPage):
         row = answer.requirement
         fix = self._advisor.fix_for(answer)
         title = tr("{name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
-        text = ". ".join((*map(describe_fact, short_facts(answer)), fix.text))
+        reasons = list(map(describe_fact, short_facts(answer)))
+        if answer.missing_backup is not None:
+            reasons.append(localise(NO_BACKUP_SERVER))
+        text = ". ".join((*reasons, fix.text))
         action = self._open("backup" if any(fact.subject == "kept" for fact in short_facts(answer)) else "design")
         for fact in short_facts(answer):
             if fact.key in _TERM_PATHS:
