@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from wizard.flow.export.standby_changes import describe_coverage_change, differ_only_in_coverage
 from wizard.flow.project.answer_values import format_answer
 from wizard.flow.project.site_layout import SITE_TARGET_PATHS
 from wizard.model.inputs.answers import get_answer, with_answers
@@ -71,6 +70,9 @@ def describe_customer_changes(
 
     With ``has_site_rows``, the offer says elsewhere which sites were added or removed.
     """
+    # This loads the importers, which a first offer does not need.
+    from wizard.flow.export.standby_changes import describe_coverage_change, differ_only_in_coverage
+
     coverage = tuple(describe_coverage_change(before, after))
     if differ_only_in_coverage(before, after):
         workload = after.workload.model_copy(update={"groups": before.workload.groups})
