@@ -64,6 +64,7 @@ def test_block_and_file_storage_are_never_added():
         datastore("san1", 6, 30, PROD), datastore("san2", 6, 30, PROD), datastore("nas", 40, 1, PROD, access="nfs")
     )
     assert [(array.kind, array.usable) for array in imported_arrays(project)] == [("iscsi", 12 * TIB)]
+    assert imported_arrays(project)[0].is_kind_assumed
     rows = [(str(text), place) for text, place in unlisted_datastores(project)]
     assert [place for _, place in rows] == [MAIN_PLACE, None]
     assert ("san1, san2" in rows[0][0], "nas" in rows[1][0]) == (True, True)

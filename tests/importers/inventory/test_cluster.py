@@ -153,3 +153,9 @@ def test_utf16_files_saved_by_powershell_are_imported(tmp_path):
 def test_reported_memory_is_rounded_up_to_the_installed_size(reported, installed):
     """The sizing deducts the kernel's part from the installed memory, so it must not be missing already."""
     assert installed_memory(int(reported * GIB)) == installed * GIB
+
+
+@pytest.mark.parametrize(("plugin", "is_assumed"), [("lvm", True), ("nfs", False)])
+def test_the_protocol_of_shared_lvm_is_assumed(tmp_path, plugin, is_assumed):
+    [array] = import_existing(write_json_files(tmp_path, a=NODES + storage_rows(plugin))).storage
+    assert array.is_kind_assumed == is_assumed

@@ -309,6 +309,7 @@ def test_every_parameter_can_be_reached_in_expert_mode(open_window: OpenWindow) 
         "workload.groups.keeps_memory",
         "existing.datastores.",
         "existing.storage.imported_size",
+        "existing.storage.assumed_kind",
         "workload.obstacles.",
         "existing.servers.drives.",
         "existing.servers.ports.",

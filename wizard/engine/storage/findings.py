@@ -27,7 +27,7 @@ from wizard.engine.topologies.preconditions import (
     unused_storage_reason,
 )
 from wizard.model.inputs.project import ExternalStorage
-from wizard.model.labels.names import abbreviate_vm_groups, short_part_name
+from wizard.model.labels.names import STORAGE_LABELS, abbreviate_vm_groups, short_part_name
 from wizard.model.parts.configuration import Configuration
 from wizard.model.parts.node_group import NodeGroup, PoolLayout
 from wizard.model.results.findings import THIN_VOLUMES_KEY, Finding
@@ -310,6 +310,13 @@ def check_existing_storage(cluster: ResolvedCluster, context: Context) -> Iterat
             )
         limit = context.rules("lvm.external.fill_limit")
         yield context.finding(Level.WARNING, "lvm.external.fill_limit/exceeded", text.filled(fill=fill, most=limit))
+    if existing.is_kind_assumed:
+        text = Text(
+            "The inventory does not show how your storage is attached, so we assume {kind}. Confirm this before "
+            "ordering, because the cards and cables depend on it.",
+            kind=STORAGE_LABELS[existing.kind],
+        )
+        yield context.advice("prerequisite", "network.storage_links/assumed-protocol", text)
     yield from check_shared_lvm(existing.kind, context)
     if existing.system:
         text = Text("This cluster gets its own LUN or export on the shared storage system, of {size:size}.")

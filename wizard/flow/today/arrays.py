@@ -27,9 +27,14 @@ class ImportedArray(NamedTuple):
         return sum(datastore.capacity for datastore in self.datastores)
 
     @property
+    def stated_access(self) -> ArrayAccess | None:
+        """How the hosts reach its largest datastore, if the export says so."""
+        return max(self.datastores, key=lambda datastore: datastore.capacity).access
+
+    @property
     def access(self) -> ArrayAccess:
-        """How the hosts reach its largest datastore."""
-        return max(self.datastores, key=lambda datastore: datastore.capacity).access or _ASSUMED_ACCESS
+        """The stated protocol, or else the assumed one."""
+        return self.stated_access or _ASSUMED_ACCESS
 
 
 def find_arrays(project: Project) -> list[ImportedArray]:
@@ -62,15 +67,22 @@ def imported_arrays(project: Project) -> list[ExternalStorage]:
         system = f"{array.access} {number}" if len(array.places) > 1 else None
         for place in array.places:
             row = ExternalStorage(
-                kind=array.access, usable=array.usable, imported_size=array.usable, system=system, **place._asdict()
+                kind=array.access,
+                assumed_kind=None if array.stated_access else _ASSUMED_ACCESS,
+                usable=array.usable,
+                imported_size=array.usable,
+                system=system,
+                **place._asdict(),
             )
             rows.setdefault(place, row)
     return list(rows.values())
 
 
 def is_unedited(row: ExternalStorage, imported: Sequence[ExternalStorage]) -> bool:
-    """Return whether a row is one of the imported arrays, kept or not. Earlier releases stored no imported size."""
-    return row.model_copy(update={"keep": True, "imported_size": row.usable}) in imported
+    """Return whether a row is one of the imported arrays, kept or not."""
+    # Earlier releases stored neither the imported size nor the assumed protocol.
+    kept = row.model_copy(update={"keep": True, "imported_size": row.usable})
+    return any(kept.model_copy(update={"assumed_kind": array.assumed_kind}) == array for array in imported)
 
 
 def datastore_names(project: Project, array: ImportedArray) -> list[str]:

@@ -28,6 +28,9 @@ def with_equipment_row(project: Project, values: Mapping[str, Any], path: str, r
     stored = equipment_row(project, path, row)
     if stored is not None:
         changed = {f"{path}.{row}.{key}": value for key, value in values.items() if value != getattr(stored, key)}
+        if changed and path == STORAGE_PATH:
+            # The user has seen the protocol in this row, and corrected or accepted it.
+            changed[f"{path}.{row}.assumed_kind"] = None
         return with_answers(project, changed)
     existing = project.existing
     stated = {key: value for key, value in values.items() if value is not None}

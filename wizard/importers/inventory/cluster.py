@@ -275,7 +275,11 @@ def _to_external_storage(store: Store, cluster: Cluster, first_disks: int) -> Ex
     if _may_hold_other_data(store) and use.unattributed:
         # First disks that no other storage accounts for are assumed to be on the shares, in proportion.
         other_data = store.used * max(0, use.unattributed - max(0, first_disks - use.minimum)) // use.unattributed
-    return ExternalStorage.model_validate({"kind": kind, "usable": store.size, "other_data": other_data or None})
+    # Shared LVM without a listed target may also be on SAS, or on iSCSI that was set up outside Proxmox VE.
+    assumed_kind = kind if kind == "fc" else None
+    return ExternalStorage.model_validate(
+        {"kind": kind, "assumed_kind": assumed_kind, "usable": store.size, "other_data": other_data or None}
+    )
 
 
 def _with_drives(server: Server, cluster: Cluster, storage_type: str) -> Server:

@@ -181,7 +181,8 @@ def _existing_at(project: Project, sites: list[str], cluster: str | None, *, is_
 def _with_storage_at(existing: Existing, sites: list[str], cluster: str | None) -> Existing:
     """Return the existing equipment without the storage systems that name another cluster's place."""
     systems = (system for system in existing.storage if system.site in (None, *sites) and system.cluster == cluster)
-    storage = tuple(system.model_copy(update={"site": None, "cluster": None}) for system in systems)
+    ignored = {"site": None, "cluster": None, "assumed_kind": None}
+    storage = tuple(system.model_copy(update=ignored) for system in systems)
     return existing.model_copy(update={"storage": storage})
 
 
