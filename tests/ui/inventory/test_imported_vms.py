@@ -7,6 +7,8 @@ from PySide6.QtWidgets import QPushButton
 from tests.support.importers.imported_projects import draft_project
 from tests.support.importers.small_estate import estate, group_of
 from wizard.flow.guided.steps import StepId
+from wizard.model.inputs.stored_inventory import ImportNote
+from wizard.ui.inventory.import_report import ImportReport
 
 
 @pytest.fixture
@@ -81,3 +83,14 @@ def test_unreadable_input_moves_with_its_row_when_a_choice_changes(person, page)
     person.go(StepId.EXISTING)
     person.answer_proposal("powered_off", "exclude")
     assert list(person.session.drafts) == ["workload.groups.1.vcpus"]
+
+
+@pytest.mark.slow
+def test_folded_doubts_are_counted(person, page):
+    project = person.session.project
+    notes = tuple(ImportNote(text={"en": f"note {number}"}, is_doubt=number < 4) for number in range(6))
+    inventory = project.inventory.model_copy(update={"file_notes": notes, "choice_notes": ()})
+    person.session.open(project.model_copy(update={"inventory": inventory}), None)
+    person.go(StepId.WORKLOAD)
+    click(person, "workload-import")
+    assert "1 more point to check, 2 notes" in person.window.findChild(ImportReport).notes.button.text()

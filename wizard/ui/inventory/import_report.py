@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 from typing import Final
 
@@ -20,6 +21,17 @@ from wizard.ui.widgets.collapsible import CollapsibleSection
 _MAX_DOUBTS: Final = 3
 """Further doubts are listed with the notes."""
 _MAX_NOTES: Final = 100
+
+
+def _folded_title(notes: Sequence[ImportNote]) -> str:
+    """Count the folded doubts apart from the notes, so that they add up to the number that the step shows."""
+    doubts = sum(note.is_doubt for note in notes)
+    counts = []
+    if doubts:
+        counts.append(tr("{n:more point|more points} to check", n=doubts))
+    if len(notes) > doubts:
+        counts.append(tr("{n:note|notes}", n=len(notes) - doubts))
+    return ", ".join(counts)
 
 
 class ImportReport(QWidget):
@@ -70,7 +82,7 @@ class ImportReport(QWidget):
         notes = [note for note in notes if not (note.is_site_question or note.mark)]
         first = min(_MAX_DOUBTS, sum(note.is_doubt for note in notes))
         rest = notes[first:]
-        self.notes.set_title(tr("{n:note|notes}", n=len(rest)))
+        self.notes.set_title(_folded_title(rest))
         self.notes.setVisible(bool(rest))
         unfolded = rest[:_MAX_NOTES] if self.notes.is_open else []
         for layout, shown in ((self._doubts, notes[:first]), (self.notes.body, unfolded)):
