@@ -4,8 +4,10 @@ from fnmatch import fnmatchcase
 
 import pytest
 
+from tests.support.deals import deal_of
 from tests.support.engine.owned import existing_assessment, existing_server, vm_group
 from tests.support.sentences import sentence_templates, uncovered_templates
+from wizard.engine.evaluation import array_migration
 from wizard.engine.existing_servers import reinstallation
 
 pytestmark = pytest.mark.slow
@@ -92,4 +94,20 @@ def test_share_with_room_needs_no_new_volumes():
 
 def test_every_message_has_a_test_case():
     found = [message.split(": ", 1)[1] for _, *case in CASES for message in messages(*case)]
-    assert uncovered_templates(sentence_templates(reinstallation), found) == []
+    for module in (reinstallation, array_migration):
+        assert uncovered_templates(sentence_templates(module), found) == []
+
+
+@pytest.mark.parametrize(
+    ("hypervisor", "keeps", "count"), [("vmware", False, 1), ("vmware", True, 1), ("proxmox", False, 0)]
+)
+def test_a_reused_array_needs_new_volumes_with_any_servers(hypervisor, keeps, count):
+    array = {"kind": "fc", "redundant": True, "usable": "20 TiB", "imported_size": "20 TiB"}
+    design = deal_of(
+        20,
+        existing__servers=HOSTS,
+        existing__storage=[array],
+        existing__hypervisor=hypervisor,
+        existing__keep_nodes=keeps,
+    ).design
+    assert sum("VMFS" in str(finding.text) for finding in design.warnings) == count

@@ -9,6 +9,7 @@ from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute import findings as compute
 from wizard.engine.evaluation import part_findings
 from wizard.engine.evaluation.array_expansion import check_array_expansion
+from wizard.engine.evaluation.array_migration import check_migration_to_new_servers
 from wizard.engine.evaluation.missed_pins import check_pins
 from wizard.engine.gpu.findings import check_gpus
 from wizard.engine.network import findings as network
@@ -53,6 +54,7 @@ _CHECKS: tuple[DesignCheck, ...] = (
     storage.check_open_medium,
     storage.check_assumed_iops,
     check_array_expansion,
+    check_migration_to_new_servers,
     storage.check_existing_storage,
     storage.check_unused_storage,
     storage.check_new_array,
