@@ -271,6 +271,8 @@ def test_missing_information_is_reported_only_when_missing():
     ).extension.findings
     all_texts = ["The bill of materials has the parts for the conversion, but not the work: add it as a service item."]
     all_texts.append(UNSUPPORTED_MEMORY)
+    reinstalled = existing_assessment(known, there=SAN)
+    all_texts += [str(finding.text) for finding in reinstalled.extension.findings]
     # A node that is pinned to another size does not get the drives of the others.
     pinned = existing_assessment([existing_server()], vm_group(50), there=PROXMOX, preferences={"nodes_per_site": 4})
     all_texts += [str(finding.text) for finding in pinned.extension.findings]

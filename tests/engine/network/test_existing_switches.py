@@ -44,3 +44,9 @@ def test_one_server_gets_data_centre_switches_only_on_request(is_requested):
     [grade] = switch_grades(deal)
     assert (grade == "data-centre") == is_requested
     assert "switches" not in [deviation.rule for deviation in deal.design.deviations]
+
+
+def test_stored_servers_name_the_modules_for_gigabit_switches():
+    design = deal_of(30).plus("memory_per_node").answer({"existing.switch_gbps": 1}).design
+    cables = sum(run.end.device == "lan" and "dac" in run.part for run in design.cabling)
+    assert any(f"or {cables} copper SFP modules" in str(finding.text) for finding in design.findings)

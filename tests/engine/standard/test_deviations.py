@@ -53,7 +53,7 @@ PINNED = [
     (40, {"topology": "hci-ceph-mesh", "nodes_per_site": 4}, "nodes", "for more than 3, we recommend switches."),
     (120, {"topology": "hci-ceph", "nodes_per_site": 3}, "nodes", "The cluster has 3 nodes; we recommend 4 or more."),
     (240, {"topology": "hci-ceph", "nodes_per_site": 4}, "nodes", "A node runs up to 80 VMs; we recommend at most 75."),
-    (120, {"vm_gbps": 1}, "ports restore", "runs at 1 Gbit/s; we recommend 10."),
+    (120, {"vm_gbps": 1}, "ports restore", "runs at only 1 Gbit/s; this workload needs 10."),
     (
         120,
         {"storage_gbps": 10, "topology": "hci-ceph"},

@@ -7,7 +7,8 @@ from fractions import Fraction
 
 from wizard.engine.cluster.network import SwitchStack
 from wizard.engine.cluster.resolved import ResolvedCluster
-from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, known_speeds
+from wizard.engine.cluster.shape import NetworkNeed
+from wizard.engine.network.installed_networks import NODE_STORAGE_NETWORKS, known_speeds, min_storage_gbps
 from wizard.engine.network.port_speeds import VM_NETWORK, largest_need, load_need, recommended_gbps
 from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, standard_limits
@@ -141,17 +142,36 @@ def check_port_speeds(cluster: ResolvedCluster, context: Context) -> Iterator[Fi
             text = Text("{network} runs at {gbps} Gbit/s. {reason}", network=label, gbps=gbps, reason=load.reason)
             yield context.finding(Level.WARNING, f"network.link_share/{network.name}-load", text)
         elif network.name == VM_NETWORK:
-            # Between the floors of economy and the project's standard, it is only a deviation.
-            needed = standard_limits(context.answers, context.rules, "economy").vm_gbps
-            if gbps < needed:
-                text = Text("The VM network runs at only {gbps} Gbit/s; this workload needs {needed}.")
-                yield context.finding(Level.WARNING, "network.production_links", text.filled(gbps=gbps, needed=needed))
+            if warning := describe_slow_vm_network(gbps, context):
+                yield context.finding(Level.WARNING, "network.production_links", warning)
+        elif _is_storage_slowed_by_switches(network, cluster, context):
+            text = Text(
+                "Your switches limit “{network}” to {gbps} Gbit/s, even on faster ports; it needs at least {needed}.",
+                network=label,
+                gbps=cluster.network.lan_gbps,
+                needed=min_storage_gbps(network, context.rules),
+            )
+            yield context.finding(Level.WARNING, "network.storage_gbps/slow-switches", text)
         elif network.name in (*NODE_STORAGE_NETWORKS, "storage"):
             need = largest_need(network, cluster.shape, NO_LIMITS, context)
             if gbps < need.gbps:
                 text = Text("{network} runs at {gbps} Gbit/s; {recommended} Gbit/s is recommended.")
                 text = text.filled(network=label, gbps=gbps, recommended=recommended_gbps(need, context))
                 yield context.finding(Level.ADVICE, "network.ceph_gbps", text)
+
+
+def describe_slow_vm_network(gbps: int, context: Context) -> Text | None:
+    """Return the warning for a speed below that of Economy. Above it, a missed standard is only a deviation."""
+    needed = standard_limits(context.answers, context.rules, "economy").vm_gbps
+    if gbps >= needed:
+        return None
+    return Text("The VM network runs at only {gbps} Gbit/s; this workload needs {needed}.", gbps=gbps, needed=needed)
+
+
+def _is_storage_slowed_by_switches(need: NetworkNeed, cluster: ResolvedCluster, context: Context) -> bool:
+    if need.name not in ("storage", "ceph") or context.answers.switch_gbps_stated is None:
+        return False
+    return cluster.network.is_on_lan(need) and cluster.network.lan_gbps < min_storage_gbps(need, context.rules)
 
 
 def check_separate_networks(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
