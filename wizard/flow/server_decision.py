@@ -95,7 +95,8 @@ def _describe_replacing(project: Project, verdict: ExistingAssessment | None, on
     estate = project_estate(project)
     age = describe_age(estate.servers, project, on)
     capacity = _describe_capacity(verdict)
-    reasons = [age] if age else []
+    # An age that nobody has entered is not the user's reason for new servers.
+    reasons = [age] if age and is_due_soon(estate.servers, project, on) else []
     if verdict is not None and capacity is None:
         is_small = verdict.missing.cores or verdict.missing.memory_bytes
         reasons.append(Text("too small for the planned VMs") if is_small else Text("not sufficient without changes"))

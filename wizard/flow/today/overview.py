@@ -128,10 +128,12 @@ def estate_figures(estate: Estate, on: date) -> Iterator[EstateFigure]:
     if estate.cores:
         ratio = round(Fraction(estate.vcpus, estate.cores), 1)
         vcpus = Text("{n:vCPU|vCPUs}, {ratio} per core", n=estate.vcpus, ratio=ratio)
-    label = join_texts(filter(None, (Text("CPU"), estate.measurement if estate.cpu_share is not None else None)))
+    cpu = Text("CPU load of the VMs") if estate.is_cpu_of_vms and estate.cores else Text("CPU")
+    label = join_texts(filter(None, (cpu, estate.measurement if estate.cpu_share is not None else None)))
     yield _with_load(label, cores if estate.cores else None, vcpus, estate.cpu_share)
     allocated = Text("{size:size} allocated", size=estate.vm_memory_bytes)
-    yield _with_load(Text("Memory"), _known_size(estate.memory_bytes), allocated, estate.memory_share)
+    memory = Text("Memory used by the VMs") if estate.is_memory_of_vms else Text("Memory")
+    yield _with_load(memory, _known_size(estate.memory_bytes), allocated, estate.memory_share)
     disks = Text("{size:size} allocated", size=estate.disk_bytes)
     used = estate.used_bytes
     disks = disks if used is None else join_texts((Text("{size:size} used", size=used), disks))

@@ -79,7 +79,7 @@ def _describe_switches(design: Design) -> Iterator[Sentence]:
                 yield Sentence(cause.text, is_warning=True)
                 return
     speeds = [ports.gbps for location in design.locations for ports in location.switch_ports]
-    if count := _count_new_switches(design):
+    if count := count_new_switches(design):
         yield Sentence(Text("The offer includes {n:new switch|new switches}.", n=count))
     elif speeds:
         yield Sentence(Text("The design needs free {gbps} Gbit/s ports on these switches.", gbps=max(speeds)))
@@ -96,7 +96,7 @@ def _surcharge_reasons(speed: SwitchSpeed, prices: SwitchPrices) -> Iterator[Tex
             continue
         surcharge = (change.total_net or 0) - (other.total_net or 0)
         # New switches are named anyway, and they explain the price.
-        if surcharge <= 0 or _count_new_switches(change.design) > _count_new_switches(other.design):
+        if surcharge <= 0 or count_new_switches(change.design) > count_new_switches(other.design):
             continue
         for_connections = _cards_and_cables_net(change.design) - _cards_and_cables_net(other.design)
         for_other_parts = surcharge - for_connections
@@ -106,7 +106,8 @@ def _surcharge_reasons(speed: SwitchSpeed, prices: SwitchPrices) -> Iterator[Tex
             yield Text("Faster switches lead to a different server configuration, which costs more.")
 
 
-def _count_new_switches(design: Design) -> int:
+def count_new_switches(design: Design) -> int:
+    """Return the number of switches in the bill of materials."""
     parts = design.configuration.parts()
     return sum(line.quantity for line in design.bill if isinstance(parts.get(line.part), Switch))
 

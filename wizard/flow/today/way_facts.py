@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from wizard.flow.inventory.places import Place
@@ -13,10 +13,11 @@ from wizard.flow.today.hardware_ways import (
     PlannedCluster,
     planned_clusters,
 )
+from wizard.flow.today.switches import count_new_switches
 from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
-from wizard.model.labels.names import STORAGE_LABELS, TOPOLOGY_LABELS, abbreviate_names, join_texts
+from wizard.model.labels.names import TOPOLOGY_LABELS, abbreviate_names, join_texts, protocol_label
 from wizard.model.results.design import Design
 from wizard.model.results.pools import describe_room
 from wizard.model.values.text import Text
@@ -41,13 +42,15 @@ def way_hardware(cluster: PlannedCluster, way: HardwareWay, price: WayPrice | No
     return WayHardware(
         kept_servers=sum(nodes.count for nodes in design.cluster_nodes if nodes.owned),
         new_servers=sum(nodes.count for nodes in design.cluster_nodes if not nodes.owned),
-        keeps_array=design.storage.existing,
+        keeps_array=design.storage.existing and design.storage.specified,
         has_new_array=design.storage_system is not None,
     )
 
 
-def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice) -> Text | None:
-    """Return the servers and the storage of a way, or why it has no design."""
+def describe_way(
+    cluster: PlannedCluster, way: HardwareWay, price: WayPrice, compared: Iterable[WayPrice] = ()
+) -> Text | None:
+    """Return a way's servers, storage and what not all compared ways buy, or why it has no design."""
     if price.design is None:
         return price.obstacle
     hardware = way_hardware(cluster, way, price)
@@ -61,15 +64,29 @@ def describe_way(cluster: PlannedCluster, way: HardwareWay, price: WayPrice) -> 
     facts.append(_describe_storage(cluster, price.design))
     if missing := price.design.array_expansion_bytes:
         facts.append(Text("{size:size} more needed, not in the price", size=missing))
+    others = [_further_purchases(other.design) for other in compared if other.design is not None]
+    for purchase in _further_purchases(price.design):
+        if any(purchase not in purchases for purchases in others):
+            facts.append(purchase)
     return join_texts(filter(None, facts), " · ")
+
+
+def _further_purchases(design: Design) -> list[Text]:
+    purchases = []
+    if switches := count_new_switches(design):
+        purchases.append(Text("{n:new switch|new switches}", n=switches))
+    if servers := sum(nodes.count for nodes in design.nodes if nodes.role == "backup" and not nodes.owned):
+        purchases.append(Text("{n:backup server|backup servers}", n=servers))
+    return purchases
 
 
 def _describe_storage(cluster: PlannedCluster, design: Design) -> Text | None:
     if not design.storage.specified:
-        return Text("Not in the price: your storage, not checked")
+        return Text("No storage is entered, and the price includes none")
     if design.storage.existing and cluster.arrays:
         array = max(cluster.arrays, key=lambda array: array.usable)
-        storage = Text("your {size:size}, {kind}", size=array.usable, kind=STORAGE_LABELS[array.kind])
+        protocol = protocol_label(array.kind, is_assumed=array.is_kind_assumed)
+        storage = Text("your {size:entered}, {kind}", size=array.usable, kind=protocol)
         return Text("{storage}, shared with other clusters", storage=storage) if array.system else storage
     if design.storage_system is not None:
         return Text("New array, {room} usable", room=describe_room(design.storage))
@@ -89,7 +106,8 @@ def unlisted_datastores(project: Project) -> Iterator[tuple[Text, Place | None]]
     clusters = {cluster.place: cluster for cluster in planned_clusters(project)}
     imported = imported_arrays(project)
     for array in find_arrays(project):
-        text = Text("Array of {size:size}, {kind}: not kept", size=array.usable, kind=STORAGE_LABELS[array.access])
+        protocol = protocol_label(array.access, is_assumed=array.stated_access is None)
+        text = Text("Array of {size:size}, {kind}: not kept", size=array.usable, kind=protocol)
         if names := datastore_names(project, array):
             text = Text("{text} ({names})", text=text, names=abbreviate_names(names))
         for cluster in (clusters[place] for place in array.places if place in clusters):

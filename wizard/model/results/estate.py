@@ -36,6 +36,10 @@ class Estate:
     """How the CPU load was measured."""
     data_bytes: int | None = None
     """What the VMs store, without the platform's copies and the empty part of thick disks."""
+    is_cpu_of_vms: bool = False
+    """Whether the CPU load is the sum of the VMs', because that of the hosts was not imported."""
+    is_memory_of_vms: bool = False
+    """The same for the memory."""
 
     @property
     def hosts(self) -> int:
@@ -70,6 +74,7 @@ def sum_estate(servers: Iterable[Server], datastores: Iterable[Datastore], group
         busy = use.vcpus_busy if use.vcpus else None
         measurement = use.period
     vm_share = used_share(use.memory_used_bytes, memory) if use and use.memory_bytes else None
+    host_share = _host_memory_share(servers)
     return Estate(
         servers=servers,
         cores=cores,
@@ -79,10 +84,12 @@ def sum_estate(servers: Iterable[Server], datastores: Iterable[Datastore], group
         vm_memory_bytes=sum(group.count * group.memory for group in running),
         disk_bytes=sum(group.count * group.disk for group in groups),
         cpu_share=None if busy is None else used_share(busy, cores),
-        memory_share=_host_memory_share(servers) or vm_share,
+        memory_share=host_share or vm_share,
         used_bytes=_used_bytes(datastores, groups),
         measurement=measurement,
         data_bytes=_used_bytes((), groups),
+        is_cpu_of_vms=not load and busy is not None,
+        is_memory_of_vms=not host_share and vm_share is not None,
     )
 
 

@@ -8,6 +8,7 @@ may have its own translation; ``{room:sold}`` is a size in the decimal units pri
 readers; ``{asked:minutes}`` is a duration, such as 45 min or 24 h; ``{saving:estimate}`` is money without cents;
 ``{tax:title}`` starts with a capital letter; ``{names:appended}`` is a colon and VM names, unless all are private.
 ``{usable:capacity}`` is a usable capacity, or the need beside it, shortened and rounded down.
+``{usable:entered}`` is a size in the units in which it was entered, decimal or binary.
 """
 
 from __future__ import annotations
@@ -120,6 +121,12 @@ class Language:
         """Format a drive's exact size as its label does, such as 7.68 TB or 480 GB."""
         return f"{self.number(Fraction(value, TB))} TB" if value >= TB else f"{self.number(Fraction(value, GB), 0)} GB"
 
+    def entered_size(self, value: int) -> str:
+        """Format a size in decimal units if it was evidently entered in them, with a non-breaking space."""
+        is_decimal = value % GB == 0 and value % GIB != 0
+        size = self.drive_label(value) if is_decimal else self.size(value)
+        return size.replace(" ", "\u00a0")
+
     def duration(self, seconds: int | Fraction) -> str:
         """Format a duration, such as 14 min 21 s; seconds are omitted from two hours upwards."""
         whole_seconds = round(seconds)
@@ -187,8 +194,8 @@ def _format_value(value: Any, spec: str, language: Language) -> str:
     match spec.removeprefix("+"):
         case "size":
             return language.size(value, signed=signed)
-        case "capacity":
-            return language.capacity(value)
+        case "capacity" | "entered" as kind:
+            return language.capacity(value) if kind == "capacity" else language.entered_size(value)
         case "sold" | "label" as kind:
             return language.sold_size(value) if kind == "sold" else language.drive_label(value)
         case "money" | "estimate" as kind:

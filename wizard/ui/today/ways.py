@@ -14,7 +14,6 @@ from wizard.flow.today.array_outlook import clusters_to_decide
 from wizard.flow.today.hardware_ways import PlannedCluster, with_way
 from wizard.flow.today.prices import TodayPrices
 from wizard.flow.today.way_facts import describe_way, way_hardware, way_title
-from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.stored_inventory import HardwareWay
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
@@ -98,9 +97,10 @@ class HardwareWays(DecisionCard):
         if cluster is None:
             return
         for way in cluster.ways:
-            self._show_way(cluster, way, prices.ways.get(way))
+            self._show_way(cluster, way, prices)
 
-    def _show_way(self, cluster: PlannedCluster, way: HardwareWay, price: WayPrice | None) -> None:
+    def _show_way(self, cluster: PlannedCluster, way: HardwareWay, prices: TodayPrices) -> None:
+        price = prices.ways.get(way)
         tile = self.tiles[way]
         set_checked_silently(tile, way == cluster.way)
         tile.set_title(localise(way_title(cluster, way, price)))
@@ -108,7 +108,9 @@ class HardwareWays(DecisionCard):
         if price is not None or self._drawn_for.get(way) != cluster.place:
             self._drawn_for[way] = cluster.place
             tile.set_picture(equipment_scene(*way_hardware(cluster, way, price)))
-        tile.set_description("…" if price is None else localise(describe_way(cluster, way, price)))
+        tile.set_description(
+            "…" if price is None else localise(describe_way(cluster, way, price, prices.ways.values()))
+        )
         if price is None or price.is_alternative or (way == cluster.way and price.total_net is not None):
             tile.show_price("")
         else:
