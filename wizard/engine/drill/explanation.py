@@ -334,13 +334,9 @@ class FailureExplainer:
             if self.model.external_storage
             else _CRITICAL_KIND_TEXTS
         )
-        return Answer(
-            Text(
-                "Not these, until the repair: {kinds}",
-                kinds=join_texts(kind_texts[kind] for kind in critical_kinds),
-            ),
-            join_sentences(details),
-        )
+        *others, last = [kind_texts[kind] for kind in critical_kinds]
+        kinds = Text("{first} or {last}", first=join_texts(others), last=last) if others else last
+        return Answer(Text("Not if another {kinds} fails", kinds=kinds), join_sentences(details))
 
     def _reachable_chunks(self, profile: str) -> int:
         damaged = max(sum(host.surviving < host.installed for host in pool.hosts) for pool in self.outcome.pools)
