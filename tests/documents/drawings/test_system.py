@@ -15,7 +15,7 @@ from wizard.api import change_project
 from wizard.documents import fonts
 from wizard.documents.drawings.scene import Label, Line, Rect
 from wizard.documents.drawings.system.backup import ADD_COPY_KEY
-from wizard.documents.drawings.system.picture import View, site_number, small_picture
+from wizard.documents.drawings.system.picture import View, main_devices, site_number, small_picture
 from wizard.documents.formatting import Formatter
 from wizard.documents.switch_names import named_switches
 from wizard.flow.results.drill import build_drill, can_drill, normal_operation
@@ -88,6 +88,7 @@ def test_the_drill_offers_every_device_of_a_small_cluster(name):
     picture = picture_of(design, View("drill", normal_operation(project, design), devices=devices))
     assert_clean(picture.scene)
     missing = {key for key in devices if site_number(key) in (None, 1)} - {device.key for device in picture.devices}
+    missing -= {device.key for device in main_devices(design, devices, 0)}
     assert not missing or design.clusters[0].design.node_count > 4
     assert [key for key in missing if "drive" not in key and "cable" not in key] == []
 

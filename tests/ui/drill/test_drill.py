@@ -70,7 +70,7 @@ class DrillDriver:
         table = self.tool.failure_view.failure_table
         number = next(n for n, record in enumerate(table.records.all_records()) if str(record.title) == title)
         table.scrollTo(index := table.records.index(number, 0))
-        self.click(table.viewport(), table.visualRect(index).center())
+        self.click(table.viewport(), table.visualRect(index).bottomLeft() + QPoint(40, -10))
         return number
 
     def words(self) -> str:
@@ -95,7 +95,8 @@ def test_failures_are_toggled_with_the_mouse(play: OpenDrill) -> None:
     """In a mesh of three nodes, one dual-port card carries all Ceph links of a node."""
     drill = play("vmware-replacement", standard="economy", topology="hci-ceph-mesh", nodes_per_site=3, vm_gbps=1)
     table = drill.tool.failure_view.failure_table
-    assert "100 VMs keep running." in drill.words()
+    assert "Nothing has failed." in drill.words()
+    assert "Can we keep working?" not in drill.words()
     drill.switch("node-2")
     assert [drill.device(key).isChecked() for key in ("node-1", "node-2")] == [False, True]
     assert drill.device("node-2/drive-1").accessibleDescription() == "is down"
@@ -128,6 +129,13 @@ def test_keyboard_and_screen_reader(play: OpenDrill, monkeypatch: pytest.MonkeyP
     drill = play("small-company-ha")
     announcements = []
     monkeypatch.setattr(screen_reader, "announce", lambda text, about="": announcements.append(text))
+    table = drill.tool.failure_view.failure_table
+    assert (drill.person.focus(), table.selected) == (table, None)
+    for row in table.records.all_records():
+        drill.press("Down")
+        assert announcements[-1].startswith(f"{row.title}. Can we keep working?")
+    drill.press("Esc", "Tab")
+    assert isinstance(drill.person.focus(), DeviceButton)
     while drill.person.focus().objectName() != "node-1":
         drill.press("Right")
     while drill.person.focus().objectName() != "node-1/drive-1":
@@ -142,7 +150,7 @@ def test_keyboard_and_screen_reader(play: OpenDrill, monkeypatch: pytest.MonkeyP
     drill.wait()
     assert drill.tool.failure.devices == ("node-2",)
     drill.press("Shift+Tab")
-    assert drill.person.focus().objectName() == "close-drill"
+    assert drill.person.focus() is table
 
 
 @pytest.mark.parametrize("example", ["two-sites", "san-reuse", "fleet"])
@@ -151,7 +159,17 @@ def test_every_device_that_can_fail_is_clickable(play: OpenDrill, example: str) 
     session = drill.person.session
     buttons = drill.tool.failure_view.board.buttons
     devices = build_drill(session.project, session.assessment.best.design).devices
-    assert {button.placement.key for button in buttons} == {key for key in devices if site_number(key) in (None, 1)}
+    menu = drill.tool.device_menu
+    menu.aboutToShow.emit()
+    reachable = {button.placement.key for button in buttons} | menu.device_actions.keys()
+    assert reachable == {key for key in devices if site_number(key) in (None, 1)}
+    key, action = menu.device_actions.popitem()
+    action.trigger()
+    drill.wait()
+    menu.aboutToShow.emit()
+    assert (drill.tool.failure.devices, menu.device_actions[key].isChecked()) == ((key,), True)
+    drill.press("Esc")
+    buttons = drill.tool.failure_view.board.buttons
     for button in buttons:
         assert button.parentWidget().childAt(button.mapToParent(click_point(button))) is button, button.placement
     if example == "fleet":
@@ -161,7 +179,10 @@ def test_every_device_that_can_fail_is_clickable(play: OpenDrill, example: str) 
 
 def test_a_remedy_is_listed(play: OpenDrill) -> None:
     drill = play("branch-shop")
-    assert "A second server" in drill.tool.failure_view.failure_table.records.index(drill.row("One node"), 5).data()
+    drill.row("One node")
+    assert "Available upgrade\nA second server" in drill.words()
+    drill.row("One drive")
+    assert "Available upgrade" not in drill.words()
 
 
 def test_existing_servers_are_drilled_with_assumed_cabling(play: OpenDrill) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container, Mapping
 from typing import Final
 
 from wizard.model.values.text import Text
@@ -36,10 +37,37 @@ _EVERYDAY_WORDING: Final = {
     Text("With {gbps} Gbit/s, a rebuild takes about {new:minutes} instead of {old:minutes}."): Text(
         "With {gbps} Gbit/s, lost copies are replaced in about {new:minutes} instead of {old:minutes}."
     ),
+    Text("Nodes"): Text("Servers"),
+    Text("Node {n}"): Text("Server {n}"),
+    Text("One node"): Text("One server"),
+    Text("Another node during the repair"): Text("Another server during the repair"),
+    Text("One node while the witness is down"): Text("One server while the witness is down"),
+    Text("Two drives in two nodes"): Text("Two drives in two servers"),
+    Text("Direct link between two nodes ({network})"): Text("Direct link between two servers ({network})"),
+    Text("Repair the node"): Text("Repair the server"),
+}
+_WITHOUT_NETWORKS: Final = {
+    Text("Direct link between two nodes ({network})"): Text("Direct link between two servers"),
+    Text("One switch ({networks})"): Text("One switch"),
+    Text("Switch {n} ({networks})"): Text("Switch {n}"),
+    Text("Cable {n} ({network})"): Text("Cable {n}"),
 }
 
 
 def in_everyday_words(text: Text) -> Text:
     """Return a text, and the texts within it, as worded for a reader without IT knowledge."""
-    values = {name: in_everyday_words(value) if isinstance(value, Text) else value for name, value in text.values}
-    return _EVERYDAY_WORDING.get(Text.of(text.template), text).filled(**values)
+    return _reworded(text, _EVERYDAY_WORDING)
+
+
+def without_networks(title: Text) -> Text:
+    """Return the title of a failure or a device for such a reader, without the networks in brackets."""
+    return _reworded(title, _WITHOUT_NETWORKS, dropped=("network", "networks"))
+
+
+def _reworded(text: Text, wording: Mapping[Text, Text], dropped: Container[str] = ()) -> Text:
+    replacement = wording.get(Text.of(text.template))
+    values = {}
+    for name, value in text.values:
+        if replacement is None or name not in dropped:
+            values[name] = _reworded(value, wording, dropped) if isinstance(value, Text) else value
+    return (text if replacement is None else replacement).filled(**values)

@@ -1,106 +1,80 @@
-"""Table of all failures, ordered by increasing severity."""
+"""The list of all failures, each with the state in which it leaves the system."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any, Final
+from collections.abc import Sequence
+from typing import Any
 
-from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRectF, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QPainter, QPen, QResizeEvent
-from PySide6.QtWidgets import QAbstractItemView, QStyleOptionViewItem
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QMouseEvent, QResizeEvent
+from PySide6.QtWidgets import QAbstractItemView
 
-from wizard.documents.drill_labels import DRILL_QUESTIONS, FAILURE_HEADING, REMEDY_HEADING
+from wizard.documents.drill_labels import FAILURE_HEADING
+from wizard.flow.results.failure_list import FailureRow
 from wizard.model.results.failures import SERVICE_STATE_LABELS, Failure
-from wizard.model.values.text import Text
-from wizard.ui import theme
-from wizard.ui.models.grid import RECORD_ROLE
+from wizard.ui.drill.failure_painter import HEADING_HEIGHT, STATE_HEADING, FailurePainter
+from wizard.ui.models.grid import AnyModelIndex
 from wizard.ui.models.records import RecordColumn, RecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise
-from wizard.ui.widgets.tables.table_view import CellPainter, TableView
-
-_STATE_COLUMN: Final = 1
-_ICON_PADDING: Final = "\u2003\u2002"
-_QUARTER_ANGLE: Final = 90 * 16
-_FILLED_QUARTERS: Final = {"runs": 4, "returns": 2, "manual": 1}
+from wizard.ui.widgets.tables.table_view import TableView
 
 
-class _StateIconDelegate(CellPainter):
-    """Draws an icon next to each state: a full, half or quarter disc, or a crossed square."""
-
-    @guard_exceptions
-    def paint(
-        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
-    ) -> None:
-        super().paint(painter, option, index)
-        if index.column() != _STATE_COLUMN:
-            return
-        style_option: Any = option
-        state = index.data(RECORD_ROLE).state
-        rect = QRectF(style_option.rect.left() + 9, style_option.rect.center().y() - 5, 11, 11)
-        colour = theme.colour({"stops": "red", "manual": "amber"}.get(state, "accent"))
-        painter.save()
-        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
-        painter.setPen(QPen(colour, 1.4))
-        if state == "stops":
-            painter.drawRect(rect)
-            painter.drawLine(rect.topLeft(), rect.bottomRight())
-        else:
-            painter.drawEllipse(rect)
-            painter.setBrush(colour)
-            painter.drawPie(rect, _QUARTER_ANGLE, _QUARTER_ANGLE * _FILLED_QUARTERS[state])
-        painter.restore()
+class _FailureModel(RecordsModel[FailureRow]):
+    def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Let a screen reader say the heading, which is only painted. No text is cut off, so none has a tooltip."""
+        row = self.record(index.row())
+        if role == Qt.ItemDataRole.AccessibleTextRole and row is not None and index.column() == 0:
+            return ": ".join(localise(text) for text in (row.heading, row.title) if text is not None)
+        return None if role == Qt.ItemDataRole.ToolTipRole else super().data(index, role)
 
 
 class FailureTable(TableView):
-    """Table of failures; the selected row is the one being simulated."""
+    """The selected row is the one being simulated."""
 
     failure_selected = Signal(object)
+    """Carries the row that the user chose."""
     details_requested = Signal()
     """The user asked for the calculation behind the selected row."""
 
     def __init__(self) -> None:
         super().__init__()
         self.setAccessibleName(localise(FAILURE_HEADING))
-        self._remedies: dict[Text, str] = {}
         self._syncing_selection = False
-        cells: tuple[tuple[Callable[[Failure], str], int], ...] = (
-            (lambda failure: localise(failure.title), 18),
-            (lambda failure: _ICON_PADDING + localise(SERVICE_STATE_LABELS[failure.state]), 0),
-            (lambda failure: localise(failure.pause.short), 13),
-            (lambda failure: localise(failure.data.short), 17),
-            (lambda failure: localise(failure.further.short), 20),
-            (lambda failure: self._remedies.get(failure.title) or localise(failure.remedy), 20),
-        )
-        fields = [
-            RecordColumn(title, *cell)
-            for title, cell in zip((FAILURE_HEADING, *DRILL_QUESTIONS, REMEDY_HEADING), cells, strict=True)
+        columns: list[RecordColumn[FailureRow]] = [
+            RecordColumn(FAILURE_HEADING, lambda row: localise(row.title)),
+            RecordColumn(STATE_HEADING, lambda row: localise(SERVICE_STATE_LABELS[row.failure.state])),
         ]
-        self.records: RecordsModel[Failure] = RecordsModel(fields, self)
+        self.records = _FailureModel(columns, self)
         self.setModel(self.records)
-        self.setItemDelegate(_StateIconDelegate(self, fields))
+        self._painter = FailurePainter(self)
+        self.setItemDelegate(self._painter)
+        self.setProperty("role", "failures")
+        self.horizontalHeader().hide()
         self.setSelectionBehavior(QAbstractItemView.SelectionBehavior.SelectRows)
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.setShowGrid(False)
-        self.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOn)
+        self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.selectionModel().selectionChanged.connect(self._on_selected)
+        self.selectionModel().currentChanged.connect(self._repaint_rows)
         self.doubleClicked.connect(self.details_requested)
 
-    def show_rows(self, rows: tuple[Failure, ...]) -> None:
+    def show_rows(self, rows: Sequence[FailureRow]) -> None:
         """Replace the displayed failures."""
         self.records.set_records(rows)
-        self.show_remedies({})
-
-    def show_remedies(self, remedies: dict[Text, str]) -> None:
-        """Show the purchasable remedies, keyed by failure title."""
-        self._remedies = remedies
         self._fit_columns()
-        self.viewport().update()
+
+    @property
+    def selected(self) -> FailureRow | None:
+        """The marked row."""
+        return next((self.records.record(row) for row in self.selected_rows()), None)
 
     def select_failure(self, failure: Failure) -> None:
         """Select the row with the same devices, or else the only equivalent row."""
-        rows = self.records.all_records()
+        rows = [row.failure for row in self.records.all_records()]
         matches = [n for n, row in enumerate(rows) if set(row.devices) == set(failure.devices)]
+        if not set(matches).isdisjoint(self.selected_rows()):
+            return  # A card with one cable has the same devices as the row of that cable.
         matches = matches[:1] or [n for n, row in enumerate(rows) if _equivalence_key(row) == _equivalence_key(failure)]
         self._syncing_selection = True
         if len(matches) != 1:
@@ -110,15 +84,33 @@ class FailureTable(TableView):
         self._syncing_selection = False
 
     def _on_selected(self) -> None:
-        if not self._syncing_selection and (rows := self.selected_rows()):
-            self.failure_selected.emit(self.records.all_records()[rows[0]])
+        if not self._syncing_selection and self.selected is not None:
+            self.failure_selected.emit(self.selected)
+
+    def _repaint_rows(self) -> None:
+        # The frame spans both cells of a row, but Qt repaints only the current one.
+        self.viewport().update()
+
+    def focusInEvent(self, event: QFocusEvent) -> None:
+        super().focusInEvent(event)
+        self._repaint_rows()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        """Request the details on Enter."""
+        """Request the details on Enter. Without a selection, an arrow key plays the row that has the focus."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.details_requested.emit()
+        elif event.key() in (Qt.Key.Key_Down, Qt.Key.Key_Up) and self.selected is None:
+            self.selectRow(max(self.currentIndex().row(), 0))
         else:
             super().keyPressEvent(event)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Ignore a click on a heading."""
+        y = round(event.position().y())
+        number = self.rowAt(y)
+        row = self.records.record(number) if number >= 0 else None
+        if row is not None and (row.heading is None or y - self.rowViewportPosition(number) >= HEADING_HEIGHT):
+            super().mousePressEvent(event)
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -127,13 +119,11 @@ class FailureTable(TableView):
         self._fit_columns()
 
     def _fit_columns(self) -> None:
-        total_width = sum(column.width for column in self.records.columns)
-        labels = (_ICON_PADDING * 2 + localise(text) for text in (*SERVICE_STATE_LABELS.values(), DRILL_QUESTIONS[0]))
-        state_width = max(map(self.fontMetrics().horizontalAdvance, labels)) + 4
-        for number, column in enumerate(self.records.columns):
-            share = (self.viewport().width() - state_width) * column.width // total_width
-            self.setColumnWidth(number, state_width if number == _STATE_COLUMN else share)
-        list(self.fit_row_heights_in_steps(range(self.records.rowCount())))
+        state_width = self._painter.state_width()
+        self.setColumnWidth(0, self.viewport().width() - state_width)
+        self.setColumnWidth(1, state_width)
+        for number, row in enumerate(self.records.all_records()):
+            self.setRowHeight(number, self._painter.row_height(row))
 
 
 def _equivalence_key(failure: Failure) -> tuple[object, ...]:

@@ -2,28 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from functools import partial
+from itertools import pairwise
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.documents.drill_labels import DRILL_TITLE, drill_notices
+from wizard.documents.drill_labels import DRILL_QUESTIONS, DRILL_TITLE, REMEDY_HEADING, drill_answers, drill_notices
 from wizard.documents.formatting import Formatter, truncate_line
+from wizard.documents.offer.everyday_words import in_everyday_words
+from wizard.documents.offer.plain_language import plain_title
 from wizard.engine.drill.simulation import FailureDrill
 from wizard.flow.results.drill import build_drill, can_drill, with_drill_results
 from wizard.flow.results.explaining import FigureExplanation, explanation_step
+from wizard.flow.results.failure_list import FailureRow, worded_titles
 from wizard.flow.scenarios.drill_remedies import remedies_for_failures
 from wizard.flow.scenarios.remedies import find_remedies
 from wizard.model.inputs.project import Project
-from wizard.model.labels.names import SOLUTION_LABELS, join_texts
+from wizard.model.labels.names import join_texts
 from wizard.model.results.assessment import Assessment
-from wizard.model.results.design_names import design_label
+from wizard.model.results.design_names import design_headline
 from wizard.model.results.failures import Failure
 from wizard.model.sales.offer import Solution, default_solution, sizing_result_for
 from wizard.model.sales.remedy import Remedy
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.ui.drill.device_menu import DeviceMenu
 from wizard.ui.drill.failure_view import FailureView
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.runtime.scheduler import WorkSteps
@@ -55,17 +61,19 @@ class DrillTool(ToolDialog):
         self._assessment: Assessment | None = None
         self._failed_devices: tuple[str, ...] = ()
         self.failure: Failure | None = None
+        self._title: Text | None = None
 
     def build(self) -> WorkSteps:
         """Build the header and the failure view."""
+        self.failure_view = FailureView(is_plain=self.session.plain)
         self.add_section(self._build_header())
-        yield
-        self.failure_view = FailureView()
         self._why_card = ExplanationPopup(self)
         self.add_section(self.failure_view, 1)
+        yield
+        self._set_tab_order()
         self._dimmer = Dimmer(self.session, self.failure_view)
         self.failure_view.board.device_toggled.connect(self._on_device_toggled)
-        self.failure_view.failure_table.failure_selected.connect(lambda row: self._set_failed_devices(row.devices))
+        self.failure_view.failure_table.failure_selected.connect(self._on_row_selected)
         self.failure_view.failure_table.details_requested.connect(
             lambda: self._explain_failure(self.failure_view.failure_table)
         )
@@ -92,14 +100,30 @@ class DrillTool(ToolDialog):
         self._repair_button.clicked.connect(lambda: self._set_failed_devices(()))
         self._close_button.clicked.connect(self.reject)
         row.addSpacing(16)
-        row.addWidget(self._repair_button)
-        row.addWidget(self._close_button)
+        self.device_menu = DeviceMenu(self, is_plain=self.session.plain)
+        self.device_menu.aboutToShow.connect(self._list_devices)
+        self.device_menu.device_toggled.connect(self._on_device_toggled)
+        self._add_button = create_button(tr("Add a failure"), "menu", name="add-failure")
+        self._add_button.setMenu(self.device_menu)
+        self._controls = (self.failure_view.site_combo, self._add_button, self._repair_button, self._close_button)
+        for control in self._controls:
+            row.addWidget(control)
         return row
+
+    def _set_tab_order(self) -> None:
+        view = self.failure_view
+        for before, after in pairwise(
+            (view.failure_table, view.board, view.consequences.details_button, *self._controls)
+        ):
+            QWidget.setTabOrder(before, after)
+
+    def _list_devices(self) -> None:
+        self.device_menu.show_devices(self.failure_view.listed_devices(), self._failed_devices)
 
     @property
     def initial_focus(self) -> QWidget:
-        """The device board, or the Close button if there is no drill."""
-        return self._close_button if self._drill is None else self.failure_view.board
+        """The list, or the Close button if there is no drill."""
+        return self._close_button if self._drill is None else self.failure_view.failure_table
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Make Escape repair all devices; it closes the dialog only when none has failed."""
@@ -137,6 +161,7 @@ class DrillTool(ToolDialog):
         self._cancel_jobs()
         self._drill = None
         self._failed_devices = ()
+        self.failure_view.site_combo.hide()
         self._lead.setText(reason)
         self._close_button.setAccessibleDescription(reason)
         self._update_visibility()
@@ -146,8 +171,8 @@ class DrillTool(ToolDialog):
         assert design is not None
         self._drill = drill
         self._assessment = assessment
-        name = design_label(design) if design.topology else SOLUTION_LABELS[topology]
-        lead = Text("{topology}. Click a device or a row, then the next device.", topology=name)
+        name = localise(plain_title(design) if self.session.plain else design_headline(design))
+        lead = Text("{design}. Select a failure, or click one or more devices.", design=name.removesuffix("."))
         self._lead.setText(localise(join_texts((lead, *drill_notices(design)), " ")))
         self._close_button.setAccessibleDescription("")
         self.failure_view.show_design(design, drill.devices)
@@ -166,7 +191,7 @@ class DrillTool(ToolDialog):
         self._pricing_job.run("", self.windowTitle(), price_remedies, self._show_remedies)
 
     def _update_visibility(self) -> None:
-        for widget in (self.failure_view, self._repair_button):
+        for widget in (self.failure_view, self._add_button, self._repair_button):
             widget.setVisible(self._drill is not None)
         self._dimmer.refresh()
         if not self.is_ready:
@@ -180,11 +205,10 @@ class DrillTool(ToolDialog):
             amounts = ((Text("{amount} one-off"), remedy.once_net), (Text("{amount} per year"), remedy.per_year_net))
             prices = [localise(text.filled(amount=formatter.money(net))) for text, net in amounts if net]
             text = Text("{remedy}: {price}, net, estimated") if remedy.estimated else Text("{remedy}: {price}, net")
-            return localise(text.filled(remedy=remedy.title, price=" + ".join(prices)) if prices else remedy.title)
+            title = in_everyday_words(remedy.title) if self.session.plain else remedy.title
+            return localise(text.filled(remedy=title, price=" + ".join(prices)) if prices else title)
 
-        self.failure_view.failure_table.show_remedies(
-            {title: describe_remedy(remedy) for title, remedy in remedies.items()}
-        )
+        self.failure_view.show_upgrades({title: describe_remedy(remedy) for title, remedy in remedies.items()})
 
     # --- failures ----------------------------------------------------------------------------------------------------
 
@@ -195,15 +219,23 @@ class DrillTool(ToolDialog):
             else [*self._failed_devices, key]
         )
 
-    def _set_failed_devices(self, keys: Iterable[str]) -> None:
+    def _on_row_selected(self, row: FailureRow) -> None:
+        self._set_failed_devices(row.failure.devices, row.title)
+
+    def _set_failed_devices(self, keys: Iterable[str], title: Text | None = None) -> None:
         self._why_card.dismiss()
         self._failed_devices = failed = tuple(keys)
+        if self._repair_button.hasFocus():  # Otherwise the focus would pass to Close.
+            self.failure_view.failure_table.setFocus()
+        self._repair_button.setEnabled(bool(failed))
         if (drill := self._drill) is not None:
-            self._failure_job.run("", self.windowTitle(), lambda: drill.simulate(failed), self._show_failure)
+            show = partial(self._show_failure, title)
+            self._failure_job.run("", self.windowTitle(), lambda: drill.simulate(failed), show)
 
-    def _show_failure(self, failure: Failure) -> None:
+    def _show_failure(self, row_title: Text | None, failure: Failure) -> None:
         self.failure = failure
-        self.failure_view.show_failure(failure)
+        self._title = row_title or worded_titles([failure.title], is_plain=self.session.plain)[failure.title]
+        self.failure_view.show_failure(failure, self._title)
 
     def _explain_failure(self, anchor: QWidget) -> None:
         failure = self.failure
@@ -221,7 +253,18 @@ class DrillTool(ToolDialog):
             if names
         )
         summary = join_texts((failure.text, *name_lines), "\n\n")
+        if self.session.plain:
+            summary = in_everyday_words(join_texts((*_all_answers(failure), summary), "\n\n"))
         steps = tuple(explanation_step(step, self._assessment, failure.calculations) for step in failure.calculations)
-        title = truncate_line(localise(failure.title), 140)
+        title = truncate_line(localise(self._title), 140)
         self._why_card.open_beside(anchor)
         self._why_card.show_explanation(title, FigureExplanation(summary, steps), self._formatter)
+
+
+def _all_answers(failure: Failure) -> Iterator[Text]:
+    """Yield each question with its answer and evidence, of which a customer's panel shows only the gist."""
+    if not failure.devices:
+        return
+    for question, answer in zip(DRILL_QUESTIONS, drill_answers(failure), strict=True):
+        yield join_texts((question, join_texts((answer.short, answer.evidence), ". ")), " ")
+    yield join_texts((REMEDY_HEADING, failure.remedy), ": ")

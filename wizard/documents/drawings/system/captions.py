@@ -27,7 +27,7 @@ def draw_captions(canvas: Canvas, cluster: Cluster, area: Box, notes: Iterable[T
         else:
             y = canvas.paragraph((area.centre, y), *label, area.width)
             y = canvas.paragraph((area.centre, y + 1), hardware, TITLE, area.width) + 3
-    ports = None if canvas.detail == "page" else words.describe_ports(cluster)
+    ports = words.describe_ports(cluster) if canvas.detail == "overview" else None
     for note in filter(None, (ports, *notes)):
         y = canvas.paragraph((area.centre, y), note, QUIET, area.width) + 1
     return y - 11

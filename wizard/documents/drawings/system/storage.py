@@ -98,7 +98,8 @@ def _describe_state(canvas: Canvas, cluster: Cluster) -> list[Text]:
         return [_STOPPED]
     if storage.is_ceph and not storage.erasure_profile and failure.copies_left < storage.copies:
         counts = {"left": failure.copies_left, "n": storage.copies}
-        return [Text("Ceph runs on {left} of {n:copy|copies}", **counts), Text("{left} of {n:copy|copies}", **counts)]
+        short = Text("{left} of {n:copy|copies}", **counts)
+        return [short] if canvas.is_plain else [Text("Ceph runs on {left} of {n:copy|copies}", **counts), short]
     return []
 
 
