@@ -15,7 +15,7 @@ from tests.support.documents import sample
 from tests.support.documents.once import pdf
 from tests.support.documents.reading import pdf_text
 from wizard.documents.offer.document import offer_document
-from wizard.documents.offer.plain_language import plain_backup
+from wizard.documents.offer.plain_language import describe_greater_site_loss, plain_backup
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.guided.questions import (
     answer_question,
@@ -26,7 +26,7 @@ from wizard.flow.guided.steps import PLAIN_STEPS, new_project
 from wizard.flow.offers import make_offer
 from wizard.flow.project.applications import with_default_applications
 from wizard.flow.project.from_totals import WorkloadTotals, infer_totals, sized_totals, with_totals
-from wizard.flow.project.site_layout import with_site_guest_count, with_site_layout
+from wizard.flow.project.site_layout import with_main_layout, with_site_guest_count, with_site_layout
 from wizard.flow.results.outcome import estimate_price
 from wizard.flow.self_assessment.result import SelectableResult, assess_choices, branches_restart, running_estimate
 from wizard.flow.self_assessment.workload import with_staff_size, without_list
@@ -226,7 +226,8 @@ def test_a_short_budget_is_told_the_gap_to_the_cheapest_design() -> None:
     assert cheapest.total_net < result.selected.estimate.total_net
     gap = f"{cheapest.rounded - 20_000:,.0f} EUR"
     assert str(result.shortfall) == (
-        f"Even “Automatic restart, some data loss” with the simplest parts is about {gap} over your budget."
+        "“No automatic restart” fits your budget. "
+        f"With the simplest parts, “Automatic restart, some data loss” is about {gap} over your budget."
     )
     at_the_limit = choices_for(selectable.projects["cheapest"])
     over_again = choices_for(at_the_limit.projects["backup-both"])
@@ -276,3 +277,12 @@ def test_the_restart_in_branches_is_bought_and_given_up_at_the_shown_price():
         assert after.total == selectable.result.branch_restart.estimate.total_net
         assert branches_restart(after.design) != branches_restart(deal.design)
         deal = after
+
+
+@pytest.mark.slow
+def test_a_dearer_choice_that_loses_more_with_a_site_is_marked() -> None:
+    choices = choices_for(with_main_layout(TWELVE, "standby", ENGLISH)).result.choices
+    cheapest, *_, dearest = sorted(choices, key=lambda choice: choice.estimate.total_net)
+    assert cheapest.design.recovery.site_rpo_minutes < dearest.design.recovery.site_rpo_minutes
+    assert describe_greater_site_loss(dearest, choices) is not None
+    assert describe_greater_site_loss(cheapest, choices) is None

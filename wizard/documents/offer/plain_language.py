@@ -6,7 +6,8 @@ The self-assessment window and the self-assessment report both use these texts.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from fractions import Fraction
 from typing import Final, NamedTuple
 
 from wizard.documents.offer.server_failure import ServerFailure, describe_lost_work
@@ -21,6 +22,7 @@ from wizard.model.results.loads import growth_parameters
 from wizard.model.results.missing_copy import describe_missing_copy
 from wizard.model.results.site_loss import site_failovers
 from wizard.model.sales.offer import Offer, blocker_notice
+from wizard.model.sales.self_assessment import DesignChoice
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Text
 
@@ -151,6 +153,20 @@ def describe_site_failure(design: Design) -> Text | None:
             loss = join_texts((Text("It starts from the last backup."), loss), " ")
         return text.filled(time=approximate_duration(failover.rto_minutes), loss=loss)
     return None
+
+
+def describe_greater_site_loss(choice: DesignChoice, choices: Iterable[DesignChoice]) -> Text | None:
+    """Warn if the loss of a site costs more data than with a cheaper choice, which nobody would expect."""
+    own = _lost_with_site(choice)
+    cheaper = [_lost_with_site(other) for other in choices if other.estimate.total_net < choice.estimate.total_net]
+    if own is not None and any(minutes is not None and minutes < own for minutes in cheaper):
+        return Text("A cheaper choice loses less data here.")
+    return None
+
+
+def _lost_with_site(choice: DesignChoice) -> Fraction | int | None:
+    failovers = () if choice.design is None else site_failovers(choice.design)
+    return failovers[0].rpo_minutes if failovers else None
 
 
 class PlainBackup(NamedTuple):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from wizard.documents.blocks import (
     UNKNOWN_MARK,
@@ -29,6 +29,7 @@ from wizard.documents.offer.parties import build_opening
 from wizard.documents.offer.picture import picture_blocks
 from wizard.documents.offer.plain_language import (
     describe_branch_failure,
+    describe_greater_site_loss,
     describe_growth,
     describe_site_failure,
     describe_sites,
@@ -141,7 +142,7 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
         is_chosen = choice is result.selected
         title = Text("{title} (chosen)", title=choice.title) if is_chosen else choice.title
         columns.append(Column(render(title), is_framed=is_chosen))
-    facts = [_choice_facts(choice) for choice in result.choices]
+    facts = [_choice_facts(choice, result.choices) for choice in result.choices]
     rows = []
     for label in facts[0]:
         if any(of_choice[label] for of_choice in facts):
@@ -152,17 +153,18 @@ def _choice_table(source: DocumentSource, result: SelfAssessment) -> Table:
     return Table(tuple(columns), tuple(rows), keep_together=True, heading_column=0, plain=True, dense=True)
 
 
-def _choice_facts(choice: DesignChoice) -> dict[Text, Text | None]:
+def _choice_facts(choice: DesignChoice, choices: Sequence[DesignChoice]) -> dict[Text, Text | None]:
     design = choice.design
     assert design is not None
     can_promise = design.has_nodes and not design.blockers and design.recovery.shortfall is None
     failure = ServerFailure.of(design) if can_promise else None
+    site_loss = list(filter(None, (describe_site_failure(design), describe_greater_site_loss(choice, choices))))
     return {
         Text("Physical servers"): Text("{n}", n=design.node_count),
         Text("If one fails, work stops"): None if failure is None else failure.duration,
         Text("Work that is lost"): None if failure is None else failure.lost_work,
         Text("In a branch"): None if failure is None else describe_branch_failure(design),
-        Text("If a site is lost"): describe_site_failure(design),
+        Text("If a site is lost"): join_texts(site_loss, " ") if site_loss else None,
         Text("Note"): choice.note,
     }
 

@@ -334,7 +334,8 @@ class FailureExplainer:
             if self.model.external_storage
             else _CRITICAL_KIND_TEXTS
         )
-        *others, last = [kind_texts[kind] for kind in critical_kinds]
+        names = [kind_texts[kind] for kind in critical_kinds]
+        *others, last = names
         kinds = Text("{first} or {last}", first=join_texts(others), last=last) if others else last
         return Answer(Text("Not if another {kinds} fails", kinds=kinds), join_sentences(details))
 

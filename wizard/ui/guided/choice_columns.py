@@ -8,10 +8,15 @@ from typing import Final
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLabel, QWidget
 
-from wizard.documents.offer.plain_language import describe_branch_failure, describe_site_failure
+from wizard.documents.offer.plain_language import (
+    describe_branch_failure,
+    describe_greater_site_loss,
+    describe_site_failure,
+)
 from wizard.documents.offer.server_failure import ServerFailure
 from wizard.flow.results.changes import rounded_difference
 from wizard.flow.self_assessment.result import SelectableResult, branches_restart, has_branch_choice
+from wizard.model.labels.names import join_texts
 from wizard.model.results.design import Design
 from wizard.model.results.failures import NO_PROMISE_NOTICE
 from wizard.model.sales.self_assessment import DesignChoice
@@ -34,6 +39,7 @@ class ChoiceColumns(ColumnTable):
     def __init__(self, columns: Sequence[DesignChoice | Text], selected: DesignChoice, parent: QWidget) -> None:
         super().__init__(max(len(columns), _MIN_SLOTS), parent, framed=columns.index(selected))
         self._selected = selected
+        self._choices = [column for column in columns if isinstance(column, DesignChoice)]
         self.branch_tick: QCheckBox | None = None
         self._add_labels(not_none(selected.design))
         self._shows_budget = any(not column.estimate.fits for column in columns if isinstance(column, DesignChoice))
@@ -47,7 +53,9 @@ class ChoiceColumns(ColumnTable):
 
     def _add_labels(self, design: Design) -> None:
         if design.has_nodes:
-            legend = tr("Main site") if design.per_site else tr("Blue: the share in use. Grey: kept spare.")
+            legend = tr("Each box is a server. Blue is the share in use, grey is spare.")
+            if design.per_site:
+                legend = tr("Servers at the main site")
             label = create_label(legend, "caption", wrap=True)
             label.setContentsMargins(6, 0, 6, 0)
             label.setFixedWidth(LABEL_WIDTH)
@@ -113,7 +121,10 @@ class ChoiceColumns(ColumnTable):
                 widgets.append(self._create_branch_tick(design))
             self._add_cell(_BRANCH, number, widgets)
         if (site := describe_site_failure(design)) is not None:
-            self._add_cell(_SITE, number, [_create_line(site)])
+            warning = describe_greater_site_loss(choice, self._choices)
+            line = _create_line(site if warning is None else join_texts((site, warning), " "))
+            line.setProperty("level", "" if warning is None else "warning")
+            self._add_cell(_SITE, number, [line])
 
     def _create_branch_tick(self, design: Design) -> QWidget:
         self.branch_tick = QCheckBox(tr("Add servers for a restart"))
