@@ -52,7 +52,7 @@ def test_screen_reader_announces_the_effect_of_a_change(tmp_path: Path) -> None:
     assert heard["title"] == "What needs to run?"
     # The first cell, its neighbour, the cell below, and that cell again when the focus returns.
     assert heard["cells"] == [["Name", "application servers"], ["Count", "40"], ["Count", "12"], ["Count", "12"]]
-    assert heard["menus"] == ["New …", "Same as system"]
+    assert heard["menus"] == ["New …", "Use the system’s theme"]
 
 
 @pytest.mark.parametrize("kind", [ScrollArea, ScrollPage, QPlainTextEdit, QTextBrowser])

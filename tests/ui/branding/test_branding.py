@@ -176,7 +176,7 @@ def test_an_invalid_or_too_light_colour_is_reported(open_window: OpenWindow, col
     person.press("Ctrl+A")
     person.press("Del")
     person.settle(tool)
-    assert "meets WCAG AA" in field.field.message
+    assert "easy to read" in field.field.message
 
 
 @pytest.mark.slow

@@ -311,7 +311,7 @@ def test_user_supplied_names_are_shown_as_plain_text(open_window: OpenWindow) ->
 def test_the_theme_can_be_switched(open_window: OpenWindow, theme: Theme) -> None:
     person = open_window()
     menu = person.window.top_bar.mode_button.menu()
-    next(action for action in menu.actions() if action.text() == "Dark").trigger()
+    next(action for action in menu.actions() if action.text() == "Dark theme").trigger()
     try:
         assert themes.colour("paper") == QColor(load_colours(ThemeMode.DARK)["paper"])
         # The theme is applied in steps; nothing is painted until the whole window has the new colours.

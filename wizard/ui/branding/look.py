@@ -97,10 +97,10 @@ class ColourField(QWidget):
         figures = {"found": _format_contrast(ratio), "least": _format_contrast(MIN_CONTRAST)}
         if ratio < MIN_CONTRAST:
             self.field.show_error(
-                tr("Too light: the contrast on white is {found}; WCAG AA requires {least}.", **figures)
+                tr("Too light: the contrast on white is {found}, and readable text needs {least}.", **figures)
             )
         else:
-            self.field.set_hint(tr("Contrast on white {found}: meets WCAG AA.", **figures))
+            self.field.set_hint(tr("The contrast on white is {found}, which is easy to read.", **figures))
 
 
 class FileField(QWidget):
@@ -183,7 +183,7 @@ class AppearanceCard(Card):
         self.company.textEdited.connect(self._on_company)
         self.company.editingFinished.connect(self._editor.end_edit)
         self.company_field = LabelledControl(
-            tr("Company"), self.company, tr("Text placeholder: {name}", name="{{ vendor }}")
+            tr("Company"), self.company, tr("The name that your documents print as the vendor.")
         )
         self.address = create_address_editor()
         self.address.textChanged.connect(self._on_address)

@@ -26,6 +26,26 @@ TEXT_SLOT_LABELS: Final[Mapping[BrandTextKind, Text]] = {
     "terms": Text("Terms"),
     "closing": Text("Last page"),
 }
+_PLACEHOLDER_LABELS: Final = {
+    "vendor": Text("Your company"),
+    "vendor_contact": Text("Your contact person"),
+    "vendor_phone": Text("Your phone number"),
+    "vendor_email": Text("Your email address"),
+    "customer": Text("Customer"),
+    "contact": Text("The customer’s contact person"),
+    "title": Text("Title"),
+    "number": Text("Offer number"),
+    "revision": Text("Revision"),
+    "date": Text("Date"),
+    "valid_until": Text("Valid until"),
+    "topology": Text("Topology"),
+    "once_net": Text("One-off amount, net"),
+    "per_year_net": Text("Yearly amount, net"),
+    "total_net": Text("Total amount, net"),
+    "total_gross": Text("Total amount, gross"),
+    "years": Text("Term in years"),
+    "currency": Text("Currency"),
+}
 
 
 class TextsCard(Card):
@@ -55,7 +75,7 @@ class TextsCard(Card):
             self.language.addItem(name, code)
         self.language.setCurrentIndex(max(self.language.findData(i18n.current_language().code), 0))
         for name in PLACEHOLDERS:
-            self.placeholder_combo.addItem("{{ " + name + " }}", name)
+            self.placeholder_combo.addItem(localise(_PLACEHOLDER_LABELS[name]), name)
         for combo, name, object_name in (
             (self.slot_combo, tr("Text"), "text-place"),
             (self.language, tr("Text language"), "text-language"),
@@ -150,5 +170,5 @@ class TextsCard(Card):
         self.language_changed.emit(self.language_code)
 
     def _on_insert(self) -> None:
-        self.editor.insertPlainText(self.placeholder_combo.currentText())
+        self.editor.insertPlainText("{{ " + self.placeholder_combo.currentData() + " }}")
         self.editor.setFocus()

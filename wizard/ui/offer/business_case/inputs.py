@@ -33,7 +33,7 @@ _PER_YEAR = Text("{currency}/year")
 _WHOLE = NumberCodec(whole=True)
 _YEARS = NumberCodec("years", whole=True)
 _SPECS: Final[Mapping[str, _Spec]] = {
-    "renewal_net": _Spec(Text("Renewal quote"), MoneyCodec(), _PER_YEAR, ("renewal",)),
+    "renewal_net": _Spec(Text("Hypervisor renewal quote"), MoneyCodec(), _PER_YEAR, ("renewal",)),
     "contract_net": _Spec(Text("Current contract"), MoneyCodec(), _PER_YEAR, ("contract",)),
     "contract_until": _Spec(Text("Contract ends on"), DateCodec(), None, ("contract_months",)),
     "refresh_on": _Spec(Text("New hosts due on"), DateCodec(), None, ("refresh_month",)),
