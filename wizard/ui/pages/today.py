@@ -36,7 +36,7 @@ from wizard.ui.widgets.base import (
     is_explicitly_hidden,
 )
 from wizard.ui.widgets.responsive_columns import ResponsiveColumns
-from wizard.ui.widgets.scroll import lay_out_now
+from wizard.ui.widgets.scroll import scroll_into_view
 from wizard.ui.widgets.tab_order import set_visual_tab_order
 
 _LEAD: Final = Text(
@@ -117,22 +117,13 @@ class TodayPage(Page):
             column.addWidget(widget)
         for details in (self.moves.vms, self.bases.settings.content):
             details.setContentsMargins(0, GAP, 0, 0)
-        self.bases.settings.toggled.connect(self._reveal_calculation)
         for row in self.moves.rows.values():
             row.count.toggled.connect(self._reveal_vms)
         return self._vm_cards
 
-    def _reveal_calculation(self) -> None:
-        self._reveal(self.bases.shrink)
-
     def _reveal_vms(self) -> None:
-        self._reveal(self.moves.vms)
-
-    def _reveal(self, details: QWidget) -> None:
-        """Scroll to what has just unfolded, since the cards fill a small screen."""
-        if details.isVisible():
-            lay_out_now(details)
-            self.ensureWidgetVisible(details)
+        if self.moves.vms.isVisible():
+            scroll_into_view(self.moves.vms, self.moves)
 
     def refresh_in_steps(self) -> WorkSteps:
         """Show the project, and the results that are known for it."""

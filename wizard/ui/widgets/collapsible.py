@@ -6,19 +6,22 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.ui.widgets.base import create_button, is_explicitly_hidden
-from wizard.ui.widgets.scroll import lay_out_now
+from wizard.ui.widgets.scroll import lay_out_now, scroll_into_view
 
 
 class CollapsibleSection(QWidget):
     """A link-style title that expands or collapses the content below it."""
 
     toggled = Signal(bool)
+    scrolls_into_view = True
+    """Whether the page scrolls to the content when the user opens it."""
 
     def __init__(self, title: str, *, name: str = "") -> None:
         super().__init__()
         self.button = create_button("", "link", name=name)
         self.button.setCheckable(True)
         self.button.toggled.connect(self._on_toggled)
+        self.button.clicked.connect(self._reveal_content)
         self.column = QVBoxLayout(self)
         self.column.setContentsMargins(0, 0, 0, 0)
         self.column.setSpacing(8)
@@ -44,6 +47,10 @@ class CollapsibleSection(QWidget):
         self._title = title
         self.button.setText(f"{'▾' if self.is_open else '▸'} {title}")
         self.button.setAccessibleName(title)
+
+    def _reveal_content(self) -> None:
+        if self.scrolls_into_view and self.content.isVisible():
+            scroll_into_view(self.content, self.button)
 
     def _on_toggled(self, expanded: bool) -> None:
         self.content.setVisible(expanded)

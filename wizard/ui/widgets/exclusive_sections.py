@@ -11,6 +11,8 @@ from wizard.ui.widgets.fields.project_fields import FoldedSection
 class TabSection(FoldedSection):
     """A section whose button is a tab, so that finding or correcting one of its fields selects it."""
 
+    scrolls_into_view = False
+
     def set_title(self, title: str) -> None:
         self._title = title
         self.button.setText(title)

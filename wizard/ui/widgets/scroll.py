@@ -5,7 +5,7 @@ from __future__ import annotations
 from time import monotonic
 from typing import TYPE_CHECKING, Final
 
-from PySide6.QtCore import QEvent, QSize, Qt
+from PySide6.QtCore import QEvent, QPoint, QSize, Qt
 from PySide6.QtGui import QAccessible, QWheelEvent
 from PySide6.QtWidgets import QApplication, QFrame, QScrollArea, QWidget
 
@@ -13,6 +13,7 @@ from wizard.ui.text.screen_reader import set_accessible_role
 from wizard.ui.theme import SCROLL_BAR_WIDTH
 from wizard.ui.widgets.base import not_none
 
+_REVEAL_MARGIN: Final = 8
 _WHEEL_TIMEOUT_SECONDS: Final = 0.4
 """Time without wheel events after which a scroll gesture counts as finished."""
 
@@ -111,3 +112,22 @@ def lay_out_now(widget: QWidget) -> None:
     while ancestor is not None:
         QApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
         ancestor = ancestor.parentWidget()
+
+
+def scroll_into_view(content: QWidget, link: QWidget) -> None:
+    """Scroll down to show as much of newly opened content as fits, without losing sight of the link above it."""
+    page = content.parentWidget()
+    while page is not None and not isinstance(page, QScrollArea):
+        page = page.parentWidget()
+    if page is None:
+        return
+    lay_out_now(content)
+    viewport = page.viewport()
+    top = content.mapTo(viewport, QPoint()).y()
+    hidden = top + content.height() - viewport.height()
+    if hidden <= 0:
+        return
+    if viewport.isAncestorOf(link):
+        top = min(top, link.mapTo(viewport, QPoint()).y())
+    bar = page.verticalScrollBar()
+    bar.setValue(bar.value() + max(0, min(hidden + _REVEAL_MARGIN, top - _REVEAL_MARGIN)))

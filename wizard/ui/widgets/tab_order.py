@@ -14,9 +14,9 @@ from wizard.ui.widgets.wrapping_row import WrappingRow
 _DIRECT_CHILDREN = Qt.FindChildOption.FindDirectChildrenOnly
 
 
-def set_visual_tab_order(page: QWidget) -> None:
-    """Make Tab follow the page's layout, visiting each field before its glossary button."""
-    for before, after in pairwise((page, *_tab_stops(page))):
+def set_visual_tab_order(page: QWidget, footer: QWidget | None = None) -> None:
+    """Make Tab follow the page's layout, visiting each field before its glossary button, and then its footer."""
+    for before, after in pairwise((page, *_tab_stops(page), *(_tab_stops(footer) if footer else ()))):
         QWidget.setTabOrder(before, after)
 
 
