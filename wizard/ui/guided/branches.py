@@ -77,7 +77,13 @@ class BranchFields(QWidget):
         label = Text("Virtual servers in each?")
         hint = Text("Besides those at the main site. A branch without any needs no hardware.")
         yield LineField(
-            session, f"sites.{row}.guests", label, NumberCodec(whole=True), hint=hint, placeholder="0", accessor=guests
+            session,
+            f"sites.{row}.guests",
+            label,
+            NumberCodec(whole=True),
+            hint=hint,
+            placeholder=tr("for example 2"),
+            accessor=guests,
         )
 
 

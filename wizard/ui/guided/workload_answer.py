@@ -31,7 +31,7 @@ class _DataCodec(SizeCodec):
         return super().to_text(value, language).replace("iB", "B")
 
 
-class WorkloadAnswer(QWidget):
+class WorkloadAnswer(QFrame):
     """Shows the three ways to answer, or else what was read from a list."""
 
     import_requested = Signal()
@@ -68,6 +68,7 @@ class WorkloadAnswer(QWidget):
     def _build_sizes(self) -> QFrame:
         titles = {size: Text("up to {n} staff", n=staff) for size, staff in staff_limits().items()}
         self.sizes = Segments("staff", Text("Go by your size"), titles)
+        self.sizes.setObjectName("staff-sizes")  # Neither is selected at first, so each needs its own frame.
         self.sizes.chosen.connect(self._on_size)
         return self.sizes
 

@@ -143,6 +143,11 @@ class Page(ScrollPage):
         grid.add(add_field, span)
         self.register_refreshable(add_field)
 
+    def set_title(self, text: str) -> None:
+        """Change the heading. A screen reader says it when the focus enters the page."""
+        self.title.setText(text)
+        self.setAccessibleName(text)
+
     def set_lead(self, text: str) -> None:
         """Set the introductory text below the title; empty text hides it."""
         self.lead.setText(text)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.guided.questions import (
     further_answered_questions,
@@ -110,7 +110,7 @@ class QuestionsPage(Page):
         ).without_label()
         self.register_refreshable(self._budget)
         self._budget_hint = create_label("", "caption", wrap=True)
-        answer = QWidget()
+        answer = QFrame()
         row = QHBoxLayout(answer)
         row.setContentsMargins(0, 0, 0, 0)
         row.setSpacing(12)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Final
 
-from PySide6.QtWidgets import QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QVBoxLayout
 
 from wizard.documents.drawings.protection import protection_scene
 from wizard.flow.results.changes import rounded_difference
@@ -49,7 +49,7 @@ class FailureCard(PricedTile):
             self.set_description(tr("No design meets this together with your other requirements."))
 
 
-class FailureCards(QWidget):
+class FailureCards(QFrame):
     """The levels side by side. A click states the answers of one, also if it was assumed."""
 
     def __init__(self, session: Session) -> None:

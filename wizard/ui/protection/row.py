@@ -9,7 +9,7 @@ from typing import Final, cast
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QStandardItemModel
-from PySide6.QtWidgets import QGridLayout, QWidget
+from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 
 from wizard.flow.availability.options import BackupOption
 from wizard.flow.availability.result import BackupFigure
@@ -39,11 +39,12 @@ _FIGURE_WEIGHTS: Final = (8, 9, 11, 7)
 """The shares of the width for the capacity, the restore time, the data loss and the price."""
 
 
-class Row(QWidget):
+class Row(QFrame):
     """A label and a control, with a sentence and optional Details below them."""
 
     def __init__(self, name: str, title: Text, control: QWidget, fields: ConditionalFields | None = None) -> None:
         super().__init__()
+        self.setAccessibleName(localise(title))
         self.fields = fields
         self.sentence = create_label("", "caption", wrap=True)
         self.sentence.setContentsMargins(0, 3, 0, 0)

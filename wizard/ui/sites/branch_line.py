@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final, NamedTuple
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QBoxLayout, QGridLayout, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QBoxLayout, QFrame, QGridLayout, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.guided.steps import StepId
 from wizard.flow.project.branches import (
@@ -83,7 +83,7 @@ class _CountField(LineField):
     is_compact = True
 
 
-class BranchLine(QWidget):
+class BranchLine(QFrame):
     """Several sites on one line have a summary instead of fields."""
 
     removal_requested = Signal(object)
@@ -94,6 +94,7 @@ class BranchLine(QWidget):
         self._session = session
         self._number = number
         self.shape = shape
+        self.setAccessibleName(shape.names[0] if shape.is_named else tr("Branches"))
         self.count: LineField | None = None
         self.vms: RecordFields | None = None
         self._replication: PricedChange | None = None

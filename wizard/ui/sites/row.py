@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QRadioButton, QSizePolicy, QWidget
 
-from wizard.flow.scenarios.site_choices import RowKey, RowPrice
+from wizard.flow.scenarios.site_choices import LAYOUT_TITLES, ROWS_BY_LAYOUT, RowKey, RowPrice
 from wizard.flow.scenarios.site_rows import ROW_TITLES, describe_other_changes, site_row
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -103,7 +103,8 @@ class SiteRowView(QFrame):
         self._name_for_screen_readers()
 
     def _name_for_screen_readers(self) -> None:
-        self.radio.setAccessibleName(self.cells[0].text())
+        layout = next(layout for layout, keys in ROWS_BY_LAYOUT.items() if self.key in keys)
+        self.radio.setAccessibleName(f"{localise(LAYOUT_TITLES[layout])}: {self.cells[0].text()}")
         figures = zip((*FIGURE_TITLES, Text("Price")), self.cells[1:], strict=True)
         texts = [f"{localise(title)}: {label.text()}" for title, label in figures if label.text()]
         texts += (label.text() for label in (*self.remarks, self.obstacle, self.side_changes))

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QHBoxLayout, QSizePolicy, QVBoxLayout, QWidget
 
 from wizard.flow.today.equipment import STORAGE_PATH, is_dated_with_import
 from wizard.model.inputs.project import Project
@@ -80,7 +80,7 @@ class EquipmentCaptions(QWidget):
             label.setText(localise(column.title) if has_year or column.key != "year" else "")
 
 
-class EquipmentRow(QWidget):
+class EquipmentRow(QFrame):
     """The row at one position. It becomes a stored row without being replaced, so that typing can go on."""
 
     removal_requested = Signal(int)

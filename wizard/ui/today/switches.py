@@ -7,7 +7,7 @@ from typing import Final
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QGridLayout, QHBoxLayout, QWidget
+from PySide6.QtWidgets import QFrame, QGridLayout, QHBoxLayout
 
 from wizard.flow.results.outcome import offered_solution
 from wizard.flow.today.prices import TodayPrices
@@ -42,12 +42,13 @@ _SEGMENTS_STRETCH: Final = 5
 _SENTENCE_STRETCH: Final = 3
 
 
-class ExistingSwitches(QWidget):
+class ExistingSwitches(QFrame):
     """A segment for each usual speed, and a sentence on what the selected one means for the design."""
 
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
+        self.setAccessibleName(localise(_TITLE))
         self._prices: SwitchPrices = {}
         self._is_wide = False
         self._is_one_row: bool | None = None
