@@ -22,6 +22,7 @@ def test_the_main_failures_come_first_and_a_customer_reads_no_node():
     assert groups["Main failures"] == ["One server", "One drive", "One existing switch", "Entire server room"]
     assert {"One network card", "Direct link between two servers"} < set(groups["Other single failures"])
     assert groups["Several failures at once"][:2] == ["Another server during the repair", "Two drives in two servers"]
+    assert str(drill.simulate(("lan/1", "lan/2", "node-1")).remedy) == "Repair the node. Replace the switches"
 
 
 def test_networks_stay_where_two_titles_would_read_alike():

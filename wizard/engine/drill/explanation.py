@@ -320,7 +320,7 @@ class FailureExplainer:
     def further_failure_answer(self, critical_kinds: Sequence[DeviceKind]) -> Answer:
         """Answer “May something else fail?”."""
         if self.outcome.causes_outage:
-            return Answer(Text("No"), Text("Some VMs are already out of service."))
+            return Answer(Text("No"), Text("VMs are already out of service."))
         if not critical_kinds and (self.model.assumed_cables or self.model.storage_is_unspecified):
             return Answer(Text("Yes"), Text("One more failure is tolerated, as far as drives and cabling are known."))
         if not critical_kinds:
@@ -407,9 +407,18 @@ class FailureExplainer:
             return Text("Bring the nodes back online one at a time")
         if outcome.failed in map(frozenset, model.cables_by_card.values()):
             return Text("Replace the network card or its cables")
-        if set(self.kinds) == {"switch"} and len(self.kinds) > 1:
-            return Text("Replace the switches")
-        return next((text for kind, text in _REPAIR_TEXTS.items() if kind in self.kinds), Text("No action required"))
+        return self._describe_repairs()
+
+    def _describe_repairs(self) -> Text:
+        """Name each kind of device to repair, since the first alone may not end an outage."""
+        repairs = {kind: text for kind, text in _REPAIR_TEXTS.items() if kind in self.kinds}
+        if self.kinds.count("switch") > 1:
+            repairs["switch"] = Text("Replace the switches")
+        # The texts for these two say that they can wait, so they stand only alone.
+        urgent = [text for kind, text in repairs.items() if kind not in ("witness", "backup-server")]
+        if len(urgent) > 1:
+            return join_texts(urgent, ". ")
+        return next(iter(repairs.values()), Text("No action required"))
 
     def technical_details(self, cores: int, memory: int) -> Iterator[Text]:
         """Yield sentences on votes, copies, fill, cores and memory."""

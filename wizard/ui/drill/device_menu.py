@@ -33,6 +33,8 @@ class DeviceMenu(QMenu):
         super().__init__(parent)
         titles = worded_titles(list(_GROUPS), is_plain=is_plain)
         self._submenus = {kinds: self.addMenu(localise(titles[title])) for title, kinds in _GROUPS.items()}
+        for submenu in self._submenus.values():
+            submenu.setProperty("role", "ticks")
         self.device_actions: dict[str, QAction] = {}
 
     def show_devices(self, devices: Sequence[Device], failed: Container[str]) -> None:

@@ -248,7 +248,7 @@ class DrillTool(ToolDialog):
             for node in failure.nodes
         ]
         name_lines = (
-            Text("{text}", text=f"{localise(title)}: {truncate_line(', '.join(names), _MAX_NAME_LIST_LENGTH)}")
+            Text("{text}", text=f"{localise(title)}: {truncate_line(', '.join(sorted(names)), _MAX_NAME_LIST_LENGTH)}")
             for title, names in lists
             if names
         )
