@@ -128,7 +128,7 @@ def _budget_notes(source: DocumentSource, result: SelfAssessment) -> Iterator[Bl
         return
     texts = []
     if result.cheapest is not None and result.cheapest.total_net < result.selected.estimate.total_net:
-        texts.append(Text("It costs {price}.", price=result.cheapest.price))
+        texts.append(Text("With simpler parts, the price would be {price}.", price=result.cheapest.price))
     for way in result.concessions:
         texts.append(Text("“{title}”: {price}.", title=way.text, price=way.estimate.price))
         texts += filter(None, [way.consequence])

@@ -111,9 +111,10 @@ class ChoiceColumns(ColumnTable):
             self._add_cell(_SERVER, number, [_create_line(design.recovery.shortfall or NO_PROMISE_NOTICE)])
             return
         failure = ServerFailure.of(design)
-        self._add_cell(
-            _SERVER, number, [_create_line(failure.work_stops, "label"), _create_line(failure.data_loss)], bottom=10
-        )
+        lines: list[QWidget] = [_create_line(failure.work_stops, "label"), _create_line(failure.data_loss)]
+        if not failure.has_reserve and design.standby is not None:
+            lines.append(_create_line(Text("Instead of waiting, you can switch to the standby site."), "caption"))
+        self._add_cell(_SERVER, number, lines, bottom=10)
         if (in_branch := describe_branch_failure(design)) is not None:
             widgets: list[QWidget] = [_create_line(in_branch)]
             if choice is self._selected and has_branch_choice(design):

@@ -57,7 +57,7 @@ class QuestionsPage(Page):
     def create_cards(self) -> Iterator[QWidget]:
         """Yield the questions and the place for further answers."""
         self._card = Card()
-        self._card.body.setSpacing(12)
+        self._card.body.setSpacing(9)
         self.workload = WorkloadAnswer(self.session)
         self.workload.import_requested.connect(self.import_requested)
         self.register_refreshable(self.workload)
