@@ -181,8 +181,7 @@ class DocumentSource:
     @property
     def has_workload(self) -> bool:
         """Whether any VMs or data are known. Otherwise, a figure that is calculated from them means nothing."""
-        demand = self.offer.assessment.demand
-        return bool(demand.guests or demand.disk_bytes)
+        return self.offer.assessment.demand.has_workload
 
     @cached_property
     def calculations(self) -> tuple[Calculation, ...]:

@@ -152,19 +152,25 @@ def _drive_set_proof(subject: str, label: Text, counts: list[int], sizes: list[i
 
 
 def installed_port_proofs(groups: Sequence[NodeGroup], in_use: Sequence[Proof]) -> Iterator[Proof]:
-    """Yield the Ethernet ports of the cards, as far as there are more than are in use."""
+    """Yield the Ethernet ports of the cards at every speed, if there are more than are in use."""
     if not groups:
         return
     installed = [_count_ethernet_ports(group) for group in groups]
     label = Text("Ethernet ports per server, including unused ones")
+    by_speed = []
+    has_unused = False
     for gbps, connector in installed[0]:
         counts = [counter[gbps, connector] for counter in installed]
         kinds = frozenset(("ethernet", connector.casefold()))
         used = (proof.amount.number for proof in in_use if proof.amount and (proof.speed, proof.kinds) == (gbps, kinds))
-        if min(counts) > max(used, default=0):
+        unused = min(counts) - max(used, default=0)
+        has_unused = has_unused or unused > 0
+        if min(counts) and unused >= 0:
             value = Text("{n} × {gbps} Gbit/s {connector}", n=min(counts), gbps=gbps, connector=connector)
             proof = per_server_proof("ports", "network", label, counts, kinds=kinds, speed=gbps)
-            yield replace(proof, value=value, key=f"installed ports/{gbps}/{connector}")
+            by_speed.append(replace(proof, value=value, key=f"installed ports/{gbps}/{connector}"))
+    if has_unused:
+        yield from by_speed
     totals = [counter.total() for counter in installed]
     most_used = max((proof.amount.number for proof in in_use if proof.amount), default=0)
     if min(totals) > most_used:

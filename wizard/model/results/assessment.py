@@ -69,6 +69,11 @@ class DemandSummary:
     reserve_percent: Exact | None = None
     """Reserve added to measured usage; null if sizing is based on allocated resources."""
 
+    @property
+    def has_workload(self) -> bool:
+        """Whether any VMs or data are known."""
+        return bool(self.guests or self.disk_bytes)
+
 
 @dataclass(frozen=True, slots=True)
 class JudgedTopology:

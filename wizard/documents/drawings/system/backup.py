@@ -30,7 +30,10 @@ def _describe_backup(canvas: Canvas, design: Design, servers: BackupServers) -> 
     interval = words.backup_interval(design)
     if design.backup is None or canvas.is_plain:
         return [interval]
-    return [join_texts((Text("{size:capacity}", size=design.backup.usable_bytes), interval)), interval]
+    size = words.describe_usable_size(design.backup.usable_bytes, has_vms=design.backup.has_vms)
+    if design.backup.has_vms:
+        return [join_texts((size, interval)), interval]
+    return [join_texts((size, interval)), size, interval]
 
 
 def _draw_box(canvas: Canvas, column: Box, title: Text, detail: Text, servers: BackupServers | None = None) -> Box:
