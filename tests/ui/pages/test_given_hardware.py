@@ -32,7 +32,7 @@ def test_specified_hardware_shows_what_remains_after_a_failure_and_leads_to_the_
     for step in StepId:
         person.go(step)
         assert person.step(step).state == "done", step
-        assert not re.search(r"\b0\sVMs", person.words(person.window) + person.step(step).note), step
+        assert not re.search(r"\b0\s(VMs|of|MiB)", person.words(person.window) + person.step(step).note), step
 
 
 def test_totals_of_physical_cores_lead_to_the_hardware_in_the_open_project(person):

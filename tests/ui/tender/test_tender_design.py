@@ -87,7 +87,7 @@ def test_totals_lead_to_design_instead_of_the_smallest_nodes(
     person.click(person.found(QPushButton, "specify-hardware"))
     person.wait()
     assert person.window.view.step == "design"
-    person.window.tools.open_tender()
+    person.click(person.found(QPushButton, "back-to-tender"))
     wait_until_idle(person)
     assert [cell_text(current_tool(person), row, "status") for row in range(2)] == ["Not met"] * 2
     assert cell_text(current_tool(person), 1, "offered") == "No backup server"

@@ -13,6 +13,7 @@ from wizard.model.results.loads import Load, pool_loads, resource_loads
 from wizard.model.sales.offer import blocker_notice
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.money import ZERO, round_to_digits, round_to_whole
+from wizard.model.values.scales import GIB
 from wizard.model.values.text import Text
 
 
@@ -74,6 +75,15 @@ def rounded_difference(net: Decimal) -> Text:
 def storage_figure_key(medium: str) -> str:
     """Return the key of the panel figure for a pool; the only pool of a design has no medium."""
     return f"storage-{medium}" if medium else "storage"
+
+
+def describe_available(key: str, load: Load) -> Text:
+    """Return what a figure has available, which is shown instead of its load if there are no VMs."""
+    if key == "cores":
+        return Text("{n:number}", n=load.there)
+    if key == "memory":
+        return Text("{n:number} GiB", n=load.there // GIB)
+    return Text("{size:sold} ({size:size})", size=load.there)
 
 
 def figure_loads(design: Design) -> dict[str, Load]:

@@ -13,13 +13,12 @@ from PySide6.QtWidgets import QHBoxLayout, QLabel
 from wizard.documents.formatting import Formatter
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.configurator.rows import shown_site
-from wizard.flow.results.changes import storage_figure_key
+from wizard.flow.results.changes import describe_available, figure_loads, storage_figure_key
 from wizard.model.labels.names import POOL_LABELS
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.design import Design
 from wizard.model.results.loads import Load, fastest_growth, growth_parameters, pool_loads, resource_loads, used_share
 from wizard.model.results.runway import RESOURCE_LABELS, first_limit, runway_label
-from wizard.model.values.scales import GIB
 from wizard.model.values.text import Text
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import Card, create_label, set_style_property
@@ -92,7 +91,7 @@ class LoadCard(Card):
         """Show the loads of the cluster that the hardware rows describe."""
         (_, years) = growth_parameters(assessment)
         (_, design) = shown_site(whole, scope)
-        if not (assessment.demand.guests or assessment.demand.disk_bytes):
+        if not assessment.demand.has_workload:
             self._show_capacities(design)
             return
         loads = resource_loads(design)
@@ -134,17 +133,12 @@ class LoadCard(Card):
         self.heading.setText(localise(heading))
         self.heading.setToolTip("")
         self.caption.hide()
-        shown = {
-            "cores": Text("{n:number}", n=compute.cores_after_failure),
-            "memory": Text("{n:number} GiB", n=compute.memory_after_failure_bytes // GIB),
-        }
-        if design.storage.specified:
-            for pool in pool_loads(design):
-                shown[storage_figure_key(pool.medium)] = Text("{size:sold} ({size:size})", size=pool.there)
+        loads = figure_loads(design)
+        shown = list(loads) if design.storage.specified else ["cores", "memory"]
         for key, button in self.buttons.items():
             button.setVisible(key in shown)
             if key in shown:
-                button.show_capacity(shown[key])
+                button.show_capacity(describe_available(key, loads[key]))
         _align([self.buttons[key].name for key in shown])
         _align([self.buttons[key].value for key in shown])
 

@@ -212,7 +212,7 @@ class HardwareCard(Card):
             self._capacity_link = create_button(tr("Capacity …"), "link", name="backup-capacity")
             self._capacity_link.setAccessibleDescription(localise(PART_LABELS["backup"]))
             self._capacity_link.clicked.connect(self._on_capacity)
-            controls.addWidget(self._capacity_link)
+            heading.insertWidget(heading.indexOf(self.headers["backup"].state) + 1, self._capacity_link)
         elif row.key in self._details:
             controls.addWidget(
                 self._details[row.key], all(pin in (*_COUNT_NAMES, "memory_per_node", "erasure") for pin in row.pins)
