@@ -44,7 +44,10 @@ def propose_products(offer: Offer, language: Language) -> list[ProductName]:
         if not _PART_NUMBER.fullmatch(number):
             product = example
             number = first.article.number
-        title = title_on_bill(first.key, first.text).render(language)
+        generic = title_on_bill(first.key, first.text)
+        title = generic.render(language)
+        if product and str(generic).endswith(" or equal"):  # The product replaces “PM9A3 or equal”.
+            title = title.rpartition(", ")[0] or title
         products.append(ProductName(tuple(lines), ", ".join(filter(None, (title, product.rstrip(",")))), number))
     return products
 
