@@ -14,7 +14,7 @@ from wizard.documents.offer.server_contents import shorter_warranties
 from wizard.flow.offer.order_checks import row_name
 from wizard.flow.offer.send_checks import describe_binding_examples
 from wizard.model.inputs.tender import MET_STATUSES, Answer, Requirement
-from wizard.model.labels.names import abbreviate_names, join_texts
+from wizard.model.labels.names import join_texts, name_requirements
 from wizard.model.sales.offer import Offer
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Language, Text
@@ -82,8 +82,8 @@ def answer_tasks(answers: Sequence[Answer]) -> Iterator[BidTask]:
         elif answer.status is None and "answer" not in answer.kept:
             without_yes[Text("Still open")].append(row)
     for title, rows in without_yes.items():
-        text = Text("Requirement {names}. A scored row does not exclude the bid.")
-        yield BidTask("compare", text.filled(names=abbreviate_names([row.name for row in rows])), title, row=rows[0])
+        text = Text("{rows:title}. A scored row does not exclude the bid.")
+        yield BidTask("compare", text.filled(rows=name_requirements([row.name for row in rows])), title, row=rows[0])
 
 
 def price_tasks(offer: Offer, language: Language) -> Iterator[BidTask]:
