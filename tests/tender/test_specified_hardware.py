@@ -11,19 +11,26 @@ from tests.support.days import DAY
 from tests.support.tender.answers import PROJECT
 from tests.support.tender.fitting import EMPTY, offer_of, write_list
 from wizard.cli import main
+from wizard.documents.offer.storage_summary import describe_storage
 from wizard.documents.proofs.collect import collect_proofs
 from wizard.flow.project.given_hardware import FIRST_HARDWARE, with_stated_standard
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answer, with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer, RequirementList
+from wizard.model.labels.names import name_requirements
+from wizard.model.results.capacity_summary import backup_row
+from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import write_project
-from wizard.tender.answers import answer_requirements, set_bidder_answer
-from wizard.tender.confirmation import record_figures
+from wizard.tender.advice_text import describe_fix
+from wizard.tender.answers import answer_requirements, confirm_answers, set_bidder_answer
+from wizard.tender.citing import with_status
+from wizard.tender.confirmation import design_digest, record_figures
 from wizard.tender.fact_card import brief_fact, usual_facts
 from wizard.tender.fit_design import DesignFitter, DesignFix, apply_fix
 from wizard.tender.importer.read import read_requirements
-from wizard.tender.row_states import row_state
+from wizard.tender.products import propose_products
+from wizard.tender.row_states import describe_offered, row_state
 from wizard.tender.unconfirmed import describe_unconfirmed
 
 pytestmark = pytest.mark.slow
@@ -123,7 +130,8 @@ def test_confirming_shows_changed_figures_and_own_numbers(tmp_path: Path) -> Non
     assert list(map(str, lines)) == [
         "Requirement 1: “Ample memory” Total memory of all servers: now 768 GiB.",
         "Requirement 2: “Redundant fans” You wrote: “It has 6 fans.”",
-        "Answers without a changed figure or a number in your own words: 1",
+        "You also confirm 1 other answer (requirement 3). "
+        "No figure cited there has changed, but Rackwright cannot check your own statements.",
     ]
 
 
@@ -144,3 +152,54 @@ def test_the_workbook_states_no_demand_without_vms(tmp_path: Path) -> None:
     for words in ("planning period", "required by", "evacuation", "Growth"):
         assert words not in labels
     assert {"Needed_bytes", "Calc_demand_vcpus"} <= set(load_workbook(workbook).defined_names)
+
+
+def test_a_bid_without_vms_qualifies_its_figures() -> None:
+    offer = offer_of(with_answers(SPECIFIED, {"preferences.nodes_per_site": 4, "backup.min_capacity": "60 TB"}))
+    labels = {proof.key: str(proof.label) for proof in collect_proofs(offer)}
+    assert "VMs" not in labels["failures"]
+    assert "may be longer" in labels["restart/automatic"]
+    assert "assumed" in labels["oldest"]
+    assert "Corosync" in labels["quorum"]
+    assert {"installed ports/25/SFP28", "installed ports/1/RJ45"} <= labels.keys()
+    assert backup_row(offer.design).load is None
+    assert " TB) of usable storage" in str(next(describe_storage(offer.design)))
+    assert any("read-intensive, Samsung PM893" in product.text for product in propose_products(offer, ENGLISH))
+
+
+@pytest.mark.parametrize(
+    ("row", "change", "key"),
+    [
+        (BACKUP_ROW, {"backup.min_capacity": "60 TB"}, "backup space"),
+        ("Support and subscription for 5 years.", {"budget.subscription_years": 5}, "subscription"),
+    ],
+)
+def test_an_early_yes_is_shown_and_cites_the_fixed_figure(
+    tmp_path: Path, row: str, change: dict[str, object], key: str
+) -> None:
+    def confirmed(project: Project) -> Project:
+        offer = offer_of(project)
+        return confirm_answers(project, rows.requirements, design_digest(offer.design), collect_proofs(offer))
+
+    rows = read_requirements(write_list(tmp_path, row))
+    hardware = design_digest(offer_of(SPECIFIED).design)
+    project = with_status(SPECIFIED, answers_of(SPECIFIED, rows)[0], hardware, "fulfilled")
+    (early,) = answers_of(project, rows)
+    assert (row_state(early), early.is_unconfirmed) == ("missed", False)
+    assert str(describe_offered(early)).startswith("You answered yes; ")
+    project = with_answers(confirmed(project), change)
+    assert row_state(answers_of(project, rows)[0]) == "check"
+    (final,) = answers_of(confirmed(project), rows)
+    assert (row_state(final), [proof.key for proof in final.proofs]) == ("yes", [key])
+
+
+@pytest.mark.parametrize(("row", "words"), [(BACKUP_ROW, "60 TB of backup"), ("Redundant fans", "as a witness")])
+def test_a_proposal_names_its_further_servers(tmp_path: Path, row: str, words: str) -> None:
+    rows = read_requirements(write_list(tmp_path, "At least 4 servers", row))
+    proposal = DesignFitter(EMPTY, bundled_sizer(), DAY).advise(rows, states_standard=True).proposal
+    assert words in str(describe_fix(proposal, bundled_sizer().catalogue.parts))
+    assert (proposal.scenario.changes["preferences.nodes_per_site"], proposal.unmet) == (4, ())
+
+
+def test_a_few_requirements_are_all_named() -> None:
+    assert str(name_requirements(["6", "7", "8"])) == "requirements 6, 7 and 8"

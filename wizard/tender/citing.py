@@ -9,7 +9,7 @@ from wizard.model.inputs.tender import MAX_CITED_FACTS, MET_STATUSES, Answer, An
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.answers import MAX_HINTS, change_bidder_answer
-from wizard.tender.confirmation import record_figures
+from wizard.tender.confirmation import AWAITED_BACKUP, record_figures
 from wizard.tender.feature_statements import bundled_statements, find_statement
 
 
@@ -25,6 +25,14 @@ def hinted_facts(answer: Answer) -> tuple[Proof, ...]:
     statement = find_statement(answer.requirement)
     facts = answer.hinted if statement is None else (statement.fact, *answer.hinted)
     return _distinct(facts)[:MAX_HINTS]
+
+
+def short_facts(answer: Answer) -> tuple[Proof, ...]:
+    """Return the figures that contradict a yes."""
+    if not (answer.is_missed or answer.falls_short):
+        return ()
+    sizes = tuple(fact for fact in answer.hinted if fact.amount and fact.amount.unit in ("bytes", "gigahertz"))
+    return answer.short_cited or (sizes if not answer.is_missed else ()) or answer.hinted
 
 
 def ticked_facts(project: Project, answer: Answer) -> tuple[Proof, ...]:
@@ -64,6 +72,11 @@ def with_status(project: Project, answer: Answer, hardware: str, status: AnswerS
         if not facts and answer.is_understood:
             facts = answer.hinted
     copied = record_figures(facts[:MAX_CITED_FACTS])
+    if status in MET_STATUSES and not (copied or answer.is_understood or answer.is_explained):
+        # The figure that contradicts this yes becomes its evidence once the design is fixed.
+        copied = record_figures(short_facts(answer)[:MAX_CITED_FACTS])
+        if answer.missing_backup is not None:
+            copied = (AWAITED_BACKUP,)
     return change_bidder_answer(project, answer.requirement, hardware=hardware, status=status, copied=copied)
 
 

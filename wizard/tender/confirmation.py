@@ -29,6 +29,8 @@ from wizard.tender.feature_statements import statement_facts
 _DIGEST_LENGTH: Final = 16
 _DECIMAL_SIZE: Final = re.compile(r" \([\d.,]+ TB\)")
 """As in “17.63 TiB (19.3 TB)”. Stored digests were taken without it."""
+AWAITED_BACKUP: Final = CopiedFigure(key="backup space", digest="0" * _DIGEST_LENGTH)
+"""Cites the capacity of a backup that the bid does not have yet. No value has this digest, so it must be confirmed."""
 
 
 def hardware_digest(configuration: Configuration) -> str:
@@ -46,6 +48,11 @@ def record_figures(proofs: Iterable[Proof]) -> tuple[CopiedFigure, ...]:
     values = {proof.key: _DECIMAL_SIZE.sub("", str(proof.value)) for proof in proofs}
     digests = {key: sha256(value.encode()).hexdigest()[:_DIGEST_LENGTH] for key, value in values.items()}
     return tuple(CopiedFigure(key=key, digest=digest) for key, digest in sorted(digests.items()))
+
+
+def seen_figures(stored: TenderAnswer) -> tuple[CopiedFigure, ...]:
+    """Return the copied figures that had a value when the answer was given."""
+    return tuple(figure for figure in stored.copied if figure != AWAITED_BACKUP)
 
 
 def copied_proofs(stored: TenderAnswer | None, proofs: Iterable[Proof]) -> tuple[Proof, ...]:

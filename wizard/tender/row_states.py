@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, Literal
 
-from wizard.model.inputs.tender import MET_STATUSES, Answer, Proof, RequirementClass
+from wizard.model.inputs.tender import MET_STATUSES, Answer, RequirementClass
 from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 from wizard.tender.answers import NO_BACKUP_SERVER, describe_answer_status
-from wizard.tender.citing import has_fixed_facts
+from wizard.tender.citing import has_fixed_facts, short_facts
 from wizard.tender.fact_card import brief_fact
 
 RowState = Literal["proven", "yes", "no", "check", "missed", "open"]
@@ -42,14 +42,6 @@ def row_state(answer: Answer) -> RowState:
     return "yes" if answer.status in MET_STATUSES else "no"
 
 
-def short_facts(answer: Answer) -> tuple[Proof, ...]:
-    """Return the figures that contradict a yes."""
-    if not (answer.is_missed or answer.falls_short):
-        return ()
-    sizes = tuple(fact for fact in answer.hinted if fact.amount and fact.amount.unit in ("bytes", "gigahertz"))
-    return answer.short_cited or (sizes if not answer.is_missed else ()) or answer.hinted
-
-
 def describe_offered(answer: Answer) -> Text:
     """Return the cited values, or else the bidder's words. An unusual answer or a question comes first."""
     facts = answer.proofs
@@ -65,4 +57,6 @@ def describe_offered(answer: Answer) -> Text:
     is_written = answer.status is None and "answer" in answer.kept
     if answer.status not in (None, "fulfilled", "not") or is_written or answer.asks_scope or answer.asks_machine:
         texts.insert(0, describe_answer_status(answer))
+    elif answer.is_contradicted:
+        texts.insert(0, Text("You answered yes"))
     return join_texts(texts, "; ")

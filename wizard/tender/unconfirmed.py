@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.tender import Answer, Proof, TenderAnswer
-from wizard.model.labels.names import join_texts
+from wizard.model.labels.names import join_texts, name_requirements
 from wizard.model.values.text import Text
-from wizard.tender.confirmation import copied_proofs, record_figures
+from wizard.tender.confirmation import copied_proofs, record_figures, seen_figures
 
 
 def describe_unconfirmed(answers: Sequence[Answer], project: Project, proofs: Sequence[Proof]) -> Iterator[Text]:
     """Yield each row with a changed figure or a number in the bidder's words, and then how many others there are."""
-    others = 0
+    others = []
     for answer in answers:
         row = answer.requirement
         stored = row.own_answer(project.tender)
@@ -26,9 +26,13 @@ def describe_unconfirmed(answers: Sequence[Answer], project: Project, proofs: Se
                 reasons=join_texts(reasons, " "),
             )
         else:
-            others += 1
+            others.append(row.name)
     if others:
-        yield Text("Answers without a changed figure or a number in your own words: {n}", n=others)
+        text = Text("You also confirm {n:other answer|other answers} ({rows}).")
+        if len(others) == len(answers):
+            text = Text("You confirm {n:answer|answers} ({rows}).")
+        reason = Text("No figure cited there has changed, but Rackwright cannot check your own statements.")
+        yield join_texts((text.filled(n=len(others), rows=name_requirements(others)), reason), " ")
 
 
 def _changed_figures(stored: TenderAnswer | None, proofs: Sequence[Proof]) -> Iterator[Text]:
@@ -40,7 +44,7 @@ def _changed_figures(stored: TenderAnswer | None, proofs: Sequence[Proof]) -> It
     changed += (proof for proof in proofs if proof.key in stored.figures)
     for proof in changed:
         yield Text("{name}: now {value}.", name=proof.label, value=proof.value)
-    if len(cited) < len(stored.copied) or set(stored.figures) - {proof.key for proof in changed}:
+    if len(cited) < len(seen_figures(stored)) or set(stored.figures) - {proof.key for proof in changed}:
         yield Text("A cited fact is no longer in the bid.")
 
 

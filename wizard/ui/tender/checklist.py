@@ -16,12 +16,13 @@ from wizard.flow.offer.bid_terms import BID_TERMS, check_binding_date
 from wizard.flow.offer.open_points import open_points
 from wizard.flow.offer.order_checks import GENERIC_PRODUCT
 from wizard.model.inputs.tender import Answer, Requirement
-from wizard.model.labels.names import abbreviate_names
+from wizard.model.labels.names import name_requirements
 from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.tender.answers import NO_BACKUP_SERVER
+from wizard.tender.citing import short_facts
 from wizard.tender.products import ProductName, propose_products
-from wizard.tender.row_states import row_state, short_facts
+from wizard.tender.row_states import row_state
 from wizard.tender.tasks import BidTask, TaskPlace
 from wizard.ui.offer.documents.confirmation import PriceConfirmation
 from wizard.ui.state.session import Session
@@ -168,14 +169,14 @@ class BidChecklist(ScrollPage):
             (unclear, Text("It is unclear whether {n:row is|rows are} a must."), (classify,)),
         ):
             if rows:
-                names = tr("Requirement {names}", names=abbreviate_names([row.requirement.name for row in rows]))
+                names = tr("{text:title}", text=name_requirements([row.requirement.name for row in rows]))
                 show = self._show_row(rows[0].requirement)
                 yield CheckLine(localise(title.filled(n=len(rows))), names, (show, *actions))
 
     def _missed_line(self, answer: Answer) -> CheckLine:
         row = answer.requirement
         fix = self._advisor.fix_for(answer)
-        title = tr("{name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
+        title = tr("Requirement {name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
         reasons = list(map(describe_fact, short_facts(answer)))
         if answer.missing_backup is not None:
             reasons.append(localise(NO_BACKUP_SERVER))

@@ -18,9 +18,17 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.tender.advice_text import describe_question
 from wizard.tender.answers import ANSWER_STATUS_LABELS, change_bidder_answer, confirm_answers, set_bidder_answer
-from wizard.tender.citing import has_fixed_facts, hinted_facts, ticked_facts, toggle_fact, with_status, with_words
+from wizard.tender.citing import (
+    has_fixed_facts,
+    hinted_facts,
+    short_facts,
+    ticked_facts,
+    toggle_fact,
+    with_status,
+    with_words,
+)
 from wizard.tender.figure_links import describe_link
-from wizard.tender.row_states import row_state, short_facts
+from wizard.tender.row_states import row_state
 from wizard.tender.suggestions import Suggestion
 from wizard.ui.state.session import Session
 from wizard.ui.tender.action_row import Action, ActionRow, Prompt
@@ -193,7 +201,8 @@ class RowCard(Card):
         if answer.asks_scope:
             return Prompt(localise(describe_question(answer, with_figures=False)), self._scope_actions())
         if state == "missed":
-            return self._advisor.fix_for(answer)._replace(lead=tr("Not met"))
+            lead = tr("Not met despite your yes") if answer.is_contradicted else tr("Not met")
+            return self._advisor.fix_for(answer)._replace(lead=lead)
         return None
 
     def _scope_actions(self) -> Sequence[Action]:
