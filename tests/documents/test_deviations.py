@@ -39,5 +39,7 @@ def test_pdf_workbook_and_terminal_state_the_same_deviations(tmp_path, capsys, e
     reason = without_spaces("To lower the price, we have departed from our standard.")
     forced = [without_spaces(deviation.text) for deviation in deviations if deviation.cause is None]
     savings = "".join(without_spaces(deviation.text) for deviation in deviations if deviation.cause)
-    assert re.search(".*".join(map(re.escape, [without_spaces("Before you order"), *forced, reason + savings])), pdf)
+    # A deviation that is also a warning stands among the warnings, and so before the others.
+    for text in forced:
+        assert re.search(".*".join(map(re.escape, [without_spaces("Before you order"), text, reason + savings])), pdf)
     assert pdf.count(reason) == 1
