@@ -14,9 +14,16 @@ from wizard.ui.widgets.wrapping_row import WrappingRow
 _DIRECT_CHILDREN = Qt.FindChildOption.FindDirectChildrenOnly
 
 
-def set_visual_tab_order(page: QWidget, footer: QWidget | None = None) -> None:
-    """Make Tab follow the page's layout, visiting each field before its glossary button, and then its footer."""
-    for before, after in pairwise((page, *_tab_stops(page), *(_tab_stops(footer) if footer else ()))):
+def set_visual_tab_order(page: QWidget) -> None:
+    """Make Tab follow the page's layout, visiting each field before its glossary button."""
+    for before, after in pairwise((page, *_tab_stops(page))):
+        QWidget.setTabOrder(before, after)
+
+
+def put_footer_after(page: QWidget, footer: QWidget) -> None:
+    """Make Tab go from the last control that a page shows to its footer."""
+    shown = [stop for stop in _tab_stops(page) if stop.isVisible()]
+    for before, after in pairwise((*shown[-1:], *_tab_stops(footer))):
         QWidget.setTabOrder(before, after)
 
 
