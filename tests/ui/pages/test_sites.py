@@ -180,6 +180,9 @@ def test_a_half_typed_branch_stores_no_vms_and_follows_its_line(open_window):
     assert session.project.workload.groups == groups
     assert "a row is incomplete" in str(blocking_problems(session)[0])
     person.go(StepId.SITES)
+    assert person.focus() is person.line("sites:branch.1.vms.memory")
+    person.fill("sites:branch.1.count", "6")
+    assert session.project.sites[-1].count == 6
     person.click(person.found(QPushButton, "branch-remove-0"))
     assert "3 VMs now run at the main site." in person.words()
     person.line("sites:branch.0.vms.memory").setFocus()

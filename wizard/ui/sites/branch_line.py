@@ -82,6 +82,10 @@ class LineShape(NamedTuple):
 class _CountField(LineField):
     is_compact = True
 
+    def _parses_to_current_value(self, text: str) -> bool:
+        # An emptied field means one branch. Filling that in at once would turn the next 8 into 18.
+        return self.value() == 1 if not text else super()._parses_to_current_value(text)
+
 
 class BranchLine(QFrame):
     """Several sites on one line have a summary instead of fields."""
