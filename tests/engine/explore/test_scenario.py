@@ -25,7 +25,7 @@ from wizard.persistence.rulebook import bundled_rulebook
 
 
 def size(project: Project) -> Assessment:
-    return assess(project, minimal_catalogue(), bundled_rulebook(), DAY, design_only=True)
+    return assess(project, minimal_catalogue(), bundled_rulebook(), DAY)
 
 
 def run(changes: dict[str, object]) -> Comparison:

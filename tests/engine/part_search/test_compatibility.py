@@ -124,7 +124,7 @@ def test_switch_ports_and_cable_connectors_match_the_links(found, catalogue):
                         (port_group.gbps, port_group.connector)
                         for port_group in switch.ports
                         if port_group.gbps == link.gbps
-                        or (port_group.gbps, link.gbps, link.network) == (25, 10, "uplink")
+                        or (link.network == "uplink" and (port_group.gbps, link.gbps) in {(25, 10), (25, 1), (10, 1)})
                     )
                 ] += link.count
         assert all(ports[kind] >= number for kind, number in used.items())

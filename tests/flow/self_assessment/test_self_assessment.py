@@ -28,6 +28,7 @@ from wizard.flow.project.applications import with_default_applications
 from wizard.flow.project.from_totals import WorkloadTotals, infer_totals, sized_totals, with_totals
 from wizard.flow.project.site_layout import with_main_layout, with_site_guest_count, with_site_layout
 from wizard.flow.results.outcome import estimate_price
+from wizard.flow.self_assessment.alternatives import Alternative, describe_reserves
 from wizard.flow.self_assessment.result import SelectableResult, assess_choices, branches_restart, running_estimate
 from wizard.flow.self_assessment.workload import with_staff_size, without_list
 from wizard.flow.sizing import bundled_sizer
@@ -35,7 +36,7 @@ from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.sales.self_assessment import PriceEstimate
 from wizard.model.values.durations import approximate_duration, approximate_period
-from wizard.model.values.text import ENGLISH
+from wizard.model.values.text import ENGLISH, Text
 from wizard.model.values.units import GIB, TB
 from wizard.persistence.languages import language
 
@@ -286,3 +287,12 @@ def test_a_dearer_choice_that_loses_more_with_a_site_is_marked() -> None:
     assert cheapest.design.recovery.site_rpo_minutes < dearest.design.recovery.site_rpo_minutes
     assert describe_greater_site_loss(dearest, choices) is not None
     assert describe_greater_site_loss(cheapest, choices) is None
+
+
+@pytest.mark.slow
+def test_a_choice_says_that_the_budget_has_dropped_its_backup_copy() -> None:
+    deal = deal_of(6, "standby", availability__rpo_minutes=15, availability__site_rpo_minutes=30)
+    deal.answer({"budget.net": int(deal.total) - 8_000})
+    assert deal.design.backup_copy == "dropped"
+    offered = Alternative("takeover", Text("Offer"), deal.project, deal.assessment, deal.design)
+    assert "no copy of the backups" in str(describe_reserves(offered)).lower()

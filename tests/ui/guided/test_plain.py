@@ -218,7 +218,7 @@ def test_six_branches_need_no_table_and_every_placeholder_is_what_is_sized(custo
     assessment = customer.session.assessment
     assert (assessment.demand.guests, assessment.budget_net) == (12, None)
     data = f"assumed: {ENGLISH.size(workload_totals(customer.session.project)['disk'])}".replace("iB", "B")
-    assert shown == {"Data in total, TB": data, "Budget": "no limit", "Virtual servers in each?": "0"}
+    assert shown == {"Data in total, TB": data, "Budget": "no limit", "Virtual servers in each?": "for example 2"}
     customer.fill("sites.1.count", "6")
     customer.fill("sites.1.guests", "2")
     assert placeholders() == {"Data in total, TB": data, "Budget": "no limit"}
