@@ -23,7 +23,7 @@ from wizard.ui.widgets.fields.record_fields import PartLine, RecordFields
 BUTTONS_WIDTH: Final = 100
 FIELD_GAP: Final = 7
 _KEEP_SHARE: Final = 130
-_MIN_WIDTHS: Final = {"count": 46, "memory": 92, "year": 112, "redundant": 112, "site": 100, "keep": 96}
+_MIN_WIDTHS: Final = {"count": 46, "kind": 136, "memory": 92, "year": 112, "redundant": 112, "site": 100, "keep": 96}
 """These cells do not give way in a narrow window, or their text would be cut off."""
 
 
