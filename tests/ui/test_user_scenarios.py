@@ -148,6 +148,7 @@ def test_inventory_without_storage_prompts_for_a_disk_size(sit_down: Callable[..
     assert "no VM has a value for storage" in first[0]
     assert "“much” is not a valid size" in second[-1]
     assert {group.disk for group in person.session.project.workload.groups} == {100 * GIB}
+    person.go(StepId.EXISTING)
     person.answer_proposal("powered_off", "exclude")
     person.wait()
     assert person.session.assessment.demand.guests == 3
