@@ -24,6 +24,7 @@ WORDINGS = {
     "tape.fill/not-included": 2,  # likewise
     "removable.filesystems": 2,  # likewise
     "network.production_links/one-card": 2,  # with and without Corosync on that card
+    "network.uplinks_per_switch/slower-network": 2,  # with and without the copper modules for 1 Gbit/s switches
 }
 """The number of sentences of the warnings that have several. A different warning needs another key instead."""
 _LEVEL_FIRST = ("finding", "build_finding", "Finding")
