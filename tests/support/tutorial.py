@@ -1,4 +1,4 @@
-"""The manual's deals: that of the tutorial, and the VMware replacement step by step."""
+"""The manual's deals: that of the tutorial with its variations, and the VMware replacement step by step."""
 
 import re
 from decimal import Decimal
@@ -9,12 +9,17 @@ from tests.support.importers.imported_projects import draft_project
 from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
 from wizard.flow.inventory.importing import read_inventory
+from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.offer.open_questions import with_licence_answer
 from wizard.flow.offer.position_edits import change_terms
 from wizard.flow.offer.services import estimate_service_days, propose_services
+from wizard.flow.prices.supplier_quote import with_offer_margin
+from wizard.flow.project.branches import with_branch_vms
 from wizard.flow.project.examples import sample_files
+from wizard.flow.project.site_layout import branch_sites, with_site_layout
 from wizard.flow.scenarios.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
 from wizard.flow.sizing import bundled_sizer
+from wizard.flow.today.equipment import SERVERS_PATH, STORAGE_PATH, with_equipment_row
 from wizard.flow.today.plan import with_first_plan, with_open_proposals_accepted, with_purchase_year
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import PROJECT_FORMAT, Project
@@ -50,8 +55,32 @@ def typed_deal(language):
     return price_tick(OFFSITE_ROW, Deal(project).pricer).project
 
 
+def with_equipment(project):
+    """Return the project with the servers and the array that the page on Current setup enters."""
+    servers = {"name": "PowerEdge R750", "count": 4, "cores": 48, "memory": "768 GiB", "year": 2022}
+    project = with_equipment_row(project, servers, SERVERS_PATH, 0)
+    return with_equipment_row(project, {"kind": "iscsi", "usable": "40 TB", "redundant": True}, STORAGE_PATH, 0)
+
+
+def with_branches(project, language):
+    """Return the project with the eight branches that the page on Sites enters."""
+    project = with_site_layout(project, "branches", language)
+    (branch,) = branch_sites(project)
+    project = with_answers(project, {f"sites.{project.sites.index(branch)}.count": 8})
+    vms = {"count": 2, "vcpus": 2, "memory": "8 GiB", "disk": "100 GiB"}
+    return with_branch_vms(project, vms, branch.name, language)
+
+
+def with_node_cost(project):
+    """Return the project with the cost of a node and the margin that the page on the offer enters."""
+    rows = grid_rows(Deal(project).offer)
+    nodes = next(row for row in rows if row.block is not None)
+    project = enter_in_row(project, nodes, rows, "purchase_net", Decimal(36_000), DAY)
+    return with_offer_margin(project, Decimal(20))
+
+
 def after_today(language):
-    """Return the project after step 2."""
+    """Return the project after step 2 of the VMware replacement."""
     imported = draft_project(read_inventory([sample_files()["sample-rvtools.xlsx"]], language), language=language)
     project = with_first_plan(imported, Project(format=PROJECT_FORMAT), language, bundled_sizer().size, DAY)
     project = with_purchase_year(with_open_proposals_accepted(project, language), None, 2019, language)

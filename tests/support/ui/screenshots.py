@@ -132,9 +132,9 @@ def main() -> int:
     load_fonts(app)
     theme = Theme(app, ThemeMode.LIGHT)
     if args.guide:
-        from tests.support.ui import guide_pictures
+        from tests.support.ui import guide_files
 
-        guide_pictures.render_pictures(app, theme)
+        guide_files.render_pictures(app, theme)
         return 0
     services = fakes.services()
     if args.real:
