@@ -50,7 +50,7 @@ def office_and_shop(order):
 def test_the_main_cluster_need_not_be_the_first(order):
     design = office_and_shop(order).design
     assert str(design_headline(design)) == "3 nodes with Ceph, plus 1 more site"
-    assert main_site_design(design).node_count == design.configuration.clusters[design.main_index].nodes == 3
+    assert main_site_design(design).node_count == design.main_configuration.nodes == 3
 
 
 def test_a_third_card_in_two_pcie_slots_says_ocp_in_every_file_of_an_earlier_draft():

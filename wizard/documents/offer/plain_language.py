@@ -84,7 +84,7 @@ def plain_title(design: Design) -> Text:
     """Return a design in a few everyday words."""
     if design.blockers or not design.has_nodes or design.has_further_clusters:
         return describe_design_plainly(design)
-    main = design.clusters[design.main_index].design
+    main = design.main.design
     standby = sum(nodes.count for nodes in design.standby_nodes)
     branches = branch_designs(design)
     title = _cluster_title(main)

@@ -106,7 +106,7 @@ def _describe_design(design: Design) -> Iterator[Text]:
         yield NO_PROMISE_NOTICE
         return
     if design.has_nodes:
-        main = design.clusters[design.main_index].design
+        main = design.main.design
         failure = ServerFailure.of(design)
         text = Text("Proxmox VE runs your programs in virtual servers, on {servers}.")
         yield text.filled(servers=Text("{n:physical server|physical servers}", n=design.node_count))

@@ -44,7 +44,7 @@ class ServerFailure:
     @classmethod
     def of(cls, design: Design, clusters: Sequence[Design] = ()) -> ServerFailure:
         """Return the failure in some clusters of a design; by default, in its main one."""
-        clusters = clusters or [design.clusters[design.main_index].design]
+        clusters = clusters or [design.main.design]
         recoveries = [cluster.recovery for cluster in clusters]
         outages = [recovery.rto_minutes for recovery in recoveries]
         losses = [recovery.rpo_minutes for recovery in recoveries]

@@ -73,7 +73,7 @@ def _part_without_source(line: BillLine, design: Design) -> DesignPart:
         return BACKUP_PART
     name = line.server.cluster if line.server else None
     matching = (cluster for cluster in clusters if line.location in (cluster.site, None) and cluster.name == name)
-    return DesignPart("servers", next(matching, clusters[design.main_index]).key)
+    return DesignPart("servers", next(matching, design.main_configuration).key)
 
 
 def describe_hardware_changes(before: Design, after: Design) -> list[Text]:

@@ -85,7 +85,7 @@ def _asked_machines(block: QuoteBlock, design: Design) -> NodeGroup | None:
         return None if hardware.backup is None else hardware.backup.servers
     if not hardware.clusters:
         return None
-    cluster = hardware.clusters[design.main_index]
+    cluster = design.main_configuration
     return main_nodes(cluster).changed(
         count=sum(group.count for group in cluster.groups if not group.owned) or cluster.nodes
     )

@@ -283,7 +283,7 @@ def _offered_design(project: Project, sizer: Sizer, on: date) -> Design:
 
 
 def _fixed_parts(blocks: Sequence[QuoteBlock], design: Design) -> list[DesignPart]:
-    main = design.per_site[design.main_index].key if design.per_site else None
+    main = design.main.key if design.per_site else None
     parts = {"nodes": DesignPart("servers", main), "backup": BACKUP_PART}
     parts |= dict.fromkeys(_NETWORK_ROLES, DesignPart("switches", main))
     return [parts[block.role] for block in blocks if block.role in parts]

@@ -53,7 +53,7 @@ def _describe_price_without_budget(assessment: Assessment) -> Text | None:
 
 def main_site_design(design: Design) -> Design:
     """Return the cluster that the answers on outages apply to; branches have their own setting."""
-    return design.per_site[design.main_index].design if design.per_site else design
+    return design.main.design if design.per_site else design
 
 
 def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> Verdict:
