@@ -3,7 +3,9 @@
 import pytest
 
 from tests.support.deals import Deal, deal_of, machines
+from wizard.documents.offer.server_failure import ServerFailure
 from wizard.flow.guided.steps import new_project
+from wizard.flow.scenarios.alternative_rows import summarise_outage
 from wizard.flow.scenarios.failure_levels import (
     LEVEL_ANSWERS,
     LEVEL_TITLES,
@@ -119,3 +121,10 @@ def test_without_vms_a_level_keeps_the_pinned_servers(level):
 def test_without_vms_a_level_does_not_release_the_last_pin(level):
     project = with_answers(new_project(), {"preferences.nodes_per_site": 1})
     assert with_answers(project, LEVEL_ANSWERS[level](project, None)).can_be_sized
+
+
+def test_every_view_says_that_an_outage_without_a_limit_lasts_until_the_repair():
+    design = deal_of(3, availability__ha=False, backup__wanted=False, preferences__topology="single-zfs").design
+    assert str(ServerFailure.of(design).downtime) == "Its VMs are down until it is repaired."
+    assert "until the server is repaired" in str(describe_failure(design))
+    assert "until the server is repaired" in str(summarise_outage(design))

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction
-from math import ceil
 from typing import Final, Literal
 
 from wizard.documents.offer.server_failure import ServerFailure, describe_local_loss
@@ -276,14 +275,14 @@ def describe_card(change: PricedChange, *, is_plain: bool = False) -> Text | Non
 def describe_outage(design: Design) -> Text:
     """Return the outage and data loss if a node of the main cluster fails."""
     main = main_site_design(design)
-    recovery = main.recovery
+    failure = ServerFailure.of(design, [main])
     failures = main.compute.failures_tolerated
-    outage = Text("The outage lasts until the VMs are restored.")
-    if recovery.rto_minutes is not None and failures > 1:
+    outage = Text("The outage lasts until the server is repaired.")
+    if failure.outage_minutes is not None and failures > 1:
         # The time is that of the planned failure. The picture shows a shorter one for a single node.
         outage = Text("The outage lasts up to {time:minutes}, even if {n:node fails|nodes fail} at once.")
-        outage = outage.filled(time=ceil(recovery.rto_minutes), n=failures)
-    elif recovery.rto_minutes is not None:
-        outage = Text("The outage lasts {time}.", time=approximate_duration(recovery.rto_minutes))
-    loss = _local_budget_loss(design) or ServerFailure.of(design, [main]).data_loss
+        outage = outage.filled(time=failure.outage_minutes, n=failures)
+    elif failure.outage_minutes is not None:
+        outage = Text("The outage lasts {time}.", time=approximate_duration(failure.outage_minutes))
+    loss = _local_budget_loss(design) or failure.data_loss
     return join_texts((outage, loss), " ")
