@@ -10,7 +10,7 @@ from tests.support.deals import deal_of
 from tests.support.prices.configured_servers import configured, offer_of
 from wizard.flow.offer.confirmation import confirm_prices
 from wizard.flow.offer.grid import enter_in_row, grid_rows
-from wizard.flow.offer.order_checks import UNCONFIRMED_SCOPE, is_at_list_price, is_cable
+from wizard.flow.offer.order_checks import is_at_list_price, is_cable
 from wizard.flow.offer.position_edits import change_position, change_terms
 from wizard.flow.offer.send_checks import describe_binding_examples, group_remarks_by_reason
 from wizard.flow.offer.server_prices import has_example_prices
@@ -54,8 +54,8 @@ def test_cables_do_not_block_a_bid(priced):
 
 
 def test_a_confirmation_names_every_item():
-    texts = [UNCONFIRMED_SCOPE.filled(things="rails", item=Text.of(name)) for name in "ABCD"]
-    (request,) = group_remarks_by_reason(Remark("blocker", text) for text in texts)
+    texts = [Text.of("Confirm the rails: {item}.", item=Text.of(name)) for name in "ABCD"]
+    (request,) = group_remarks_by_reason(Remark("blocker", text, kind="unconfirmed-scope") for text in texts)
     assert str(request).endswith("A; B; C; D.")
 
 

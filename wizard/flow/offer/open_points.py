@@ -7,10 +7,8 @@ from typing import Final, Literal, NamedTuple, get_args
 
 from wizard.documents.offer.editions import DocumentKind
 from wizard.flow.offer.bid_terms import check_binding_date
-from wizard.flow.offer.order_checks import WARRANTY_MISSING
-from wizard.flow.offer.send_checks import VENDOR_MISSING, group_remarks_by_reason
-from wizard.flow.offer.tax_question import TAX_QUESTION
-from wizard.model.sales.offer import Offer, Remark, RemarkSubject
+from wizard.flow.offer.send_checks import group_remarks_by_reason
+from wizard.model.sales.offer import Offer, Remark, RemarkKind, RemarkSubject
 from wizard.model.values.text import Text
 
 PointSubject = Literal[
@@ -28,7 +26,7 @@ _ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
     "upgrades": ("upgrades", Text("Reprice an option")),
     "other": ("inputs", Text("Check the requirements")),
 }
-_SHOWN_AS_FIELD: Final = (VENDOR_MISSING.template, WARRANTY_MISSING.template, TAX_QUESTION.template)
+_SHOWN_AS_FIELD: Final[tuple[RemarkKind, ...]] = ("vendor-missing", "warranty-missing", "tax-question")
 
 
 class OpenPoint(NamedTuple):
@@ -62,7 +60,7 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
     for subject, (row, action) in _ACTIONS.items():
         remarks = [remark for remark in blockers if remark.subject == subject and not remark.asks_confirmation]
         if remarks:
-            worded = (remark for remark in remarks if remark.text.template not in _SHOWN_AS_FIELD)
+            worded = (remark for remark in remarks if remark.kind not in _SHOWN_AS_FIELD)
             yield OpenPoint(row, action, group_remarks_by_reason(worded))
     if any(map(is_cost_blocker, blockers)):
         yield OpenPoint("prices", CHECK_PRICES)

@@ -11,7 +11,7 @@ from wizard.flow.offer.defaults import standard_tax_rate, usual_country
 from wizard.model.sales.offer import Offer, Remark, RemarkLevel
 from wizard.model.values.text import Text
 
-TAX_QUESTION: Final = Text(
+_TAX_QUESTION: Final = Text(
     "The customer is in {theirs}, and you are in {ours}. Which tax applies? Choose reverse charge "
     "(offer.reverse_charge) or a rate (offer.vat_percent; 0 for an export)."
 )
@@ -41,7 +41,7 @@ def check_tax(offer: Offer) -> Iterator[Remark]:
     if theirs == ours or not would_be_taxed or is_answered or offer.self_assessment:
         return
     level: RemarkLevel = "blocker" if stated and offer.mode != "indication" else "note"
-    yield Remark(level, TAX_QUESTION.filled(theirs=theirs, ours=ours))
+    yield Remark(level, _TAX_QUESTION.filled(theirs=theirs, ours=ours), kind="tax-question")
 
 
 def tax_choices(offer: Offer) -> Iterator[tuple[Text, dict[str, Any]]]:

@@ -14,7 +14,6 @@ from wizard.documents.formatting import truncate_line
 from wizard.flow.guided.steps import StepId
 from wizard.flow.offer.bid_terms import BID_TERMS, check_binding_date
 from wizard.flow.offer.open_points import open_points
-from wizard.flow.offer.order_checks import GENERIC_PRODUCT
 from wizard.model.inputs.tender import Answer, Requirement
 from wizard.model.labels.names import name_requirements
 from wizard.model.sales.offer import Offer
@@ -190,7 +189,7 @@ class BidChecklist(ScrollPage):
     def _offer_blockers(self, offer: Offer) -> Iterator[CheckLine]:
         date_reasons = tuple(check_binding_date(offer))
         # The form for the products and the question on prices stand for their own remarks.
-        remarks = (remark for remark in offer.remarks if remark.text.template != GENERIC_PRODUCT.template)
+        remarks = (remark for remark in offer.remarks if remark.kind != "generic-product")
         others = tuple(remark for remark in remarks if not remark.asks_confirmation)
         for point in open_points(replace(offer, remarks=others)):
             path = {"seller": _VENDOR_PATH, "warranty": "offer.warranty"}.get(point.subject)
