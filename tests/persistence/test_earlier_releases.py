@@ -129,6 +129,12 @@ def test_the_part_names_of_a_sent_revision_keep_their_german():
     assert "7.200 U/min, CMR, Klasse Exos" in text
 
 
+def test_the_restore_time_beside_a_sent_revisions_ports_is_recognised_in_its_old_wording():
+    offer = stored_offer(read_project(RELEASES / "81e5a7c3" / "sent.rackwright"))
+    (note,) = filter(None, (network.restore_note for network in offer.design.main.design.networks))
+    assert str(note).startswith("Restoring all VMs takes")
+
+
 def test_a_known_cost_and_cited_statements_open():
     (price,) = read_project(RELEASES / "81e5a7c3" / "known-cost.rackwright").offer.server_prices
     assert (price.known_cost_net, price.purchase_net) == (16_000, 16_704)

@@ -14,7 +14,6 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.storage.performance import restore_write_rate
 from wizard.model.results.backup import BackupDesign
 from wizard.model.results.design import Traffic
-from wizard.model.results.ports import RESTORE_NOTE
 from wizard.model.values.text import Text
 
 
@@ -23,16 +22,15 @@ def port_notes(
     gbps: int,
     cluster: ResolvedCluster,
     traffic: Traffic | None,
-    backup: BackupDesign | None,
     context: Context,
 ) -> Iterator[Text]:
-    """Yield the figures that belong beside a network's ports of this speed."""
+    """Yield the load and the time of a rebuild that belong beside a network's ports of this speed."""
     is_stated = network.name == VM_NETWORK or bool(context.demand.iops)
     load = load_need(network, cluster.shape, context) if is_stated else None
     if load is not None:
         yield load.reason
-    slower_gbps = max((speed for speed in usual_port_speeds(context.rules) if speed < gbps), default=None)
-    if slower_gbps is None or has_unknown_ports(cluster, network.name):
+    slower_gbps = _slower_speed(network, gbps, cluster, context)
+    if slower_gbps is None:
         return
     if traffic is not None and traffic.rebuild_minutes:
         minutes = traffic.rebuild_minutes
@@ -40,11 +38,26 @@ def port_notes(
             yield Text("Copying a node’s data takes {time:minutes}.", time=minutes)
         elif network.name == CEPH_NETWORK and rebuild_minutes_at(slower_gbps, cluster, traffic, context) > minutes:
             yield Text("A rebuild takes about {time:minutes}.", time=minutes)
+
+
+def restore_note(
+    network: NetworkNeed, gbps: int, cluster: ResolvedCluster, backup: BackupDesign | None, context: Context
+) -> Text | None:
+    """Return the time of a restore, if it runs over this network and slower ports would lengthen it."""
     restores_over = "backup" if cluster.shape.find_network("backup") else VM_NETWORK
     if backup is None or network.name != restores_over:
-        return
-    if _restore_minutes_at(slower_gbps, cluster, context) > backup.restore_all_minutes:
-        yield RESTORE_NOTE.filled(time=backup.restore_all_minutes)
+        return None
+    slower_gbps = _slower_speed(network, gbps, cluster, context)
+    if slower_gbps is None or _restore_minutes_at(slower_gbps, cluster, context) <= backup.restore_all_minutes:
+        return None
+    return Text("Restoring all VMs takes about {time:minutes}.", time=backup.restore_all_minutes)
+
+
+def _slower_speed(network: NetworkNeed, gbps: int, cluster: ResolvedCluster, context: Context) -> int | None:
+    """Return the next slower port speed; None if there is none, or if the speed of the ports is only assumed."""
+    if has_unknown_ports(cluster, network.name):
+        return None
+    return max((speed for speed in usual_port_speeds(context.rules) if speed < gbps), default=None)
 
 
 def _restore_minutes_at(gbps: int, cluster: ResolvedCluster, context: Context) -> int:
