@@ -6,9 +6,11 @@ from decimal import Decimal
 
 import pytest
 
+from tests.support.deals import deal_of
 from tests.support.paths import DEALS
 from tests.support.prices.purchases import with_purchase_prices
 from wizard.cli import main
+from wizard.flow.offer.services import with_day_rate
 from wizard.persistence.catalogues import bundled_catalogue, write_catalogue
 from wizard.persistence.settings import update_settings
 
@@ -113,3 +115,11 @@ def test_a_handover_replaces_its_own_files_but_not_another_customers(run, tmp_pa
         assert status == 2
         assert "handover files for another offer" in errors
     assert (tmp_path / "out" / "runbook.md").read_bytes() == before
+
+
+@pytest.mark.parametrize(("rate", "is_named"), [(1250, True), (990, False)])
+def test_the_terminal_points_out_our_example_day_rate(run, rate, is_named):
+    project = with_day_rate(deal_of(3).propose_services().project, Decimal(rate))
+    terms = project.offer.model_dump(mode="json", exclude_defaults=True)
+    status, _, errors = run("quote --formats csv --out out", **terms)
+    assert (status, "our example day rate" in errors) == (0, is_named)

@@ -23,10 +23,11 @@ from wizard.model.sales.offer import Offer
 from wizard.model.sales.running_costs import ONE_OFF_COST_HEADINGS
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.text import Language
+from wizard.model.values.text import Language, Text
 from wizard.model.values.units import floor_exact
 from wizard.persistence.rulebook import bundled_rulebook
 
+EXAMPLE_DAY_RATE_NOTE: Final = Text("The services have our example day rate. Enter yours in the offer, under Prices.")
 DAY_RATE_SETTING: Final = "day_rate"
 DAY_RATE_CURRENCY_SETTING: Final = "day_rate_currency"
 _MIGRATION_WORDS = re.compile("migra|umzug", re.IGNORECASE)
