@@ -436,7 +436,7 @@ def benchmark_command(against: Path | None = None) -> list[str]:
 
     With ``against``, it runs only the benchmarks that compare the sizing with that checkout.
     """
-    quick = ["--benchmark-max-time=0.3", "--benchmark-min-rounds=3", "--benchmark-columns=min,median,rounds"]
+    quick = ["--benchmark-max-time=0.3", "--benchmark-min-rounds=3", "--benchmark-columns=min,median,max"]
     comparison = [] if against is None else [f"--against={against.resolve()}", "-k", "against_the_baseline"]
     return [str(venv_program("python")), "-m", "pytest", "-s", *quick, "tests/benchmarks", *comparison]
 

@@ -7,6 +7,9 @@ from typing import NamedTuple
 
 import pytest
 
+from tests.benchmarks.runs import RUNS, print_runs
+
+_LONG_SECONDS = 20
 needs_peak_memory = pytest.mark.skipif(sys.platform != "linux", reason="reads the peak memory from /proc")
 
 # Linux carries ru_maxrss over from the parent through fork and exec; VmHWM starts anew with each program.
@@ -36,3 +39,18 @@ def run_command(*arguments):
     seconds = perf_counter() - started
     assert result.returncode == 0, result.stderr
     return Usage(seconds, int(result.stderr.split()[-1]) * 1024 / 1e6)
+
+
+def measure_command(name, *arguments, out=None):
+    """Print and return a command's median usage. Each run writes to a new path that begins with ``out``.
+
+    A command that takes long runs only once.
+    """
+    runs = []
+    for number in range(RUNS):
+        output = () if out is None else ("--out", out.with_stem(f"{out.stem}-{number}"))
+        runs.append(run_command(*arguments, *output))
+        if runs[0].seconds > _LONG_SECONDS:
+            break
+    print_runs(name, *zip(*runs, strict=True))
+    return sorted(runs)[len(runs) // 2]

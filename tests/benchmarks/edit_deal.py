@@ -1,5 +1,6 @@
 """Edit a deal in the real window, and print as JSON the CPU seconds until its price and until all prices are shown.
 
+The peak memory is printed too, where the system reports it.
 This script also runs with the code of the baseline, so it imports only what that has too.
 """
 
@@ -46,6 +47,15 @@ def wait_until_priced(window):
     return priced, process_time()
 
 
+def peak_megabytes():
+    """Return the peak resident memory of this process; 0 on other systems than Linux."""
+    status = Path("/proc/self/status")
+    if not status.exists():
+        return 0
+    kibibytes = status.read_text(encoding="utf-8").partition("VmHWM:")[2].split()[0]
+    return int(kibibytes) * 1024 / 1e6
+
+
 def main(path, edits):
     application = QApplication([])
     load_fonts(application)
@@ -68,7 +78,8 @@ def main(path, edits):
         first.append(priced - started)
         everything.append(finished - started)
     assert session.assessment.chosen is not None
-    print(json.dumps({"the price": median(first), "all prices of Availability": median(everything)}))
+    seconds = {"the price": median(first), "all prices of Availability": median(everything)}
+    print(json.dumps({"seconds": seconds, "MB": peak_megabytes()}))
     session.shut_down()
     window.files.shut_down()
     window.tools.shut_down()

@@ -8,9 +8,9 @@ import sys
 from pathlib import Path
 from time import perf_counter
 
-from tests.benchmarks.scale import scaled
+from tests.benchmarks.runs import RUNS
 
-STARTS = int(os.environ.get("RACKWRIGHT_STARTS", scaled("3", "1")))
+STARTS = int(os.environ.get("RACKWRIGHT_STARTS", RUNS))
 EXIT_ON_PAINT = """
 import os
 from PySide6.QtCore import QTimer

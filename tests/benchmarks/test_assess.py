@@ -5,6 +5,7 @@ from itertools import count
 
 import pytest
 
+from tests.benchmarks.runs import RUNS
 from tests.benchmarks.scale import scaled
 from tests.support.days import DAY
 from tests.support.engine.large_catalogues import enlarge_catalogue
@@ -56,7 +57,7 @@ def test_assessment(benchmark, times):
         workload = TWENTY_GROUPS.workload.model_copy(update={"groups": groups})
         return (TWENTY_GROUPS.model_copy(update={"workload": workload}), catalogue, rules, DAY), {}
 
-    assessment = benchmark.pedantic(assess, setup=next_arguments, rounds=20, warmup_rounds=1)
+    assessment = benchmark.pedantic(assess, setup=next_arguments, rounds=RUNS, warmup_rounds=1)
     benchmark.extra_info["parts"] = len(catalogue.parts)
     benchmark.extra_info["candidates"] = sum(topology.candidates for topology in assessment.topologies)
     benchmark.extra_info["topologies"] = len(assessment.topologies)

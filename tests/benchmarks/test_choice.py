@@ -6,6 +6,7 @@ a group.
 
 import pytest
 
+from tests.benchmarks.runs import RUNS
 from tests.benchmarks.scale import scaled
 from tests.support.solver import oracle
 from tests.support.solver.choices import SEARCH_CASES, prepare_search, search_price_cents
@@ -17,12 +18,12 @@ CASES = scaled(list(SEARCH_CASES), list(SEARCH_CASES)[:1])
 def test_search(benchmark, name):
     benchmark.group = f"cheapest design: {name}"
     context, shapes, once = prepare_search(name)
-    assert benchmark(search_price_cents, context, shapes, once)
+    assert benchmark.pedantic(search_price_cents, args=(context, shapes, once), rounds=RUNS, warmup_rounds=1)
 
 
 @pytest.mark.parametrize("name", CASES)
 def test_highs(benchmark, name):
     benchmark.group = f"cheapest design: {name}"
     context, shapes, once = prepare_search(name)
-    result = benchmark.pedantic(oracle.solve_cheapest_cents, args=(shapes, context, once), rounds=1)
+    result = benchmark.pedantic(oracle.solve_cheapest_cents, args=(shapes, context, once), rounds=RUNS)
     assert result == search_price_cents(context, shapes, once)

@@ -6,6 +6,8 @@ import random
 import pytest
 
 from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios, start_script
+from tests.benchmarks.commands import measure_command, needs_peak_memory
+from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.deals import Deal
 from wizard.persistence.projects import read_project
@@ -39,12 +41,15 @@ def fastest(rounds):
 def test_edit_against_the_baseline(baseline, tmp_path, vms, seed, budget):
     path = write_deal(tmp_path / "deal.rackwright", vm_rows(vms, seed), budget={"net": budget})
 
-    def seconds(checkout):
+    def usage(checkout):
         with start_script(checkout, tmp_path / checkout.name, "edit_deal.py", path, scaled("5", "1")) as script:
             return json.loads(script.stdout.read())
 
-    rounds = [(seconds(ROOT), seconds(baseline)) for _ in range(scaled(2, 1))]
-    current, earlier = map(fastest, zip(*rounds, strict=True))
+    here, there = zip(*((usage(ROOT), usage(baseline)) for _ in range(RUNS)), strict=True)
+    current = fastest([run["seconds"] for run in here])
+    earlier = fastest([run["seconds"] for run in there])
+    for name in current:
+        print_runs(name, [run["seconds"][name] for run in here], [run["MB"] for run in here])
     print_ratios(f"Edit with {vms} VMs and a budget of {budget}, now and in {baseline.name}", current, earlier)
     assert current.keys() == earlier.keys()
 
@@ -111,3 +116,15 @@ def test_size_for_twelve_vms_against_the_baseline(baseline, tmp_path):
     path = tmp_path / "vms.csv"
     path.write_text("Name,Count,vCPU,RAM GB,Disk GB\nweb,10,2,8,80\ndb,2,8,64,500\n", encoding="utf-8")
     compare_command(baseline, tmp_path, scaled(7, 1), "size --brief, 12 VMs", "size", path, "--brief")
+
+
+@needs_peak_memory
+@pytest.mark.parametrize(("command", "vms"), scaled([("size", 60), ("quote", 60), ("quote", 2_000)], [("size", 5)]))
+def test_command_for_one_site(tmp_path, monkeypatch, command, vms):
+    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
+    path = write_deal(tmp_path / "deal.rackwright", vm_rows(vms, 1))
+    if command == "size":
+        usage = measure_command(f"size --brief, {vms} VMs", "size", path, "--brief")
+    else:
+        usage = measure_command(f"quote, {vms} VMs", "quote", path, out=tmp_path / "offer")
+    assert usage.megabytes

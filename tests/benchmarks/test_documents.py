@@ -13,7 +13,7 @@ from typing import Any
 import pikepdf
 from reportlab.platypus import SimpleDocTemplate
 
-from tests.benchmarks.scale import scaled
+from tests.benchmarks.runs import RUNS, print_runs
 from tests.support.days import DAY
 from tests.support.examples import EXAMPLES, assess_example
 from wizard.documents.blocks import Document
@@ -29,7 +29,6 @@ from wizard.model.values.text import ENGLISH
 from wizard.process import infrequent_gc
 
 _PAGES = 30
-_ROUNDS = scaled(5, 1)
 
 
 def cpu_seconds(function: Callable[[], Any]) -> float:
@@ -52,7 +51,7 @@ def long_document(example: Path) -> Document:
 
 def prepare_baseline(document: Document) -> Callable[[], None]:
     """Return a function that draws the document's prebuilt flowables with plain reportlab."""
-    stories = [StoryBuilder(document.language, DEFAULT_THEME).build_story(document.blocks) for _ in range(_ROUNDS)]
+    stories = [StoryBuilder(document.language, DEFAULT_THEME).build_story(document.blocks) for _ in range(RUNS)]
     for flowable in gc.get_objects():
         if isinstance(flowable, TaggedParagraph):
             flowable._wrapped = None  # count line breaking as part of drawing, not construction
@@ -80,6 +79,8 @@ def test_thirty_pages_against_plain_reportlab() -> None:
     draw = prepare_baseline(document)
     with infrequent_gc():  # as in the CLI
         # Alternate the two, so that other load on the machine affects both equally.
-        pairs = [(cpu_seconds(draw), cpu_seconds(lambda: render_pdf(document, attachment))) for _ in range(_ROUNDS)]
-    baseline, full = sorted(pairs, key=lambda pair: pair[1] / pair[0])[_ROUNDS // 2]
-    print(f"bare {baseline:.3f} s, whole {full:.3f} s: {full / baseline:.2f} times")
+        pairs = [(cpu_seconds(draw), cpu_seconds(lambda: render_pdf(document, attachment))) for _ in range(RUNS)]
+    print_runs("Plain reportlab", [baseline for baseline, _ in pairs])
+    print_runs("The whole PDF", [full for _, full in pairs])
+    baseline, full = sorted(pairs, key=lambda pair: pair[1] / pair[0])[RUNS // 2]
+    print(f"Median ratio: {full / baseline:.2f}")

@@ -3,12 +3,12 @@
 import csv
 import os
 import random
-import statistics
 import time
 
 import pytest
 
-from tests.benchmarks.commands import needs_peak_memory, run_command
+from tests.benchmarks.commands import measure_command, needs_peak_memory
+from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.support.days import DAY
 from tests.support.features import project_data
@@ -32,12 +32,12 @@ def test_a_long_price_list(tmp_path, monkeypatch):
         for n in range(ROWS):
             text = f"{rng.choice(LABELLED)[0]} {n:x}" if n % 10 == 0 else rng.choice(_OTHERS).format(n=n)
             file.write(f"{7_000_000 + n};EX{n}-A;{text};Example;{rng.randint(50, 900)},{n % 100:02};{n % 300}\n")
-    seconds, memory = run_command("prices", path, "--accept", "--out", tmp_path / "catalogue.json")
+    measure_command(f"prices, {ROWS} rows", "prices", path, "--accept", out=tmp_path / "catalogue.json")
     start = time.perf_counter()
     with path.open(encoding="utf-8") as file:
         rows = list(csv.reader(file, delimiter=";"))
     floor = time.perf_counter() - start
-    print(f"\n{len(rows) - 1} rows: {seconds:.0f} s, {memory:.0f} MB; the CSV reader alone {floor:.1f} s")
+    print(f"The CSV reader alone: {floor:.1f} s for {len(rows) - 1} rows")
 
 
 @pytest.mark.parametrize("mode", ["indication", "binding"])
@@ -45,11 +45,11 @@ def test_assessment_with_many_accepted_parts(mode):
     """Assess the same projects alternately with 5,000 products of four makers and with the bundled catalogue."""
     sizers = {"own": sizer_for(many_rows(scaled(5000, 50))), "bundled": bundled_sizer()}
     seconds = {name: [] for name in sizers}
-    for guests in range(10, scaled(220, 30), 10):
+    for guests in range(10, 40 * RUNS + 11, 40):
         project = change_terms(Project.model_validate(project_data([], guests)), mode=mode)
         for name, sizer in sizers.items():
             start = time.process_time()
             assert sizer.size(project, DAY).chosen is not None
             seconds[name].append(time.process_time() - start)
     for name, (first, *others) in seconds.items():
-        print(f"\n{mode}, {name}: first {first * 1000:.0f} ms, then {statistics.median(others) * 1000:.0f} ms")
+        print_runs(f"{mode}, {name} parts, after a first run of {first:.3g} s", others)

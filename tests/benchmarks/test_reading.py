@@ -7,11 +7,13 @@ import os
 import time
 from collections.abc import Callable
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 import pytest
 from python_calamine import CalamineWorkbook
 
+from tests.benchmarks.runs import RUNS, print_runs
 from tests.benchmarks.scale import scaled
 from tests.benchmarks.vm_lists import HEADINGS, guest_row
 from tests.support.importers import books
@@ -21,7 +23,6 @@ from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, read_catalogue
 from wizard.persistence.faults import FileFault
 from wizard.persistence.projects import read_project
 
-_ROUNDS = scaled(5, 1)
 _ROWS = scaled(10_000, 20)
 
 
@@ -35,12 +36,13 @@ def _measure_seconds(function: Callable[[], Any]) -> tuple[float, float]:
 
 def _compare_with_baseline(benchmark: Any, function: Callable[[], Any], baseline: Callable[[], Any]) -> None:
     """Time both functions alternately, so that other load affects them equally, and report the ratio."""
-    benchmark.pedantic(function, rounds=_ROUNDS)
-    rounds = [(*_measure_seconds(function), *_measure_seconds(baseline)) for _ in range(_ROUNDS)]
-    wall, cpu, baseline_wall, baseline_cpu = map(min, zip(*rounds, strict=True))
+    benchmark.pedantic(function, rounds=RUNS)
+    rounds = [(*_measure_seconds(function), *_measure_seconds(baseline)) for _ in range(RUNS)]
+    print_runs(benchmark.name, [wall for wall, *_ in rounds])
+    wall, cpu, baseline_wall, baseline_cpu = map(median, zip(*rounds, strict=True))
     benchmark.extra_info["times the floor"] = round(wall / baseline_wall, 2)
     print(
-        f"\n{benchmark.name}: {wall / baseline_wall:.2f} times the floor, {wall:.3f} s beside {baseline_wall:.3f} s;"
+        f"{wall / baseline_wall:.2f} times the floor, {wall:.3f} s beside {baseline_wall:.3f} s;"
         f" CPU time {cpu:.3f} s beside {baseline_cpu:.3f} s"
     )
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.benchmarks.commands import needs_peak_memory, run_command
+from tests.benchmarks.commands import measure_command, needs_peak_memory, run_command
 from tests.benchmarks.scale import scaled
 from tests.support.engine.sites import shops, unequal_sites
 from tests.support.estates import vm
@@ -17,8 +17,6 @@ from wizard.ui.sites.standby_dialog import StandbyVmsDialog
 
 pytestmark = needs_peak_memory
 
-_ROUNDS = scaled(3, 1)
-
 
 def test_peak_memory_excludes_that_of_the_parent():
     ballast = b"x" * 400_000_000
@@ -29,11 +27,9 @@ def test_peak_memory_excludes_that_of_the_parent():
 def test_quote_against_size(count, tmp_path):
     path = tmp_path / "fleet.rackwright"
     path.write_text(project_text(unequal_sites(count)), encoding="utf-8")
-    rounds = [
-        (run_command("size", path), run_command("quote", path, "--out", tmp_path / str(n))) for n in range(_ROUNDS)
-    ]
-    (size, _), (quote, memory) = map(min, zip(*rounds, strict=True))
-    print(f"\n{count} sites: size {size:.1f} s, quote {quote:.1f} s and {memory:.0f} MB; ratio {quote / size:.2f}")
+    size = measure_command(f"size, {count} unequal sites", "size", path)
+    quote = measure_command(f"quote, {count} unequal sites", "quote", path, out=tmp_path / "offer")
+    print(f"Ratio {quote.seconds / size.seconds:.2f}")
 
 
 def write_branches(folder, count):
@@ -48,17 +44,14 @@ def write_branches(folder, count):
 
 @pytest.mark.parametrize("command", ["size", "quote"])
 def test_200_identical_branches_against_one(command, tmp_path):
-    def run(path, number):
-        return run_command(command, path, *(("--out", tmp_path / f"{path.stem}-{number}") * (command == "quote")))
+    def measure(count):
+        path = write_branches(tmp_path, count)
+        out = path.with_suffix("") if command == "quote" else None
+        return measure_command(f"{command}, {count} identical branches", command, path, out=out)
 
-    paths = [write_branches(tmp_path, count) for count in (200, 1)]
-    rounds = [[run(path, number) for path in paths] for number in range(_ROUNDS)]
-    many, one = map(min, zip(*rounds, strict=True))
-    print(
-        f"\n{command}, 200 identical branches against one: {many.seconds:.2f} s and {one.seconds:.2f} s,"
-        f" ratio {many.seconds / one.seconds:.2f}; {many.megabytes:.0f} MB and {one.megabytes:.0f} MB,"
-        f" ratio {many.megabytes / one.megabytes:.2f}"
-    )
+    many = measure(200)
+    one = measure(1)
+    print(f"Ratios: time {many.seconds / one.seconds:.2f}, memory {many.megabytes / one.megabytes:.2f}")
 
 
 def test_choosing_among_10000_vms(hand):

@@ -10,6 +10,7 @@ from statistics import median
 
 import pytest
 
+from tests.benchmarks.runs import print_runs
 from tests.benchmarks.start_time import EXIT_ON_PAINT, START_PAGE, STARTS, measure_startup_ms
 
 _EMPTY_WINDOW = """
@@ -51,5 +52,7 @@ def test_first_window(benchmark, tmp_path):  # type: ignore[no-untyped-def]
         name: round(median(samples) / median(times["bare"]), 2) for name, samples in times.items() if name != "bare"
     }
     benchmark.extra_info.update(figures, **{f"{name} to bare": ratio for name, ratio in ratios.items()})
-    print(f"\n{figures}, to the bare window: {ratios}")
+    for name, samples in times.items():
+        print_runs(name, [milliseconds / 1000 for milliseconds in samples])
+    print(f"Ratios to the bare window: {ratios}")
     assert all(len(samples) == STARTS for samples in times.values())

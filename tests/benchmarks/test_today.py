@@ -1,4 +1,4 @@
-"""An RVTools export of 10,000 measured VMs: the import against the baseline, and the Today step."""
+"""An RVTools export of 10,000 measured VMs: the import against the baseline, and the step Current setup."""
 
 import random
 from time import perf_counter
@@ -6,6 +6,7 @@ from time import perf_counter
 import pytest
 
 from tests.benchmarks.checkouts import ROOT, command_seconds, print_ratios
+from tests.benchmarks.commands import measure_command, needs_peak_memory
 from tests.benchmarks.scale import scaled
 from tests.benchmarks.vm_lists import HEADINGS, guest_row
 from tests.support.estates import OLD_CPU, WINDOWS
@@ -73,6 +74,13 @@ def test_import_against_the_baseline(export, baseline, tmp_path):
     current, earlier = ({"import --out": min(seconds)} for seconds in zip(*rounds, strict=True))
     print_ratios(f"Import now and in {baseline.name}", current, earlier)
     assert len(list(tmp_path.glob("*[0-9].json"))) == 2 * ROUNDS
+
+
+@needs_peak_memory
+def test_import(export, tmp_path, monkeypatch):
+    monkeypatch.setenv("RACKWRIGHT_CONFIG", str(tmp_path / "settings"))
+    measure_command("import --out, 10,000 VMs", "import", export, out=tmp_path / "deal.json")
+    assert list(tmp_path.glob("deal-*.json"))
 
 
 def test_the_estate_appears_before_the_prices(qapp, export):
