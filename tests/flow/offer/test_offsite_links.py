@@ -47,7 +47,12 @@ def test_the_stated_bandwidth_decides_only_on_the_copy_at_the_provider(provider,
 
 @pytest.mark.parametrize(
     ("backup", "level"),
-    [({}, Level.ADVICE), ({"offsite_window_hours": 4}, Level.WARNING), ({"offsite_window_hours": 24}, Level.ADVICE)],
+    [
+        ({}, Level.ADVICE),
+        ({"offsite": "one-way"}, Level.ADVICE),
+        ({"offsite_window_hours": 4}, Level.WARNING),
+        ({"offsite_window_hours": 24}, Level.ADVICE),
+    ],
 )
 def test_hourly_standby_backups_warn_only_of_a_specified_window(backup, level):
     design = offer_for(hourly_standby(gbps=None, **backup)).design
