@@ -5,6 +5,7 @@ from fractions import Fraction
 
 import pytest
 
+from tests.support.deals import deal_of
 from tests.support.flow.remedies import example_with_answers, remedies_by_key, size_and_build_offer
 from wizard.flow.project.answers import validated_copy
 
@@ -90,3 +91,13 @@ def test_kept_servers_get_cards_or_a_warning():
 def test_the_remedy_for_a_slow_restore_keeps_the_nodes():
     trial = remedies_by_key(example_with_answers("vmware-replacement", SLOW_SWITCHES | SLOW_VM_PORTS))["restore"]
     assert trial.after.design.nodes[0].count == trial.before.design.nodes[0].count
+
+
+@pytest.mark.slow
+def test_a_backup_network_leaves_the_class_of_the_other_switches():
+    deal = deal_of(150)
+    (before,) = deal.hardware.clusters[0].switch_sets
+    total = deal.total
+    deal.answer({"backup.own_network": True})
+    assert before.switches in [switch_set.switches for switch_set in deal.hardware.clusters[0].switch_sets]
+    assert (deal.design.deviations, deal.total > total) == ((), True)

@@ -70,11 +70,17 @@ def needs_data_centre_switches(shape: Shape, limits: Limits, context: Context) -
     return not (is_small and lacks_usual_speed and is_only_for_vms)
 
 
+def carries_vital_traffic(networks: Iterable[str]) -> bool:
+    """Return whether VMs depend on one of these networks. Switches for backups alone can be of any class."""
+    return any(name != "backup" for name in networks)
+
+
 def _within_limits(need: NetworkNeed, shape: Shape, context: Context) -> NetworkNeed:
     limits = context.limits
     if need.gbps < limits.existing_switch_gbps and _may_use_existing_switches(need, context):
         need = replace(need, gbps=limits.existing_switch_gbps)
-    data_centre = need.fabric is Fabric.PAIR and needs_data_centre_switches(shape, limits, context)
+    is_vital_pair = need.fabric is Fabric.PAIR and carries_vital_traffic([need.name])
+    data_centre = is_vital_pair and needs_data_centre_switches(shape, limits, context)
     pin = need.pin._replace(data_centre=data_centre, two_cards=needs_two_cards(need, shape, limits))
     # Without a floor, the search is at its last resort: no port carries the load, and the evaluation warns.
     if need.name == CEPH_NETWORK and limits.ceph_gbps is not None:
