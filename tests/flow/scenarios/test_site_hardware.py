@@ -68,3 +68,16 @@ def test_a_changed_branch_does_not_keep_the_main_cluster_at_one_site():
 def test_automatic_and_quoted_servers_are_not_sized_again(tmp_path):
     for deal in (deal_of(8).keep(), deal_of(85).use_quote(tmp_path, WHOLE_QUOTE)):
         assert not list(adapted_projects(deal.project, replace(deal.pricer, size=None), works_as_it_is=False))
+
+
+@pytest.mark.parametrize("key", ["daily", "hourly"])
+def test_a_backup_server_that_was_chosen_by_hand_gets_its_copy_at_the_standby_site(key):
+    deal = deal_of(60).fix_backup()
+    chosen = deal.hardware.backup.servers
+    click(deal, key)
+    assert deal.design.standby.method == "backup-sync"
+    assert server_of_backup(deal.hardware.backup.servers) == server_of_backup(chosen)
+
+
+def server_of_backup(servers):
+    return servers.chassis, servers.pools

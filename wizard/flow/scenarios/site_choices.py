@@ -22,10 +22,11 @@ from wizard.flow.project.site_layout import (
 from wizard.flow.project.stored_hardware import release_parts
 from wizard.flow.results.pins import clear_pins
 from wizard.flow.results.sites import layout_obstacle
-from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, allows_copies, price_tick
+from wizard.flow.scenarios.backup_choices import OFFSITE_ROW, SECOND_SERVER, allows_copies, price_choice, price_tick
 from wizard.flow.scenarios.site_hardware import adapted_projects
 from wizard.flow.scenarios.site_savings import has_offsite_backup
 from wizard.model.inputs.answers import get_answer, with_answer
+from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
@@ -133,9 +134,27 @@ def _price_unselected(key: RowKey, known: RowPrices, pricer: ChangePricer, langu
     kind = _standby_row(price.project, price.change.design)
     if kind == key:
         return {key: price}
+    if (with_server := _price_with_second_server(key, pricer, language)) is not None:
+        return {key: with_server}
     if key == "daily" and kind not in known:  # That kind of copy needs no requirement.
         return {key: None, kind: price}
     return {key: None}
+
+
+def _price_with_second_server(key: RowKey, pricer: ChangePricer, language: Language) -> RowPrice | None:
+    """Price a row that restores from backups, if all that a backup server chosen by hand lacks for it is its copy."""
+    design = pricer.assessment.chosen
+    if design is None or BACKUP_PART not in pricer.project.fixed_parts:
+        return None
+    backup = design.configuration.backup
+    if backup is None or backup.locations > 1:
+        return None
+    with_copy = price_choice(SECOND_SERVER, pricer).project
+    change = row_change(key, language)
+    price = _price_row(key, Change.to(change.apply(with_copy), key, change.title), pricer)
+    if price.obstacle is not None or _standby_row(price.project, price.change.design) != key:
+        return None
+    return price
 
 
 def _price_row(key: RowKey, change: Change, pricer: ChangePricer) -> RowPrice:
