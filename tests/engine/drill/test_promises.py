@@ -7,6 +7,7 @@ from itertools import combinations
 import pytest
 
 from tests.support.days import DAY
+from tests.support.deals import deal_of
 from tests.support.engine.designs import design_for, topology_result
 from tests.support.engine.drills import CASES, STRETCH, with_node_count
 from tests.support.engine.projects import group, make_project
@@ -171,3 +172,13 @@ def test_the_first_page_says_that_a_fleet_misses_the_required_site_failover(name
     consequences = [str(text) for scenario in failure_scenarios(offer) for text in scenario.consequences]
     assert any("An administrator starts the VMs" in text for text in consequences) == is_missed
     assert not is_missed or not any("need new servers" in text for text in consequences)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("offsite", ["one-way", "hosted"])
+def test_a_lost_room_costs_as_much_data_as_the_offer_says_for_a_fire(offsite):
+    deal = deal_of(8, backup__offsite=offsite)
+    drill = build_drill(deal.project, deal.design)
+    (room,) = (key for key, device in drill.devices.items() if device.what == "site")
+    assert deal.design.promised_site_rpo_minutes == 33 * 60
+    assert "up to 33 hours" in str(drill.simulate([room]).data.evidence)

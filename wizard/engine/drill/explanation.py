@@ -114,6 +114,8 @@ class FailureExplainer:
     backup_product: str
     backup_interval: int | None
     """Time between backups, if they run more often than usual [minutes]."""
+    offsite_age: Fraction | int | None
+    """Greatest age of the off-site copy, if the failure leaves only that copy [minutes]."""
 
     def service_answer(self, guests: GuestCounts, outcomes: Sequence[FailureOutcome]) -> Answer:
         """Answer “Do we still work?” for the guests of all clusters."""
@@ -304,7 +306,10 @@ class FailureExplainer:
         evidence = Text("There is no backup to restore from.")
         if self.backup_product:
             evidence = unchecked_backup_notice(self.backup_product)
-        if self.backups_survive:
+        if self.backups_survive and self.offsite_age is not None:
+            evidence = Text("A restore from the off-site copy loses up to {time} of changes.")
+            evidence = evidence.filled(time=lost_time(self.offsite_age))
+        elif self.backups_survive:
             age = self.backup_interval or self.model.rules("recovery.backup_interval_minutes")
             evidence = Text(
                 "A restore loses the changes since the last backup; backups run every {age:minutes}.", age=age

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from fractions import Fraction
 from functools import cached_property
 from typing import NamedTuple
 
@@ -244,6 +245,14 @@ class FailureDrill:
         copies = servers[: backup.side_by_side], servers[backup.side_by_side :]
         return any(copy and lost.isdisjoint(copy) for copy in copies)
 
+    def _offsite_age(self, failed: DeviceKeys) -> Fraction | int | None:
+        """Return how old the off-site copy can be, if the lost site held the backups and no other site takes over."""
+        design = self._design
+        if design.standby is not None or design.failover_rooms:
+            return None
+        loses_backups = bool(self._lost_backup_servers(failed)) or not design.per_site
+        return design.promised_site_rpo_minutes if loses_backups else None
+
     def simulate(self, keys: Iterable[str]) -> Failure:
         """Simulate the simultaneous failure of the given devices, before any recovery.
 
@@ -284,6 +293,7 @@ class FailureDrill:
                 self._design.includes_backup,
                 self._design.backup_product,
                 self._design.backup_interval_minutes,
+                self._offsite_age(failed) if "site" in kinds else None,
             )
 
         if len(affected) > 1:
