@@ -61,7 +61,7 @@ class HouseStandardButtons(QWidget):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._session = session
-        hint = tr("New projects start with this standard, its waivers and its changed planning rules.")
+        hint = tr("New projects start with this standard, its waivers and its changed design limits.")
         self.save_button = create_button(tr("Save as house standard"), name="save-house-standard", hint=hint)
         self.use_button = create_button(tr("Use house standard"), name="use-house-standard")
         self.forget_button = create_button(tr("Forget house standard"), "link", name="forget-house-standard")
