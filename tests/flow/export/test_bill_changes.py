@@ -161,3 +161,11 @@ def test_the_changes_add_up_and_name_only_items_of_the_two_bills(names):
             assert subject.endswith(items)
         if effect.endswith("removed"):
             assert any(subject.endswith(str(title_on_bill(item.key, item.text))) for item in revision.positions)
+
+
+def test_a_server_price_does_not_seem_to_remove_the_accessories_and_warranty():
+    deal = deal_of(8).send().type_server_price(20_000).terms(warranty="3 years on site")
+    offer = with_changes_since_revision(deal.offer, deal.project)
+    (effect,) = (effect for cause, effect, _ in rows(offer) if "(estimate)" in cause)
+    assert effect == "no longer charged separately"
+    assert "Warranty: 3 years on site (previously not specified)" in map(str, offer.changed_answers)

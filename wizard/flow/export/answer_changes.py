@@ -153,7 +153,7 @@ def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Tex
     now = format_answer(spec, new, part_names)
     if was is None or now is None:
         return Text("{name} changed", name=spec.name)
-    if old is None:
+    if old is None or old == "":
         return Text("{name}: {now} (previously not specified)", name=spec.name, now=now)
     if isinstance(new, bool):
         return Text("{name}: {now} (previously {was})", name=spec.name, was=was, now=now)

@@ -200,6 +200,8 @@ def _quantity_changes(
             continue  # The parts that a site's servers include would only repeat the bill.
         if not old.quantity:
             effect = Text("{quantity} added", quantity=new.describe_quantity())
+        elif not new.quantity and _is_estimate_of_remaining_servers(key, after):
+            effect = _describe_new_price(old, new)
         elif not new.quantity:
             effect = Text("{quantity} removed", quantity=old.describe_quantity())
         else:
@@ -207,6 +209,12 @@ def _quantity_changes(
             if _is_repriced(old, new):
                 effect = join_texts((effect, _describe_new_price(old, new)))
         yield OfferChange(_item_title(key, items[key]), effect, new.net - old.net)
+
+
+def _is_estimate_of_remaining_servers(key: _ItemKey, after: Iterable[_ItemKey]) -> bool:
+    """Return whether an item estimated the accessories of servers that stay. A price for them now includes those."""
+    is_estimate = key.name == ESTIMATE_PREFIX and key.heading in _SERVER_HEADINGS
+    return is_estimate and any(other.heading == key.heading for other in after)
 
 
 def _is_repriced(old: _Item, new: _Item) -> bool:
