@@ -88,3 +88,8 @@ def test_the_load_of_the_vms_is_not_called_that_of_the_hosts(load, label):
     group = GuestGroup(name="app", vcpus=4, memory="16 GiB", disk="50 GiB", measured={"memory": "8 GiB"})
     estate = sum_estate([Server(**SERVERS[0], load=load)], [], [group])
     assert label in [str(figure.label) for figure in estate_figures(estate, DAY)]
+
+
+def test_the_title_of_an_extension_counts_the_off_site_backup_server():
+    deal = deal_with(ARRAY, existing__keep_nodes=True, backup__offsite="one-way")
+    assert "2 backup servers" in str(deal.assessment.existing.extension.title)

@@ -195,13 +195,7 @@ def _label_additions(design: Design) -> dict[Text, Text]:
 
 def _describe_additions(design: Design) -> Iterator[Text]:
     yield from _label_additions(design).values()
-    backup = design.configuration.backup
-    if backup is None:
-        return
-    servers = backup.added_servers
-    if not backup.servers.owned:
-        servers += backup.servers.count
-    if servers:
+    if servers := design.new_backup_servers:
         yield Text("{n:backup server|backup servers}", n=servers)
 
 

@@ -75,7 +75,7 @@ def _further_purchases(design: Design) -> list[Text]:
     purchases = []
     if switches := count_new_switches(design):
         purchases.append(Text("{n:new switch|new switches}", n=switches))
-    if servers := sum(nodes.count for nodes in design.nodes if nodes.role == "backup" and not nodes.owned):
+    if servers := design.new_backup_servers:
         purchases.append(Text("{n:backup server|backup servers}", n=servers))
     return purchases
 
