@@ -8,6 +8,7 @@ from tests.support.deals import Deal
 from tests.support.importers.imported_projects import draft_project
 from wizard.assets import AssetKind, asset_folder
 from wizard.cli import main
+from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.importing import read_inventory
 from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.offer.open_questions import with_licence_answer
@@ -18,6 +19,7 @@ from wizard.flow.project.branches import with_branch_vms
 from wizard.flow.project.examples import sample_files
 from wizard.flow.project.site_layout import branch_sites, with_site_layout
 from wizard.flow.scenarios.backup_choices import OFFLINE_ROW, OFFSITE_ROW, price_tick
+from wizard.flow.self_assessment.workload import with_staff_size
 from wizard.flow.sizing import bundled_sizer
 from wizard.flow.today.equipment import SERVERS_PATH, STORAGE_PATH, with_equipment_row
 from wizard.flow.today.plan import with_first_plan, with_open_proposals_accepted, with_purchase_year
@@ -77,6 +79,12 @@ def with_node_cost(project):
     nodes = next(row for row in rows if row.block is not None)
     project = enter_in_row(project, nodes, rows, "purchase_net", Decimal(36_000), DAY)
     return with_offer_margin(project, Decimal(20))
+
+
+def self_assessment(language):
+    """Return the answers of the manual's self-assessment."""
+    project = with_staff_size(new_project(language.code), "small", language)
+    return with_answers(project, {"budget.net": 40_000, "customer.name": COMPANIES[language.code][0]})
 
 
 def after_today(language):

@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 from tests.support import tutorial
 from tests.support.deals import Deal
 from tests.support.documents import sample
-from tests.support.ui.guide_pictures import GUIDE_PICTURES_FOLDER, guide_pictures, self_assessment
+from tests.support.ui.guide_pictures import GUIDE_PICTURES_FOLDER, guide_pictures
 from wizard.assets import AssetKind, asset_folder
 from wizard.flow.export.preparing import build_full_offer
 from wizard.flow.export.revisions import freeze_revision
@@ -65,7 +65,7 @@ def _save_documents(code: str) -> None:
 
 
 def _save_report() -> None:
-    deal = Deal(self_assessment("en"))
+    deal = Deal(tutorial.self_assessment(language("en")))
     offer = build_full_offer(deal.project, deal.complete, deal.sizer.size, on=sample.DAY)
     offer = with_self_assessment(offer, deal.project, deal.complete, deal.sizer.size)
     content = file_content(offer, "pdf", language("en"), paper=Paper(edition="self-assessment"))

@@ -23,13 +23,11 @@ from tests.support.ui.waiting import wait_while
 from wizard import app
 from wizard.assets import AssetKind, asset_folder
 from wizard.documents.drawings.scene import Label
-from wizard.flow.guided.steps import StepId, new_project
+from wizard.flow.guided.steps import StepId
 from wizard.flow.inventory.pasting import PastedTable
 from wizard.flow.project.examples import sample_files
-from wizard.flow.self_assessment.workload import with_staff_size
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.project import Project
 from wizard.persistence.languages import language
 from wizard.ui.drill.tool import DrillTool
 from wizard.ui.prices.tool import PricesTool
@@ -107,12 +105,6 @@ def _open_window(theme: Theme, code: str, size: tuple[int, int]) -> MainWindow:
     return window
 
 
-def self_assessment(code: str) -> Project:
-    """Return the answers of the manual's self-assessment."""
-    project = with_staff_size(new_project(code), "small", language(code))
-    return with_answers(project, {"budget.net": 40_000, "customer.name": tutorial.COMPANIES[code][0]})
-
-
 def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[GuidePicture]:
     """Yield each guide picture while its widget is on screen."""
     # A closed window may still be writing its cache into the folder.
@@ -127,7 +119,7 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
         yield from _import_pictures(qapp, window, code)
         window.session.set_plain(plain=True)
         wait_for_pending_steps(window)
-        window.session.open(self_assessment(code), None)
+        window.session.open(tutorial.self_assessment(language(code)), None)
         yield GuidePicture("plain", _show_step(qapp, window, StepId.DESIGN), 660)
         dispose_window(window)
         yield from _own_price_pictures(qapp, theme, code, Path(folder))

@@ -1,0 +1,177 @@
+"""The amounts of the manual's worked examples, with one function for each page. Each follows the page's steps."""
+
+from decimal import Decimal
+from functools import cache
+
+from tests.support import tutorial
+from tests.support.days import DAY
+from tests.support.deals import SIZER, Deal
+from wizard.documents.formatting import Formatter
+from wizard.flow.guided.steps import new_project
+from wizard.flow.inventory.places import MAIN_PLACE
+from wizard.flow.offer.confirmation import confirm_prices
+from wizard.flow.offer.grid import enter_in_row, grid_rows
+from wizard.flow.offer.target_price import with_discount
+from wizard.flow.project.from_totals import WorkloadTotals, sized_totals, with_totals
+from wizard.flow.project.given_hardware import FIRST_HARDWARE, with_stated_standard
+from wizard.flow.results.branches import price_per_branch
+from wizard.flow.results.money_rows import money_rows
+from wizard.flow.scenarios.alternatives import find_alternatives
+from wizard.flow.scenarios.backup_choices import DISKS, NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, TAPE, price_choice
+from wizard.flow.scenarios.branch_restart import price_restart
+from wizard.flow.scenarios.budget_answer import answer_budget
+from wizard.flow.scenarios.failure_levels import price_level
+from wizard.flow.scenarios.price_gaps import find_price_gap
+from wizard.flow.scenarios.site_choices import row_change
+from wizard.flow.scenarios.standby_price import price_standby_vms
+from wizard.flow.self_assessment.result import assess_choices
+from wizard.flow.today.choices import with_basis
+from wizard.flow.today.hardware_ways import with_way
+from wizard.model.inputs.answers import with_answers
+from wizard.model.values.text import ENGLISH
+from wizard.model.values.units import GIB
+
+GROWTH = "workload.growth_percent_per_year"
+
+
+@cache
+def _project():
+    return tutorial.typed_deal(ENGLISH)
+
+
+def _deal():
+    return Deal(_project())
+
+
+def _total(project, answers=None):
+    return Deal(with_answers(project, answers or {})).total
+
+
+def _surcharge(answers):
+    return _total(_project(), answers) - _total(_project())
+
+
+def workload():
+    empty = with_answers(_project(), {"workload.groups": []})
+    from_sums = with_totals(empty, sized_totals(_project()), ENGLISH)
+    from_count = with_totals(empty, WorkloadTotals(guests=150), ENGLISH)
+    return [*(_total(_project(), {GROWTH: percent}) for percent in (0, 5, 10)), _total(from_sums), _total(from_count)]
+
+
+def existing():
+    project = tutorial.with_equipment(_project())
+    reusing = with_way(project, MAIN_PLACE, "keep")
+    all_new = _total(project)
+    new_servers = _total(with_way(project, MAIN_PLACE, "new-servers"))
+    switch_saving = all_new - _total(project, {"existing.switch_gbps": 25})
+    imported = tutorial.after_today(ENGLISH)
+    as_used = _total(imported)
+    as_allocated = _total(with_basis(imported, ENGLISH, "allocated"))
+    cards = [all_new, _total(reusing), new_servers, all_new - new_servers]
+    return [*cards, _total(reusing, {GROWTH: 5}), switch_saving, as_used, as_allocated - as_used]
+
+
+def sites():
+    deal = _deal()
+    rows = {key: deal.pricer.price(row_change(key, ENGLISH)) for key in ("hourly", "mirror", "rooms")}
+    amounts = [deal.total, *(row.total_net for row in rows.values())]
+    web_and_applications = frozenset({0, 1})
+    for key in ("hourly", "mirror"):
+        standby = Deal(rows[key].project)
+        amounts.append(price_standby_vms(standby.pricer, web_and_applications, ENGLISH).change.total_net)
+    branches = Deal(tutorial.with_branches(deal.project, ENGLISH))
+    restart = price_restart(("Branch",), branches.pricer, wanted=True)
+    return [*amounts, branches.total, price_per_branch(branches.offer, "Branch"), restart.difference_net]
+
+
+def availability():
+    deal = _deal()
+    changes = [price_level("basic", deal.pricer)]
+    changes += [price_choice(choice, deal.pricer) for choice in (NO_BACKUP, NO_OFFSITE, PROVIDER_COPY, DISKS, TAPE)]
+    differences = [abs(change.difference_net) for change in changes]
+    return [deal.total, *differences, _surcharge({"backup.daily_change_percent": 6})]
+
+
+def budget():
+    recommended = _deal()
+    memory = max(row.net for row in money_rows(recommended.offer, Formatter(ENGLISH, "EUR")))
+    fitted = _deal().answer({"budget.net": 260_000})
+    amounts = [260_000, recommended.total, memory, fitted.total, recommended.total - fitted.total]
+    amounts.append(fitted.answer({"preferences.subscription": "premium"}).total)
+    amounts.append(fitted.fit().total)
+    *_, too_low = answer_budget(_deal().answer({"budget.net": 200_000}).pricer)
+    amounts.append(too_low.totals.cheapest_net - 200_000)
+    return [*amounts, *(card.change.total_net for card in too_low.cards)]
+
+
+def design():
+    deal = _deal()
+    *_, alternatives = find_alternatives(deal.pricer, deal.sizer, ENGLISH)
+    amounts = [deal.buttons()["ups"].difference_net, *(column.change.total_net for column in alternatives.columns(4))]
+    more_memory = _deal().plus("memory_per_node")
+    amounts += [more_memory.total, more_memory.total - deal.total]
+    four_nodes = _deal().apply(deal.editor().step("nodes_per_site", -1).project)
+    larger_nodes = four_nodes.buttons()["hardware-0"]
+    amounts += [four_nodes.total, larger_nodes.total_net, deal.total - larger_nodes.total_net]
+    specified = Deal(with_answers(with_stated_standard(new_project("en")), FIRST_HARDWARE))
+    for pin, value in (("nodes_per_site", 4), ("memory_per_node", 512 * GIB), ("drive", "ssd-sata-ri-3.84tb")):
+        specified.apply(specified.editor().set(pin, value).project)
+    return [*amounts, specified.total]
+
+
+def offer():
+    priced = tutorial.with_node_cost(_project())
+    deal = Deal(priced)
+    node = grid_rows(deal.offer)[0]
+    costing = deal.offer.costing
+    without_services = deal.total
+    amounts = [_deal().total, node.cost, node.price, deal.total, costing.margin_net, deal.total - costing.net]
+    deal.propose_services()
+    amounts += [1_200, deal.total - without_services, deal.total]
+    deal.apply(with_discount(deal.project, Decimal(5)))
+    with_fifth_drive = Deal(priced).plus("drives_per_node")
+    return [*amounts, deal.total, deal.offer.costing.margin_net, 310_000, grid_rows(with_fifth_drive.offer)[0].price]
+
+
+def prices(sizer):
+    deal = Deal(_project(), sizer)
+    gap = find_price_gap(deal.project, deal.offer, sizer.size)
+    estimates = [line for line in deal.offer.lines if line.is_estimate]
+    amounts = [_deal().total, round(deal.total), round(gap.saving_net)]
+    return [*amounts, max(line.unit_net for line in estimates), sum(line.net for line in estimates)]
+
+
+def sending():
+    deal = Deal(tutorial.with_node_cost(_project())).send()
+    first_total = deal.total
+    deal.terms(mode="binding", warranty="3 years, next business day on site")
+    costs = {"network/sw-": Decimal(4_800), "server:backup/": Decimal(8_000)}
+    for prefix, cost in costs.items():
+        for key in [row.key for row in grid_rows(deal.offer) if row.key.startswith(prefix)]:
+            rows = grid_rows(deal.offer)
+            row = next(row for row in rows if row.key == key)
+            deal.apply(enter_in_row(deal.project, row, rows, "purchase_net", cost, DAY))
+    deal.apply(confirm_prices(deal.project, deal.offer, DAY))
+    assert (deal.offer.revision, deal.offer.sendable) == ("B", True)
+    return [first_total, *costs.values(), deal.total, deal.total - first_total]
+
+
+def plain():
+    deal = Deal(tutorial.self_assessment(ENGLISH), stores_trade_offs=False)
+    result = assess_choices(deal.project, deal.assessment, deal.offer, SIZER.size).result
+    single, replicated, shared = (choice.estimate.rounded for choice in result.choices)
+    provider, both = (place.estimate.rounded for place in result.backups)
+    steps = [replicated - single, shared - replicated, shared - provider, both - shared]
+    return [deal.project.budget.net, single, replicated, shared, *steps]
+
+
+def backup():
+    return [_surcharge({"rules": {"standard.restore_hours.standard": 8}})]
+
+
+def licences():
+    design = Deal(with_answers(_project(), {"workload.groups.1.software": ["windows-server"]})).design
+    packs, assurance = design.licences_to_buy
+    methods = design.windows_licensing
+    standard_per_host = 3600 * packs.net / packs.quantity
+    return [*map(round, (methods.per_vm_net, methods.per_host_net, standard_per_host)), packs.net, assurance.net]
