@@ -33,8 +33,10 @@ def heading_anchor(heading: str) -> str:
 
     >>> heading_anchor("Give a discount")
     'give-a-discount'
+    >>> heading_anchor("Ein Angebot abschließen")
+    'ein-angebot-abschließen'
     """
-    return _NON_ANCHOR_CHARS.sub("", heading.casefold()).strip().replace(" ", "-")
+    return _NON_ANCHOR_CHARS.sub("", heading.lower()).strip().replace(" ", "-")
 
 
 def split_sections(page: str, markdown: str) -> Iterator[GuideSection]:
