@@ -20,6 +20,7 @@ PAGES = [
     "design",
     "offer",
     "sending",
+    "bill",
     "plain",
     "backup",
     "licences",
@@ -46,7 +47,7 @@ def test_a_page_at_example_prices(name):
     check_page(name, getattr(manual_amounts, name)())
 
 
-@pytest.mark.parametrize("name", ["prices"])
+@pytest.mark.parametrize("name", ["prices", "tender"])
 def test_a_page_at_the_prices_of_the_sample_list(name, tmp_path):
     sizer = bundled_sizer(tutorial.load_prices(tmp_path))
     check_page(name, getattr(manual_amounts, name)(sizer))

@@ -11,7 +11,9 @@ from wizard.flow.guided.steps import new_project
 from wizard.flow.inventory.places import MAIN_PLACE
 from wizard.flow.offer.confirmation import confirm_prices
 from wizard.flow.offer.grid import enter_in_row, grid_rows
+from wizard.flow.offer.position_edits import add_position
 from wizard.flow.offer.target_price import with_discount
+from wizard.flow.project.examples import sample_files
 from wizard.flow.project.from_totals import WorkloadTotals, sized_totals, with_totals
 from wizard.flow.project.given_hardware import FIRST_HARDWARE, with_stated_standard
 from wizard.flow.results.branches import price_per_branch
@@ -30,6 +32,8 @@ from wizard.flow.today.hardware_ways import with_way
 from wizard.model.inputs.answers import with_answers
 from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
+from wizard.tender.fit_design import DesignFitter
+from wizard.tender.importer.read import read_requirements
 
 GROWTH = "workload.growth_percent_per_year"
 
@@ -154,6 +158,32 @@ def sending():
     deal.apply(confirm_prices(deal.project, deal.offer, DAY))
     assert (deal.offer.revision, deal.offer.sendable) == ("B", True)
     return [first_total, *costs.values(), deal.total, deal.total - first_total]
+
+
+def bill():
+    deal = _deal()
+    offer = deal.offer
+    items = {line.position: line for line in offer.lines}
+    memory = items["01.0030"]
+    node = sum(line.net for line in offer.lines if line.group == "nodes") / deal.design.node_count
+    with_sixth_node = offer.total_net + node
+    with_subscription = with_sixth_node + offer.years * items["01.0220"].unit_net
+    with_cheaper_memory = with_subscription - 60 * (memory.unit_net - 1_800)
+    amounts = [offer.total_net, offer.once_net, offer.per_year_net, node, memory.unit_net, memory.net]
+    return [*amounts, with_sixth_node, with_subscription, with_cheaper_memory, deal.plus("nodes_per_site").total]
+
+
+def tender(sizer):
+    deal = Deal(_project(), sizer)
+    totals = [deal.total]
+    training = {"quantity": Decimal(2), "unit_net": Decimal(1_200), "unit": "day"}
+    totals.append(deal.apply(add_position(deal.project, "Training", group="training", **training)).total)
+    requirements = read_requirements(sample_files()["sample-requirements.csv"])
+    empty = new_project("en")
+    economy = with_answers(empty, {**FIRST_HARDWARE, "preferences.standard": "economy"})
+    for project in (empty, economy):
+        totals.append(DesignFitter(project, sizer, DAY).advise(requirements, states_standard=True).proposal.total_net)
+    return [training["unit_net"], *map(round, totals)]
 
 
 def plain():
