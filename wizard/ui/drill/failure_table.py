@@ -56,7 +56,7 @@ class FailureTable(TableView):
         self.setShowGrid(False)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.selectionModel().selectionChanged.connect(self._on_selected)
-        self.selectionModel().currentChanged.connect(self._repaint_rows)
+        self.selectionModel().currentChanged.connect(lambda new, old: self._repaint_rows(new, old))
         self.doubleClicked.connect(self.details_requested)
 
     def show_rows(self, rows: Sequence[FailureRow]) -> None:
@@ -87,13 +87,16 @@ class FailureTable(TableView):
         if not self._syncing_selection and self.selected is not None:
             self.failure_selected.emit(self.selected)
 
-    def _repaint_rows(self) -> None:
+    def _repaint_rows(self, *cells: AnyModelIndex) -> None:
         # The frame spans both cells of a row, but Qt repaints only the current one.
-        self.viewport().update()
+        for cell in cells:
+            if cell.isValid():
+                top = self.rowViewportPosition(cell.row())
+                self.viewport().update(0, top, self.viewport().width(), self.rowHeight(cell.row()))
 
     def focusInEvent(self, event: QFocusEvent) -> None:
         super().focusInEvent(event)
-        self._repaint_rows()
+        self._repaint_rows(self.currentIndex())
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Request the details on Enter. Without a selection, an arrow key plays the row that has the focus."""
