@@ -96,3 +96,15 @@ def test_a_sent_revision_keeps_the_copy_job_that_its_link_was_sized_for():
     following = offer_of(with_next_revision(project, "same-hardware"))
     assert [offer.design.standby.total_mbps_needed for offer in (sent, following)] == [22, 43]
     assert (following.total_net, following.design.vms_without_copy) == (sent.total_net, 0)
+
+
+def test_offer_and_drill_promise_a_failover_only_for_the_vms_that_are_taken_over():
+    project = partial_standby()
+    offer = offer_for(project)
+    document = plain(offer_document(offer, ENGLISH).blocks)
+    assert "starts only selected VMs" in document
+    assert "stay down until their servers are replaced" in document
+    drill = build_drill(project, offer.design)
+    main_site, standby_site = (device.key for device in drill.devices.values() if device.what == "site")
+    assert "only to the VMs that are taken over" in plain(drill.simulate([main_site]).pause.evidence)
+    assert plain(drill.simulate([standby_site]).further.short) == "Not if another site is lost"

@@ -331,7 +331,7 @@ class FailureExplainer:
         if not critical_kinds:
             return Answer(Text("Yes"), Text("One more node, drive, switch or cable failure is tolerated."))
         details = [
-            Text("Any of these could stop VMs, cause data loss or leave less capacity than planned."),
+            Text("Such a failure could stop VMs, cause data loss or leave less capacity than planned."),
             *self._describe_recovery(),
         ]
         kind_texts = (

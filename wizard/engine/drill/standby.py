@@ -144,6 +144,9 @@ class StandbyFailover:
         data = Answer(Text("All but the last {time}", time=lost_time(recovery.site_rpo_minutes or 0)), loss)
         if missing_copy is not None:
             data = Answer(Text("Only partly"), join_sentences([loss, missing_copy]))
+        notice = MANUAL_FAILOVER_NOTICE
+        if down:
+            notice = join_sentences([Text("This applies only to the VMs that are taken over."), notice])
         return replace(
             failure,
             state="manual",
@@ -153,7 +156,7 @@ class StandbyFailover:
             works=Answer(
                 Text("Only partly") if down else Text("Yes, after manual intervention"), join_sentences(details)
             ),
-            pause=Answer(Text("Up to {time:minutes}", time=recovery.site_rto_minutes), MANUAL_FAILOVER_NOTICE),
+            pause=Answer(Text("Up to {time:minutes}", time=recovery.site_rto_minutes), notice),
             data=data,
             further=Answer(Text("No"), Text("No further site stands by, and a failed node may stop VMs.")),
             remedy=Text("Keep the lost site switched off, then start its VMs at {site}", site=site),
@@ -166,12 +169,17 @@ class StandbyFailover:
         sources = {link.site for link in self.standby.links}
         ends = [prefix for prefix, model in self.models.items() if prefix in targets or model.sites[0] in sources]
         causes = {prefix + self.models[prefix].wan_link for prefix in ends}
-        causes |= {prefix + key for prefix in targets for key in self.models[prefix].site_keys}
+        target_sites = {prefix + key for prefix in targets for key in self.models[prefix].site_keys}
+        causes |= target_sites
         if failure.guests.down or causes.isdisjoint(failure.devices):
             return failure
         evidence = Text("Replication has stopped: if a site is lost now, all changes since then are lost.")
+        further = failure.further
+        if not target_sites.isdisjoint(failure.devices):
+            further = Answer(Text("Not if another site is lost"), Text("No site stands by until the repair."))
         return replace(
             failure,
+            further=further,
             data=Answer(Text("Yes, but replicas fall behind"), evidence),
             data_lost=False,
             remedy=Text("Restore the standby site, then check the replication")
