@@ -138,10 +138,11 @@ def test_an_answer_follows_its_unique_text_into_an_amended_list():
 
 
 def test_named_products_no_longer_block_and_keep_the_total():
-    bid = deal_of(30).terms(mode="tender")
+    bid = deal_of(30, existing__switch_gbps=1).terms(mode="tender")
     total = bid.total
     products = propose_products(bid.offer, ENGLISH)
     assert any("DDR5" in product.text and product.number for product in products)
+    assert not any("or equal" in product.text for product in products)
     bid.apply(with_products(bid.project, products))
     left = propose_products(bid.offer, ENGLISH)
     assert [product.text for product in left] == [product.text for product in products if not product.number]

@@ -13,7 +13,9 @@ from wizard.flow.offer.position_edits import change_position
 from wizard.model.inputs.project import Project
 from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.values.text import Language
+from wizard.persistence.catalogues import bundled_catalogue
 
+_OR_EQUAL: Final = " or equal"
 _PART_NUMBER: Final = re.compile(r"(?=.*\d)[A-Z0-9][A-Z0-9+/-]{6,}")
 """Such as “MZQL27T6HBLA-00A07”."""
 
@@ -46,10 +48,20 @@ def propose_products(offer: Offer, language: Language) -> list[ProductName]:
             number = first.article.number
         generic = title_on_bill(first.key, first.text)
         title = generic.render(language)
-        if product and str(generic).endswith(" or equal"):  # The product replaces “PM9A3 or equal”.
+        if str(generic).endswith(_OR_EQUAL):  # The product replaces “PM9A3 or equal”.
+            product = product or _named_model(first.part, str(generic))
             title = title.rpartition(", ")[0] or title
         products.append(ProductName(tuple(lines), ", ".join(filter(None, (title, product.rstrip(",")))), number))
     return products
+
+
+def _named_model(part_id: str | None, generic_title: str) -> str:
+    """Return the model at the end of a class's title with its manufacturer: “Dell S5224F”."""
+    model = generic_title.rpartition(", ")[2].removesuffix(_OR_EQUAL)
+    part = bundled_catalogue().parts.get(part_id or "")
+    if part is None or not part.vendor or part.vendor in model:
+        return model
+    return f"{part.vendor} {model}"
 
 
 def with_products(project: Project, products: Iterable[ProductName]) -> Project:
