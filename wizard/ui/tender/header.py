@@ -6,6 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QWidget
 
 from wizard.documents.formatting import truncate_line
+from wizard.flow.offer.server_prices import has_example_prices
 from wizard.flow.results.outcome import offered_headline
 from wizard.model.values.text import Text
 from wizard.ui.tender.shown_bid import ShownBid
@@ -41,7 +42,10 @@ class BidHeader(QWidget):
             offer = bid.draft.offer
             total = f"{i18n.current_language().number(round(offer.total_net))} {offer.currency}"
             self.total.setText("…" if bid.is_outdated else total)
-            self._term.setText(tr("net, {n:year|years}", n=offer.years))
+            terms = tr("net, {n:year|years}", n=offer.years)
+            if has_example_prices(offer.assessment, offer.project.offer):
+                terms = tr("{text}, example prices", text=terms)
+            self._term.setText(terms)
 
     def _describe_list(self, bid: ShownBid) -> Text:
         if bid.opened is None and self.missing_file:
