@@ -79,7 +79,10 @@ def test_a_line_that_is_too_slow_is_a_reason_in_figures():
     assert size(standby(60, {"site_rpo_minutes": 30}, gbps=0.154)).chosen is not None
     assessment = size(standby(60, {"site_rpo_minutes": 30}, gbps=0.153))
     assert assessment.chosen is None
-    assert reasons(assessment)[0].endswith("270 GiB change per day at Main: that needs 154 Mbit/s; the link has 153.")
+    assert reasons(assessment)[0].endswith(
+        "270 GiB change per day at Main. Replicating them needs 154 Mbit/s even without any other traffic; the link "
+        "has 153."
+    )
     unknown = size(standby(60, {"site_rpo_minutes": 30}, gbps=None)).chosen
     assert any("Replication needs a link of 154 Mbit/s" in str(finding.text) for finding in unknown.findings)
 

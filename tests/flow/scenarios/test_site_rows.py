@@ -9,7 +9,7 @@ from wizard.flow.configurator.tabs import design_tabs
 from wizard.flow.scenarios.budget_range import find_range
 from wizard.flow.scenarios.budget_ways import find_ways_out
 from wizard.flow.scenarios.site_choices import price_site_rows, row_change, selected_rows
-from wizard.flow.scenarios.site_rows import describe_other_changes, site_row
+from wizard.flow.scenarios.site_rows import describe_other_changes, site_row, title_without_design
 from wizard.model.results.site_loss import site_failovers
 from wizard.model.sales.server_price_changes import describe_unused_price
 from wizard.model.values.text import ENGLISH
@@ -99,3 +99,9 @@ def test_a_row_says_if_it_drops_a_typed_server_price():
 def test_a_row_that_a_pinned_topology_rules_out_points_to_design():
     row = rows_of(deal_of(17, preferences__topology="hci-ceph"))["rooms"]
     assert str(row.obstacle) == "It does not work with the hardware that you chose under Design."
+
+
+@pytest.mark.parametrize(("offsite", "title"), [("one-way", "Off-site copy"), (None, "No off-site copy")])
+def test_a_row_without_a_design_still_names_the_chosen_copy(offsite, title):
+    project = deal_of(3, backup__offsite=offsite).project
+    assert str(title_without_design("single", project)) == title

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from fractions import Fraction
 
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.model.labels.names import VERDICT_LABELS, join_texts
@@ -13,7 +14,7 @@ from wizard.model.results.loads import Load, pool_loads, resource_loads
 from wizard.model.sales.offer import blocker_notice
 from wizard.model.values.judgement import Verdict
 from wizard.model.values.money import ZERO, round_to_digits, round_to_whole
-from wizard.model.values.scales import GIB
+from wizard.model.values.scales import GIB, TB, round_down
 from wizard.model.values.text import Text
 
 
@@ -83,7 +84,7 @@ def describe_available(key: str, load: Load) -> Text:
         return Text("{n:number}", n=load.there)
     if key == "memory":
         return Text("{n:number} GiB", n=load.there // GIB)
-    return Text("{size:sold} ({size:size})", size=load.there)
+    return Text("{n:number} TB ({size:size})", n=round_down(Fraction(load.there, TB), 1), size=load.there)
 
 
 def figure_loads(design: Design) -> dict[str, Load]:

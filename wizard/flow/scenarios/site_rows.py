@@ -57,6 +57,13 @@ class SiteRow(NamedTuple):
     price: RowCell
 
 
+def title_without_design(key: RowKey, project: Project) -> Text:
+    """Return the title of a row that has an obstacle. One site can still have the copy that was asked for."""
+    if key == "single" and get_answer(project, "backup.offsite") not in (None, "none"):
+        return Text("Off-site copy")
+    return ROW_TITLES[key]
+
+
 def site_row(key: RowKey, price: RowPrice) -> SiteRow:
     """Return the cells of a row without an obstacle."""
     design = price.change.design

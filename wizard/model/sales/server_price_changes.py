@@ -9,6 +9,7 @@ from wizard.model.inputs.offer_terms import OfferTerms, ServerPrice, SizedEdit
 from wizard.model.labels.names import BILL_GROUP_LABELS, join_texts, join_with_and
 from wizard.model.results.bill import BillLine
 from wizard.model.results.line_keys import split_key
+from wizard.model.results.location import location_label
 from wizard.model.sales.offer import OfferLine
 from wizard.model.sales.priced_servers import find_builds, price_servers, server_selling_price
 from wizard.model.values.text import Text
@@ -25,7 +26,9 @@ def server_name(line: BillLine | OfferLine) -> Text:
     """Return what Prices calls the server of a line."""
     assert line.server is not None
     name = Text("{name:title}", name=line.server.role_name)
-    return name if line.location is None else Text("{role} ({cluster})", role=name, cluster=line.location)
+    if line.location is None:
+        return name
+    return Text("{role} ({cluster})", role=name, cluster=location_label(line.location))
 
 
 def _entered_cells(terms: OfferTerms) -> dict[tuple[str, str], set[str]]:

@@ -56,7 +56,7 @@ class FailureTable(TableView):
         self.setShowGrid(False)
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.selectionModel().selectionChanged.connect(self._on_selected)
-        self.selectionModel().currentChanged.connect(lambda new, old: self._repaint_rows(new, old))
+        self.selectionModel().currentChanged.connect(self._on_current_changed)
         self.doubleClicked.connect(self.details_requested)
 
     def show_rows(self, rows: Sequence[FailureRow]) -> None:
@@ -86,6 +86,9 @@ class FailureTable(TableView):
     def _on_selected(self) -> None:
         if not self._syncing_selection and self.selected is not None:
             self.failure_selected.emit(self.selected)
+
+    def _on_current_changed(self, current: AnyModelIndex, previous: AnyModelIndex) -> None:
+        self._repaint_rows(current, previous)
 
     def _repaint_rows(self, *cells: AnyModelIndex) -> None:
         # The frame spans both cells of a row, but Qt repaints only the current one.

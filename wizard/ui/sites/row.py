@@ -10,7 +10,7 @@ from PySide6.QtGui import QMouseEvent
 from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QRadioButton, QSizePolicy, QWidget
 
 from wizard.flow.scenarios.site_choices import LAYOUT_TITLES, ROWS_BY_LAYOUT, RowKey, RowPrice
-from wizard.flow.scenarios.site_rows import ROW_TITLES, describe_other_changes, site_row
+from wizard.flow.scenarios.site_rows import ROW_TITLES, describe_other_changes, site_row, title_without_design
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise
@@ -90,7 +90,7 @@ class SiteRowView(QFrame):
         """Show the row's figures, or why it has none."""
         if price.obstacle is not None:
             self.show_pending("")
-            self.cells[0].setText(localise(ROW_TITLES[self.key]))
+            self.cells[0].setText(localise(title_without_design(self.key, price.project)))
             show_text(self.obstacle, localise(price.obstacle))
         else:
             for label, remark, cell in zip(self.cells, self.remarks, site_row(self.key, price), strict=True):
