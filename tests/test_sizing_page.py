@@ -46,7 +46,8 @@ def test_the_bold_results_are_those_of_the_design(deal):
         "Usable": design.storage.usable_bytes / TIB,
     }
     assert shown == pytest.approx(expected, abs=0.01)
-    assert f"{nodes.count} nodes, each with {nodes.cores} cores, {nodes.memory_bytes // GIB} GiB" in EXAMPLE
+    hardware = f"{nodes.count} nodes, each with {nodes.cores} cores, {nodes.memory_bytes // GIB} GiB"
+    assert hardware in EXAMPLE.replace("\n", " ")
     for network in design.networks:
         assert f"| {NETWORK_LABELS[network.name]} | {network.links} × {network.gbps} Gbit/s |" in EXAMPLE
 

@@ -138,7 +138,7 @@ def test_the_guide_is_searched_by_keyboard(open_window: OpenWindow) -> None:
     person.press("Ctrl+F")
     person.write("quorum")
     results = [guide.page_list.item(row).text() for row in range(guide.page_list.count())]
-    assert results[0] == "Topologies"
+    assert results[0] == "Quorum\nTopologies"
     assert results.index("Glossary") < results.index("QuorumHosts\nProject file")
     for _ in range(results.index("Glossary") + 1):
         person.press("Down")
