@@ -113,7 +113,7 @@ def guide_pictures(qapp: QApplication, theme: Theme, code: str) -> Iterator[Guid
         window = _open_window(theme, code, _WINDOW_SIZE)
         window.show_start()
         wait_for_assessment(qapp, window)
-        yield GuidePicture("start", window.start_page, 610)
+        yield GuidePicture("start", window.start_page, 680)
         yield from _tutorial_pictures(qapp, window, code)
         yield from _variation_pictures(qapp, window, code)
         yield from _import_pictures(qapp, window, code)
@@ -155,7 +155,7 @@ def _tutorial_pictures(qapp: QApplication, window: MainWindow, code: str) -> Ite
         yield GuidePicture(name, page)
     page.views.buttons["overview"].click()
     yield from _drill_pictures(window)
-    yield GuidePicture("sites", _show_step(qapp, window, StepId.SITES), 520)
+    yield GuidePicture("sites", _show_step(qapp, window, StepId.SITES), 540)
     yield GuidePicture("availability", _show_step(qapp, window, StepId.AVAILABILITY))
 
 
@@ -175,9 +175,9 @@ def _variation_pictures(qapp: QApplication, window: MainWindow, code: str) -> It
     window.session.open(with_answers(deal, {"budget.net": 260_000}), None)
     yield GuidePicture("budget", _show_step(qapp, window, StepId.BUDGET), 690)
     window.session.open(tutorial.with_equipment(deal), None)
-    yield GuidePicture("equipment", _show_step(qapp, window, StepId.EXISTING), 630)
+    yield GuidePicture("equipment", _show_step(qapp, window, StepId.EXISTING), 650)
     window.session.open(tutorial.with_branches(deal, language(code)), None)
-    yield GuidePicture("branches", _show_step(qapp, window, StepId.SITES), 600)
+    yield GuidePicture("branches", _show_step(qapp, window, StepId.SITES), 610)
     window.resize(*_WIDE_WINDOW_SIZE)
 
 
