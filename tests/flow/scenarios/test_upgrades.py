@@ -14,6 +14,8 @@ from wizard.flow.scenarios.design_prices import further_prices
 from wizard.flow.scenarios.purchases import keeps_nodes
 from wizard.flow.scenarios.remedies import find_remedies, with_remedies
 from wizard.flow.scenarios.topology_prices import price_topology, server_alternatives
+from wizard.model.parts.catalogue import Switch
+from wizard.model.parts.configuration import components_of
 from wizard.model.parts.topology import Topology
 from wizard.persistence.projects import read_project
 
@@ -94,6 +96,16 @@ def test_sending_changes_no_price_of_an_upgrade_or_alternative(state):
     assert fix_prices(deal.send()) == quoted
     (after_sending,) = server_alternatives(deal.pricer)
     assert Deal(after_sending.project).total == four.total_net
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("gbps", "title", "count"), [(10, "Two switches", 2), (1, "4 switches", 4)])
+def test_the_upgrade_names_all_the_switches_that_it_buys(gbps, title, count):
+    deal = deal_of(30).plus("memory_per_node").answer({"existing.switch_gbps": gbps})
+    upgrade = upgrades(deal)["switches"]
+    components = components_of(upgrade.design.configuration)
+    assert sum(component.count for component in components if isinstance(component.part, Switch)) == count
+    assert str(upgrade.title) == title
 
 
 @pytest.mark.slow

@@ -20,6 +20,8 @@ from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hard
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import Project
+from wizard.model.parts.catalogue import Switch
+from wizard.model.parts.configuration import components_of
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.design import ClusterDesign, Design
@@ -27,6 +29,7 @@ from wizard.model.results.pools import describe_room, pool_sizes
 from wizard.model.values.text import Text
 
 _MESH_NODES = 3
+_SWITCHES_IN_A_PAIR = 2
 
 
 def lift_node_limit(project: Project, design: Design) -> AnswerChanges:
@@ -120,6 +123,19 @@ def _has_switches(_before: Design, after: Design) -> bool:
 
 def _adds_switches(before: Design, after: Design) -> bool:
     return _has_switches(before, after) and _only_adds(before, after)
+
+
+def added_switches_title(before: Design, after: Design) -> Text:
+    """Return the name of the upgrade from a mesh to switches. Nodes with unlike ports can need a second pair."""
+    added = _count_switches(after) - _count_switches(before)
+    if added > _SWITCHES_IN_A_PAIR:
+        return Text("{n:switch|switches}", n=added)
+    return SWITCHES.title
+
+
+def _count_switches(design: Design) -> int:
+    components = components_of(design.configuration)
+    return sum(component.count for component in components if isinstance(component.part, Switch))
 
 
 def further_node_title(before: Design, after: Design) -> Text:
