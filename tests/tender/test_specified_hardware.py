@@ -57,6 +57,34 @@ def test_a_yes_to_an_absent_backup_server_needs_its_fix(tmp_path: Path, wanted: 
     assert offer_of(apply_fix(project, first_fix(project, rows), rows)).design.backup.usable_bytes >= 60 * 10**12
 
 
+@pytest.mark.parametrize(
+    ("text", "needs_backup"),
+    [
+        ("Backups must be retained for at least 30 days", True),
+        ("Daily backups are kept for 14 days and monthly backups for 12 months", True),
+        ("Sicherungen werden 30 Tage aufbewahrt", True),
+        ("Retention 30 days", True),
+        ("Backup retention must be configurable", False),
+        ("Log files are retained for 90 days", False),
+    ],
+)
+def test_a_yes_to_a_retention_needs_a_backup(tmp_path: Path, text: str, needs_backup: bool) -> None:
+    rows = read_requirements(write_list(tmp_path, text))
+    project = set_bidder_answer(SPECIFIED, rows.requirements[0], status="fulfilled")
+    (answer,) = answers_of(project, rows)
+    assert answer.is_contradicted == needs_backup
+    assert ("No backup server" in str(describe_offered(answer))) == needs_backup
+    explained = set_bidder_answer(SPECIFIED, rows.requirements[0], status="fulfilled", comment="On your own server")
+    assert not answers_of(explained, rows)[0].is_contradicted
+
+
+def test_a_declined_backup_returns_with_the_fix_for_a_retention(tmp_path: Path) -> None:
+    rows = read_requirements(write_list(tmp_path, "Backups must be retained for at least 30 days"))
+    project = with_answer(PROJECT, "backup.wanted", False)
+    assert row_state(answers_of(project, rows)[0]) == "missed"
+    assert row_state(answers_of(apply_fix(project, first_fix(project, rows), rows), rows)[0]) == "proven"
+
+
 def test_servers_chosen_by_hand_get_a_backup_server(tmp_path: Path) -> None:
     rows = read_requirements(write_list(tmp_path, BACKUP_ROW))
     hardware = offer_of(SPECIFIED).design.configuration

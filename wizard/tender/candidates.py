@@ -326,24 +326,24 @@ def _requirements(condition: RequirementCondition, situation: Situation) -> Iter
         case "backup":
             yield {"backup.wanted": True, **({"backup.encrypted": True} if "encrypted" in condition.kinds else {})}
         case "backup space" if condition.amount is not None and condition.comparison not in UPPER_LIMITS:
-            yield _backup_of(_whole_amount(condition), situation)
+            yield _with_backup({"backup.min_capacity": _whole_amount(condition)}, situation)
         case "tape":
             yield {"backup.tape": True}
         case "elsewhere":
             yield from ({"backup.offsite": mode} for mode in ("hosted", "one-way"))
         case "kept" if "monthly" in condition.kinds:
             monthly = {"backup.keep.monthly": _whole_amount(condition)}
-            yield add_assumed_retention(situation.project, situation.sizer.rulebook, monthly)
+            yield _with_backup(add_assumed_retention(situation.project, situation.sizer.rulebook, monthly), situation)
         case "kept" if condition.amount is not None and condition.amount.unit == "seconds":
-            yield _retention_of(_whole_amount(condition, SECONDS_PER_DAY), situation)
+            yield _with_backup(_retention_of(_whole_amount(condition, SECONDS_PER_DAY), situation), situation)
 
 
-def _backup_of(capacity: int, situation: Situation) -> AnswerChanges:
-    """Return a backup capacity [bytes]. It asks for a backup by itself, unless that was declined."""
+def _with_backup(changes: AnswerChanges, situation: Situation) -> AnswerChanges:
+    """Return a backup's capacity or retention, and ask for the backup again if it was declined."""
     backup = situation.project.backup
     if backup is not None and backup.wanted is False:
-        return {"backup.wanted": True, "backup.min_capacity": capacity}
-    return {"backup.min_capacity": capacity}
+        return {"backup.wanted": True, **changes}
+    return changes
 
 
 def _retention_of(days: int, situation: Situation) -> AnswerChanges:

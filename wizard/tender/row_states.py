@@ -52,7 +52,7 @@ def describe_offered(answer: Answer) -> Text:
         texts = [Text("“{words}”", words=answer.own_words)]
     elif not texts:
         texts = list(filter(None, (answer.value, answer.comment)))
-    if answer.missing_backup is not None and row_state(answer) == "missed":
+    if answer.lacks_backup and row_state(answer) == "missed":
         texts.insert(0, NO_BACKUP_SERVER)
     is_written = answer.status is None and "answer" in answer.kept
     if answer.status not in (None, "fulfilled", "not") or is_written or answer.asks_scope or answer.asks_machine:

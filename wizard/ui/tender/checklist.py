@@ -177,7 +177,7 @@ class BidChecklist(ScrollPage):
         fix = self._advisor.fix_for(answer)
         title = tr("Requirement {name} is not met: {text}", name=row.name, text=truncate_line(row.full_text, 140))
         reasons = list(map(describe_fact, short_facts(answer)))
-        if answer.missing_backup is not None:
+        if answer.lacks_backup:
             reasons.append(localise(NO_BACKUP_SERVER))
         text = ". ".join((*reasons, fix.text))
         action = self._open("backup" if any(fact.subject == "kept" for fact in short_facts(answer)) else "design")
