@@ -16,6 +16,7 @@ from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_label
 from wizard.ui.widgets.priced_choices import format_difference
 
@@ -72,7 +73,7 @@ class RestartTick(QWidget):
         self.price.setText(price if has_vms else "")
         comparison = self._compare_outages(change, is_ticked=answer is True)
         self.checkbox.setToolTip(comparison)
-        self.checkbox.setAccessibleDescription(f"{self.price.text()} {self.scope.text()} {comparison}".strip())
+        set_accessible_description(self.checkbox, f"{self.price.text()} {self.scope.text()} {comparison}".strip())
 
     def _compare_outages(self, change: PricedChange | None, *, is_ticked: bool) -> str:
         """Say what a failure costs now and after the click. A single server can lose far more data than a pair."""

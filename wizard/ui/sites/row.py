@@ -14,6 +14,7 @@ from wizard.flow.scenarios.site_rows import ROW_TITLES, describe_other_changes, 
 from wizard.model.values.text import Text
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.text.i18n import localise
+from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_label, set_checked_silently, set_style_property, show_text
 
 FIGURE_TITLES: Final = (Text("Nodes"), Text("Data loss (RPO)"), Text("Recovery (RTO)"), Text("Bandwidth required"))
@@ -108,7 +109,7 @@ class SiteRowView(QFrame):
         figures = zip((*FIGURE_TITLES, Text("Price")), self.cells[1:], strict=True)
         texts = [f"{localise(title)}: {label.text()}" for title, label in figures if label.text()]
         texts += (label.text() for label in (*self.remarks, self.obstacle, self.side_changes))
-        self.radio.setAccessibleDescription(", ".join(filter(None, texts)))
+        set_accessible_description(self.radio, ", ".join(filter(None, texts)))
 
     @guard_exceptions
     def mousePressEvent(self, event: QMouseEvent) -> None:

@@ -15,6 +15,7 @@ from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.screen_reader import set_accessible_description
 from wizard.ui.widgets.base import create_button, create_label
 from wizard.ui.widgets.graphics.tile import TileButton
 
@@ -73,7 +74,7 @@ class PricedTile(TileButton):
         """Show a price, or the word that the tile is the current choice."""
         self.price.setText(text)
         self.setMinimumHeight(self._layout_height(self.width()))
-        self.setAccessibleDescription(", ".join(filter(None, (self.description, text))))
+        set_accessible_description(self, ", ".join(filter(None, (self.description, text))))
 
     def move_price_beside_title(self) -> None:
         """Give the whole width of a low tile to its text."""
