@@ -156,6 +156,8 @@ class Figures(QWidget):
             grid.addWidget(label, 1, column, Qt.AlignmentFlag.AlignBottom)
             grid.addWidget(value, 2, column, Qt.AlignmentFlag.AlignTop)
             grid.setColumnStretch(column, _FIGURE_WEIGHTS[column])
+            # A screen reader hears the value with its label. It skips a label that has a buddy.
+            value.setBuddy(value)
 
     def show_figures(self, figures: Sequence[BackupFigure]) -> None:
         """Show the figures; without any, the line is hidden too."""
@@ -163,5 +165,5 @@ class Figures(QWidget):
         for label, value, figure in zip_longest(self.labels, self.values, figures):
             label.setText(localise(figure.label) if figure else "")
             value.setText(localise(figure.value) if figure else "")
-            value.setAccessibleDescription(label.text())
+            label.setAccessibleName(f"{label.text()}: {value.text()}." if figure else "")
             set_style_property(value, "level", figure.level if figure else "")
