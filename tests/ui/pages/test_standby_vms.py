@@ -44,6 +44,9 @@ def test_vms_are_chosen_by_keyboard_priced_and_undone_in_one_step(open_window):
     dialog.filter_edit.clear()
     QTest.mouseClick(dialog.table.viewport(), Qt.MouseButton.LeftButton, pos=QPoint(14, 16))
     assert displayed_text(dialog.summary) == "3 of 9 VMs are ticked."
+    for row, entry in enumerate(dialog.table.ticks.all_records()):
+        spoken = dialog.table.ticks.index(row, 0).data(Qt.ItemDataRole.AccessibleTextRole)
+        assert spoken.endswith(", ticked" if dialog.table.ticks.is_checked(entry) else ", not ticked")
     assert dialog.total.text() == "…"
     assert wait_while(lambda: dialog.total.text() == "…")
     total = dialog.total.text()

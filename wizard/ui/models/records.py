@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt, Signal
 
 from wizard.model.values.text import Text
 from wizard.ui.models.grid import RECORD_ROLE, AnyModelIndex, BaseTableModel
-from wizard.ui.text.i18n import escape_tooltip
+from wizard.ui.text.i18n import escape_tooltip, localise
 
 CHECK_COLUMN: Final = 0
 _Record = TypeVar("_Record")
@@ -29,6 +29,9 @@ class RecordColumn(Generic[_Record]):
 
 class RecordsModel(BaseTableModel[_Record, RecordColumn[_Record]]):
     """One record per row; ``RECORD_ROLE`` returns the record itself."""
+
+    announcement: str | None = None
+    """What the cells give a screen reader as their description, while the table announces it."""
 
     def set_records(self, records: Sequence[_Record]) -> None:
         """Replace the records and reset the model."""
@@ -50,6 +53,8 @@ class RecordsModel(BaseTableModel[_Record, RecordColumn[_Record]]):
             return escape_tooltip((column.format_tooltip or column.format_cell)(record))
         if role == Qt.ItemDataRole.DisplayRole:
             return column.format_cell(record)
+        if role == Qt.ItemDataRole.AccessibleDescriptionRole:
+            return self.announcement
         return record if role == RECORD_ROLE else None
 
 
@@ -76,9 +81,12 @@ class CheckableRecordsModel(RecordsModel[_Record]):
         self.checks_changed.emit()
 
     def data(self, index: AnyModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
-        """Add the check state."""
+        """Add the check state. Orca does not read it from a cell, so it is also put in words."""
         if role == Qt.ItemDataRole.CheckStateRole and self._has_check_box(index):
             return Qt.CheckState.Checked if self.is_checked(self._records[index.row()]) else Qt.CheckState.Unchecked
+        if role == Qt.ItemDataRole.AccessibleTextRole and self._has_check_box(index):
+            text = Text("{name}, ticked") if self.is_checked(self._records[index.row()]) else Text("{name}, not ticked")
+            return localise(text.filled(name=super().data(index)))
         return super().data(index, role)
 
     def flags(self, index: AnyModelIndex) -> Qt.ItemFlag:
