@@ -10,6 +10,7 @@ import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from PySide6.QtCore import Qt
@@ -17,11 +18,18 @@ from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QAbstractScrollArea, QLineEdit, QPlainTextEdit, QPushButton, QTextBrowser
 from pytestqt.qtbot import QtBot
 
+from tests.support.deals import deal_of
 from tests.support.heavy_tools import need_screen_reader
 from tests.support.paths import DEALS, SUPPORT
 from tests.support.ui.person import Person
 from wizard.flow.guided.steps import StepId
+from wizard.model.values.text import Text
+from wizard.ui.models.records import RecordColumn
+from wizard.ui.protection.row import Figures
+from wizard.ui.text import screen_reader
 from wizard.ui.widgets.scroll import ScrollArea, ScrollPage
+from wizard.ui.widgets.tables import table_view
+from wizard.ui.widgets.tables.records import RecordsTable
 
 EXAMPLE = DEALS / "vmware-replacement.json"
 OpenWindow = Callable[..., Person]
@@ -146,3 +154,52 @@ def test_qt_scroll_areas_are_not_used_directly() -> None:
     pattern = re.compile(r"class \w+\(.*\bQ(Abstract)?ScrollArea\b|\bQScrollArea\(")
     sources = (Path(__file__).parents[2] / "wizard").rglob("*.py")
     assert not [path.name for path in sources if pattern.search(path.read_text(encoding="utf-8"))]
+
+
+@pytest.fixture
+def announced(monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    messages: list[str] = []
+    monkeypatch.setattr(screen_reader, "announce", lambda message, _topic="": messages.append(message))
+    return messages
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="Only Orca needs this.")
+def test_a_new_page_names_its_heading_and_first_field_once(open_window: OpenWindow, announced: list[str]) -> None:
+    person = open_window()
+    person.go(StepId.BUDGET)
+    assert announced[announced.index("Budget, net") - 1] == "What is the budget?"
+    announced.clear()
+    person.go(StepId.AVAILABILITY)
+    person.go(StepId.BUDGET)
+    person.rest()
+    assert "Budget, net" not in announced
+
+
+@pytest.mark.slow
+def test_a_backup_figure_is_heard_with_its_label(open_window: OpenWindow) -> None:
+    person = open_window()
+    person.session.open(deal_of(12).project, None)
+    person.wait()
+    person.go(StepId.AVAILABILITY)
+    figures = person.window.findChild(Figures)
+    person.qtbot.waitUntil(lambda: bool(figures.values[0].text()))
+    assert figures.labels[0].accessibleName() == f"Usable capacity: {figures.values[0].text()}."
+
+
+def test_a_table_announces_through_its_current_cell(qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> None:
+    table = RecordsTable("VMs", [RecordColumn(Text("Name"), str)])
+    qtbot.addWidget(table)
+    table.show_records(["web", "erp"])
+    table.selectRow(1)
+    heard = []
+
+    def hear(event):
+        cell = QAccessible.queryAccessibleInterface(table).child(event.child())
+        heard.append((cell.text(QAccessible.Text.Name), cell.text(QAccessible.Text.Description)))
+
+    listener = SimpleNamespace(Event=QAccessible.Event, isActive=lambda: False, updateAccessibility=hear)
+    monkeypatch.setattr(table_view, "QAccessible", listener)
+    assert table.announce_in_cell("1 of 2 VMs are ticked.")
+    assert heard == [("erp", "1 of 2 VMs are ticked.")]
+    assert table.currentIndex().data(Qt.ItemDataRole.AccessibleDescriptionRole) is None

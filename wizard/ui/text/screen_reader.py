@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import sys
 from functools import cache
-from typing import Final
+from typing import Final, Protocol, runtime_checkable
 
 from PySide6.QtCore import QObject, QTimer
 from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent
-from PySide6.QtWidgets import QAccessibleWidget, QApplication, QWidget
+from PySide6.QtWidgets import QAccessibleWidget, QApplication, QLineEdit, QWidget
 from shiboken6 import isValid
 
 _DEBOUNCE_MS: Final = 300
@@ -22,10 +22,28 @@ _accessible_interfaces: Final[list[QAccessibleWidget]] = []
 """Keeps the interfaces alive in Python until Qt deletes each with its widget."""
 
 
+@runtime_checkable
+class CellAnnouncer(Protocol):
+    """A table. A screen reader follows its current cell, and so ignores a changed description of the table itself."""
+
+    def announce_in_cell(self, text: str) -> bool:
+        """Send a text as the description of the current cell; return whether that was possible."""
+
+
 def announce(message: str, topic: str = "") -> None:
     """Announce a message regardless of the focus; it replaces a pending one with the same ``topic``."""
     if message and QAccessible.isActive():
         _get_announcer().enqueue(message, topic or message)
+
+
+def announce_new_field(field: QWidget | None, heading: str = "") -> None:
+    """Name a text field that gets the focus right after it was built.
+
+    Orca receives the field's first cursor move only then, and treats the field as already read.
+    """
+    if sys.platform == "linux" and isinstance(field, QLineEdit):
+        announce(heading, "new-heading")
+        announce(field.accessibleName(), "new-field")
 
 
 def withdraw_announcement(topic: str) -> bool:
@@ -95,6 +113,8 @@ class _Announcer(QObject):
             return
         if _supports_announcements():
             QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(listener, text))
+            return
+        if isinstance(listener, CellAnnouncer) and listener.announce_in_cell(text):
             return
         if listener is not self._borrowed_control:
             self._borrowed_control = listener

@@ -13,6 +13,7 @@ from wizard.ui.models.columns import EditableColumn
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise
 from wizard.ui.text.parsers import TextCodec
+from wizard.ui.text.screen_reader import announce_new_field
 from wizard.ui.widgets.base import ComboBox
 from wizard.ui.widgets.tables.table_view import CellPainter
 from wizard.ui.widgets.text_edits import LineEdit
@@ -124,6 +125,7 @@ class CellEditDelegate(CellPainter):
         if column.options is None:
             edit = CellLineEdit(parent, is_text=isinstance(column.entry, TextCodec))
             edit.setAccessibleName(localise(column.title))
+            announce_new_field(edit)
             return edit
         combo = CellComboBox(parent)
         combo.setProperty("cell", True)

@@ -44,6 +44,7 @@ from wizard.model.values.text import MINUS
 from wizard.ui import theme
 from wizard.ui.models.clipboard import format_clipboard_table
 from wizard.ui.models.grid import ColumnHeader
+from wizard.ui.models.records import RecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.widgets.scroll import ScrollPage
@@ -237,12 +238,26 @@ class TableView(QTableView):
             QTimer.singleShot(0, self, self._announce_current_cell)
 
     def _announce_current_cell(self) -> None:
+        if self.hasFocus() and self.currentIndex().isValid():
+            self._send_cell_event(QAccessible.Event.Focus)
+
+    def announce_in_cell(self, text: str) -> bool:
+        """Send a text as the description of the current cell; return whether that was possible."""
+        model = self.model()
+        if not isinstance(model, RecordsModel) or not self.currentIndex().isValid():
+            return False
+        # The event takes the text with it, so the cell need not keep it.
+        model.announcement = text
+        self._send_cell_event(QAccessible.Event.DescriptionChanged)
+        model.announcement = None
+        return True
+
+    def _send_cell_event(self, kind: QAccessible.Event) -> None:
         current = self.currentIndex()
-        if self.hasFocus() and current.isValid():
-            # Accessible child indices include the headers.
-            focus_event = QAccessibleEvent(self, QAccessible.Event.Focus)
-            focus_event.setChild((current.row() + 1) * (self.model().columnCount() + 1) + current.column() + 1)
-            QAccessible.updateAccessibility(focus_event)
+        event = QAccessibleEvent(self, kind)
+        # Accessible child indices include the headers.
+        event.setChild((current.row() + 1) * (self.model().columnCount() + 1) + current.column() + 1)
+        QAccessible.updateAccessibility(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Record a press on the cell that is already current."""
