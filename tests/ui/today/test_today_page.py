@@ -91,6 +91,9 @@ def test_each_cluster_has_priced_ways(person):
     assert offered.replace("−", "-") == f"{person.session.offer_total() - before:+,.0f}"
     assert len(person.session.project.existing.storage) == 1
     assert not page.equipment.isVisible()
+    assert not page.equipment.servers.rows
+    person.click(page.more.button)
+    assert page.equipment.servers.rows[0].isVisible()
     person.go(StepId.DESIGN)
     click(person, "more-hardware")
     person.click(person.window.findChild(ClusterSwitches).fields["HQ", "DMZ"].checkbox)

@@ -76,7 +76,6 @@ class TodayPage(Page):
         self.equipment = EquipmentCard(session)
         for rows in self.equipment.lists:
             rows.rearranged.connect(self._update_tab_order)
-        self.register_refreshable(self.equipment)
         self.switches = ExistingSwitches(session)
         self.equipment.add(self.switches)
         yield self.equipment
@@ -88,6 +87,7 @@ class TodayPage(Page):
         yield self._create_drop_area()
         yield self._create_vm_cards()
         self.more = RareEquipment(session)
+        self.more.toggled.connect(self._refresh_equipment)
         self.register_refreshable(self.more)
         yield self.more
 
@@ -135,6 +135,7 @@ class TodayPage(Page):
         is_imported = has_imported_estate(project)
         self.set_lead(localise(describe_export_time(project) if is_imported else _LEAD))
         self._fold_equipment()
+        self._refresh_equipment()
         yield from super().refresh_in_steps()
         self.drop_area.setVisible(is_explicitly_hidden(self.ways) and not is_imported)
         self._vm_cards.setVisible(not all(map(is_explicitly_hidden, (self.bases, self.moves))))
@@ -142,6 +143,14 @@ class TodayPage(Page):
         self._update_tab_order()
         self._show_prices()
         self._show_result()
+
+    def _is_equipment_folded(self) -> bool:
+        return bool(self._had_imported_hosts) and not self.more.is_open
+
+    def _refresh_equipment(self) -> None:
+        """Leave out the rows while they are folded away: building them would delay the cards."""
+        if not self._is_equipment_folded():
+            self.equipment.refresh()
 
     def _update_tab_order(self) -> None:
         set_visual_tab_order(self)
@@ -165,8 +174,11 @@ class TodayPage(Page):
 
     def show_problems(self, problems: Sequence[StepProblem]) -> bool:
         """Lead to an unfinished row first, or to the details that hold invalid input."""
-        if problems and self.is_built and any(rows.show_problem() for rows in self.equipment.lists):
-            return True
+        concerns_equipment = any(problem.field.startswith("existing") for problem in problems)
+        if problems and self.is_built and (concerns_equipment or not self._is_equipment_folded()):
+            self.equipment.refresh()
+            if any(rows.show_problem() for rows in self.equipment.lists):
+                return True
         return super().show_problems(problems)
 
     def _show_result(self) -> None:
