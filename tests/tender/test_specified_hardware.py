@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -9,7 +10,8 @@ from openpyxl import load_workbook
 
 from tests.support.days import DAY
 from tests.support.tender.answers import PROJECT
-from tests.support.tender.fitting import EMPTY, offer_of, write_list
+from tests.support.tender.fitting import EMPTY, PRESCRIBED, offer_of, write_list
+from tests.support.tutorial import load_prices
 from wizard.cli import main
 from wizard.documents.offer.storage_summary import describe_storage
 from wizard.documents.proofs.collect import collect_proofs
@@ -21,6 +23,7 @@ from wizard.model.inputs.tender import Answer, RequirementList
 from wizard.model.labels.names import name_requirements
 from wizard.model.results.capacity_summary import backup_row
 from wizard.model.values.text import ENGLISH
+from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.projects import write_project
 from wizard.tender.advice_text import describe_fix
 from wizard.tender.answers import answer_requirements, confirm_answers, set_bidder_answer
@@ -122,6 +125,15 @@ def test_fixes_for_totals_keep_each_other_and_buy_no_excess(tmp_path: Path) -> N
     compute = offer_of(project).design.compute
     assert compute.cores_after_failure >= 96
     assert 1536 <= compute.memory_after_failure_bytes / 2**30 < 2048
+
+
+@pytest.mark.parametrize(
+    "texts", [PRESCRIBED, ("3 Server", "mind. 1536 GB RAM je Server")], ids=["two processors", "much memory"]
+)
+def test_a_proposal_leaves_the_price_list_if_none_of_its_servers_fits(tmp_path: Path, texts: tuple[str, ...]) -> None:
+    sizer = replace(bundled_sizer(), catalogue=read_catalogue(load_prices(tmp_path)))
+    rows = read_requirements(write_list(tmp_path, *texts))
+    assert DesignFitter(EMPTY, sizer, DAY).advise(rows, states_standard=True).proposal.unmet == ()
 
 
 def test_a_fix_keeps_the_standard_and_names_what_it_lowers(tmp_path: Path) -> None:

@@ -98,15 +98,20 @@ def _node_counts(condition: RequirementCondition, situation: Situation) -> Itera
         yield {"preferences.nodes_per_site": nodes}
 
 
-def _platforms(situation: Situation) -> list[Platform]:
-    """Return the platforms that have the wanted form, cheapest first."""
+def _platforms(situation: Situation, min_sockets: int = 1) -> list[Platform]:
+    """Return the platforms that have the wanted form, sockets and room for memory, cheapest first."""
     forms = situation.conditions("form")
+    for wanted in situation.conditions("processors"):
+        if wanted.scope == "each" and wanted.comparison not in UPPER_LIMITS:
+            min_sockets = max(min_sockets, _whole_amount(wanted))
     suitable = (
         platform
         for platform in situation.sizer.catalogue.platforms
         if platform.available
         and "compute" in platform.roles
+        and platform.sockets >= min_sockets
         and all(form.kinds <= {platform.form} and _accepts(form, platform.rack_units) for form in forms)
+        and _takes_wanted_memory(platform, situation)
     )
     return sorted(_own_priced(suitable), key=lambda platform: platform.cents)
 
@@ -135,8 +140,7 @@ def _processors(condition: RequirementCondition, situation: Situation) -> Iterat
     if condition.subject == "processors" and condition.amount is not None:
         yield {"preferences.sockets": _whole_amount(condition)}
         return
-    # A pinned processor decides the server, and so limits the memory.
-    platforms = [platform for platform in _platforms(situation) if _takes_wanted_memory(platform, situation)]
+    platforms = _platforms(situation)  # A pinned processor decides the server, and so limits the memory.
     values = design_values(situation.design)
     conditions = situation.conditions(*_CPU_SUBJECTS)
     cpus = situation.sizer.catalogue.cpus
@@ -186,7 +190,7 @@ def _memory_sizes(condition: RequirementCondition, situation: Situation) -> Iter
     pinned = situation.project.preferences.sockets
     sizes = {
         memory.bytes
-        for platform in _platforms(situation)
+        for platform in _platforms(situation, pinned or 1)
         for sockets in range(1, platform.sockets + 1)
         if pinned in (None, sockets)
         for memory in platform_memory_sets(platform, sockets, sizer.catalogue, sizer.rulebook)
