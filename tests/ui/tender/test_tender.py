@@ -233,6 +233,9 @@ def test_a_bid_without_blockers_is_sent_as_a_revision(open_window: OpenWindow, t
     assert filled.read_text(encoding="utf-8-sig").splitlines()[2].startswith("2;A;Ein Pferd;erfüllt")
     assert "upload" not in buyer_list.read_text(encoding="utf-8")
     assert (folder / "Pruefliste.txt").exists()
+    # Neither revision B nor the next buyer's bid may land in this one's folder.
+    assert person.window.exports.send_folder == tmp_path / "bid"
+    assert services.preferences.get("export_folder") == str(tmp_path / "bid")
     person.window.tools.shut_down()
 
 

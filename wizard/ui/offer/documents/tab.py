@@ -284,7 +284,9 @@ class DocumentsTab(OfferTab):
         if not self._is_offer:
             self._exports.export()
         elif self._offer is not None and not self._offer.draft:
-            if (folder := self._exports.send_folder) is not None:
+            written = self._exports.written_files
+            folder = written[0].parent if written else self._exports.send_folder
+            if folder is not None:
                 self._exports.show_folder(folder)
         elif gap_notice.is_pending:
             gap_notice.refresh()
