@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.labels.names import join_texts
+from wizard.model.parts.catalogue import Switch
 from wizard.model.results.assessment import JudgedTopology
 from wizard.model.results.concessions import describe_concessions, list_concessions
 from wizard.model.results.design_names import design_headline
@@ -54,6 +55,12 @@ def _describe_price_without_budget(assessment: Assessment) -> Text | None:
 def main_site_design(design: Design) -> Design:
     """Return the cluster that the answers on outages apply to; branches have their own setting."""
     return design.main.design if design.per_site else design
+
+
+def count_new_switches(design: Design) -> int:
+    """Return the number of switches in the bill of materials."""
+    parts = design.configuration.parts()
+    return sum(line.quantity for line in design.bill if isinstance(parts.get(line.part), Switch))
 
 
 def topology_verdict(judged: JudgedTopology, assessment: Assessment, priced: PricedChange | None) -> Verdict:

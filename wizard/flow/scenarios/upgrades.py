@@ -15,13 +15,11 @@ from wizard.engine.hardware_changes.additions import (
     with_topology,
 )
 from wizard.flow.project.stored_hardware import relaxed_rules
-from wizard.flow.results.outcome import main_site_design
+from wizard.flow.results.outcome import count_new_switches, main_site_design
 from wizard.flow.scenarios.purchases import Purchase, keeps_nodes, replaces_hardware
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.design_parts import DesignPart
 from wizard.model.inputs.project import Project
-from wizard.model.parts.catalogue import Switch
-from wizard.model.parts.configuration import components_of
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.design import ClusterDesign, Design
@@ -127,15 +125,10 @@ def _adds_switches(before: Design, after: Design) -> bool:
 
 def added_switches_title(before: Design, after: Design) -> Text:
     """Return the name of the upgrade from a mesh to switches. Nodes with unlike ports can need a second pair."""
-    added = _count_switches(after) - _count_switches(before)
+    added = count_new_switches(after) - count_new_switches(before)
     if added > _SWITCHES_IN_A_PAIR:
         return Text("{n:switch|switches}", n=added)
     return SWITCHES.title
-
-
-def _count_switches(design: Design) -> int:
-    components = components_of(design.configuration)
-    return sum(component.count for component in components if isinstance(component.part, Switch))
 
 
 def further_node_title(before: Design, after: Design) -> Text:

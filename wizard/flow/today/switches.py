@@ -7,8 +7,9 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final
 
+from wizard.flow.results.outcome import count_new_switches
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.parts.catalogue import Adapter, Cable, Switch
+from wizard.model.parts.catalogue import Adapter, Cable
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.ports import SLOW_VM_NETWORK_KEYS
@@ -104,12 +105,6 @@ def _surcharge_reasons(speed: SwitchSpeed, prices: SwitchPrices) -> Iterator[Tex
             yield Text("Network cards and cables for faster switches cost more.")
         else:
             yield Text("Faster switches lead to a different server configuration, which costs more.")
-
-
-def count_new_switches(design: Design) -> int:
-    """Return the number of switches in the bill of materials."""
-    parts = design.configuration.parts()
-    return sum(line.quantity for line in design.bill if isinstance(parts.get(line.part), Switch))
 
 
 def _cards_and_cables_net(design: Design) -> Decimal:

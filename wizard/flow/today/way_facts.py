@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from wizard.flow.inventory.places import Place
+from wizard.flow.results.outcome import count_new_switches
 from wizard.flow.today.arrays import datastore_names, find_arrays, imported_arrays, is_unedited
 from wizard.flow.today.hardware_ways import (
     WAYS_WITH_KEPT_ARRAY,
@@ -13,7 +14,6 @@ from wizard.flow.today.hardware_ways import (
     PlannedCluster,
     planned_clusters,
 )
-from wizard.flow.today.switches import count_new_switches
 from wizard.flow.today.way_prices import WayPrice
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.stored_inventory import HardwareWay
