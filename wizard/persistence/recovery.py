@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Literal
@@ -50,7 +51,8 @@ def create_recovery_folder() -> None:
     """Create the folder with owner-only access, also restricting one left by an earlier version."""
     folder = recovery_folder()
     create_private_folder(folder)
-    folder.chmod(0o700)
+    with suppress(OSError):  # a file system without permissions
+        folder.chmod(0o700)
 
 
 def read_recovery(path: Path) -> RecoveryCopy:

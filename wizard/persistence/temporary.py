@@ -12,12 +12,13 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, Final
 
+from wizard.persistence.access import OWNER_ONLY, FileAccess, grant_access
+
 fcntl: Any = None  # not available on Windows
 with suppress(ImportError):
     fcntl = import_module("fcntl")
 
 _FILE_MODE: Final = 0o666  # reduced by the user's umask
-_OWNER_ONLY: Final = 0o600
 _TEMPORARY_NAME: Final = re.compile(r"\.(rackwright-)?[0-9a-f]{16}\.part")
 _ABANDONED_SECONDS: Final = 3600
 """Age after which a temporary file is considered abandoned. Used only where there is no lock: on Windows, and for files
@@ -27,22 +28,24 @@ of older versions that did not lock them.
 
 @contextmanager
 def temporary_file(
-    target: Path, content: bytes, mode: int | None = None, *, private: bool = False, flush: bool = True
+    target: Path, content: bytes, access: FileAccess | None = None, *, private: bool = False, flush: bool = True
 ) -> Iterator[Path]:
     """Write a temporary file in the folder of ``target``; it is deleted on exit unless it was renamed.
 
-    It stays locked until then, so that other processes know it is in use. ``mode`` is that of the file it replaces;
-    ``private`` makes it readable only by its owner.
+    It stays locked until then, so that other processes know it is in use. ``access`` is that of the file it
+    replaces; ``private`` makes it readable only by its owner.
     """
-    temporary, handle = _create_locked(target, _OWNER_ONLY if private else _FILE_MODE)
+    # Whoever opens the file now can read it later, so a replacement starts with the least access.
+    is_restricted = private or access is not None
+    temporary, handle = _create_locked(target, OWNER_ONLY if is_restricted else _FILE_MODE)
     try:
         with os.fdopen(handle, "wb") as file:
+            if access is not None:
+                grant_access(handle, access.for_owner_only() if private else access)
             file.write(content)
             file.flush()
             if flush:
                 os.fsync(file.fileno())
-            if mode is not None:
-                temporary.chmod(mode & _OWNER_ONLY if private else mode)
             if fcntl is not None:
                 yield temporary
         if fcntl is None:  # Windows cannot rename an open file

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import stat
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from datetime import datetime
@@ -12,6 +11,8 @@ from pathlib import Path
 from typing import Final
 
 from wizard.model.values.faults import describe_os_error
+from wizard.paths import check_path
+from wizard.persistence.access import read_access
 from wizard.persistence.faults import OtherVersionFault, SaveFault
 from wizard.persistence.temporary import temporary_file
 
@@ -71,17 +72,17 @@ def back_up_version(path: Path, suffix: str = "", folder: Path | None = None) ->
     SaveFault
         If it could not be copied.
     """
-    if not path.is_file():
-        return None
     try:
+        if not check_path(path).readable().is_file:
+            return None
         status = path.stat()
         content = path.read_bytes()
         names = versioned_names(
             (folder or path.parent) / path.name, datetime.fromtimestamp(status.st_mtime).astimezone(), suffix
         )
-        copy = next(name for name in names if not name.exists() or name.read_bytes() == content)
-        if not copy.exists():
-            with temporary_file(copy, content, stat.S_IMODE(status.st_mode)) as temporary:
+        copy = next(name for name in names if not check_path(name).is_present or name.read_bytes() == content)
+        if not check_path(copy).is_present:
+            with temporary_file(copy, content, read_access(path)) as temporary:
                 temporary.replace(copy)
     except OSError as error:
         raise SaveFault(path, describe_os_error(error)) from error
@@ -91,7 +92,7 @@ def back_up_version(path: Path, suffix: str = "", folder: Path | None = None) ->
 def unused_path(path: Path) -> Path:
     """Return ``path`` or, if that is taken, the first free one with a number after its stem."""
     candidates = (path.with_stem(f"{path.stem}{number or ''}") for number in count())
-    return next(candidate for candidate in candidates if not candidate.exists())
+    return next(candidate for candidate in candidates if not check_path(candidate).is_present)
 
 
 def versioned_names(path: Path, saved: datetime, suffix: str = "") -> Iterator[Path]:

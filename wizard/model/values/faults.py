@@ -14,14 +14,19 @@ from wizard.model.values.text import ENGLISH, Language, Text
 _OS_ERROR_TEXTS: Final = {
     errno.EACCES: Text("Permission denied"),
     errno.EDQUOT: Text("Disk quota exceeded"),
+    errno.EHOSTDOWN: Text("Host is down"),
+    errno.EHOSTUNREACH: Text("No route to host"),
     errno.EIO: Text("Input/output error"),
     errno.EISDIR: Text("Is a directory"),
     errno.ENAMETOOLONG: Text("File name too long"),
     errno.ENOENT: Text("No such file or directory"),
     errno.ENOSPC: Text("No space left on device"),
+    errno.ENOTCONN: Text("The share is not connected"),
     errno.ENOTDIR: Text("Not a directory"),
     errno.EPERM: Text("Operation not permitted"),
     errno.EROFS: Text("Read-only file system"),
+    errno.ESTALE: Text("The share is not connected"),
+    errno.ETIMEDOUT: Text("Connection timed out"),
 }
 """Translatable versions of the operating system's file error messages."""
 DAMAGED_PDF: Final = Text("the PDF is damaged or incomplete: download it again")
@@ -126,6 +131,11 @@ def with_fault_source(source: Path | str) -> Iterator[None]:
 def fault_from_os_error(error: OSError, source: str = "") -> Fault:
     """Convert an OS error to a fault of the file it names, or else of ``source``."""
     return Fault(error.filename or source, [describe_os_error(error)])
+
+
+def describe_unreadable(error: OSError) -> Text:
+    """Return the reason why a file or folder cannot be read, to follow its name."""
+    return Text("cannot be read: {reason}", reason=describe_os_error(error))
 
 
 def sanitise_line(text: str, length: int | None = None) -> str:
