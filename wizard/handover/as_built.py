@@ -22,6 +22,7 @@ from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import FileFault, InputFault
 from wizard.model.values.text import Language, Text
+from wizard.paths import check_path
 from wizard.persistence.files import read_bytes
 from wizard.persistence.reproducible import write_reproducible
 
@@ -101,7 +102,7 @@ def write_acceptance_report(
 
 
 def _expand_folder(path: Path) -> list[Path]:
-    if not path.is_dir():
+    if not check_path(path).is_folder:
         return [path]
     files = sorted(file for file in path.glob("[!.]*") if file.suffix.casefold() in (".json", ".txt"))
     if not files:

@@ -10,6 +10,7 @@ from wizard.model.delivery.handover import HandoverPlan
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault, sanitise_line
 from wizard.model.values.text import Language, Text
+from wizard.paths import check_path
 
 
 def write_handover(plan: HandoverPlan, folder: Path, language: Language) -> tuple[Path, ...]:
@@ -29,7 +30,7 @@ def write_handover(plan: HandoverPlan, folder: Path, language: Language) -> tupl
         raise InputFault(*plan.faults)
     files = {folder / name: content for name, content in handover_files(plan, language).items()}
     runbook = folder / "runbook.md"
-    if runbook.is_file() and not _is_same_offer(runbook.read_bytes(), files[runbook], plan.offer):
+    if check_path(runbook).is_file and not _is_same_offer(runbook.read_bytes(), files[runbook], plan.offer):
         reason = Text(
             "{folder} contains the handover files for another offer. Choose an empty folder.", folder=str(folder)
         )

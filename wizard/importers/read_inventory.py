@@ -32,6 +32,7 @@ from wizard.model.imported.inventory import Inventory
 from wizard.model.values.faults import FileFault, describe_os_error
 from wizard.model.values.progress import map_with_progress, progress_stage
 from wizard.model.values.text import ENGLISH, Language, Text
+from wizard.paths import check_path
 
 _CsvSheet = tuple[Path, str, RawTable]
 """A CSV file's path, sheet name and table."""
@@ -127,7 +128,7 @@ def open_sources(paths: Sequence[Path], overrides: Mapping[str, str]) -> list[Im
     csv_sheets: list[_CsvSheet] = []
     for index, path in enumerate(paths):
         with progress_stage(index, index + 1, total=len(paths)):
-            if path.is_dir():
+            if check_path(path).is_folder:
                 sources += _open_folder(path, overrides)
             elif (kind := file_kind(path)) == "csv":
                 csv_sheets.append((path, *_open_csv(path)))
@@ -197,8 +198,8 @@ def _known_sheet_names() -> frozenset[str]:
 
 def _open_folder(path: Path, overrides: Mapping[str, str]) -> list[ImportSource]:
     """Open the exports in a folder: workbooks, or CSV files that may come from several servers."""
-    files = sorted(file for file in path.iterdir() if file.is_file() and file.suffix.casefold() in _EXPORT_SUFFIXES)
-    files = [file for file in files if not file.name.startswith(("~$", "."))]
+    files = sorted(file for file in path.iterdir() if file.suffix.casefold() in _EXPORT_SUFFIXES)
+    files = [file for file in files if check_path(file).readable().is_file and not file.name.startswith(("~$", "."))]
     if not files:
         reason = Text("the folder contains no CSV files or workbooks: choose the folder with the export")
         raise FileFault(path.name, [reason])

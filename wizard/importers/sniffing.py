@@ -27,6 +27,7 @@ from wizard.importers.inventory.format_declaration import FormatMatch
 from wizard.importers.price_list import count_price_fields
 from wizard.model.parts.price_mapping import PART_ID_FIELDS, PriceField
 from wizard.model.values.faults import FileFault
+from wizard.paths import check_path
 
 DroppedFileKind = Literal["inventory", "prices", "requirements", "project", "offer", "unreadable"]
 _HEAD_BYTES = 1 << 14
@@ -46,7 +47,7 @@ _MONEY_FIELDS: tuple[PriceField, ...] = ("list", "purchase", "selling")
 def sniff_kind(path: Path) -> DroppedFileKind:
     """Guess the kind of a file or folder."""
     try:
-        if path.is_dir():
+        if check_path(path).is_folder:
             return "inventory" if any(map(_is_export, path.iterdir())) else "unreadable"
         with path.open("rb") as file:
             head = file.read(_HEAD_BYTES)
@@ -71,7 +72,9 @@ def sniff_kind(path: Path) -> DroppedFileKind:
 
 def _is_export(path: Path) -> bool:
     suffix = path.suffix.casefold()
-    return suffix in _TABLE_SUFFIXES or (suffix == ".json" and path.is_file() and sniff_kind(path) == "inventory")
+    if suffix == ".json":
+        return check_path(path).is_file and sniff_kind(path) == "inventory"
+    return suffix in _TABLE_SUFFIXES
 
 
 def _xls_kind(strings: Sequence[str]) -> DroppedFileKind:

@@ -23,6 +23,7 @@ from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, NumberPrefix, Par
 from wizard.model.values.country import PaperSize
 from wizard.model.values.faults import FileFault, sanitise_line
 from wizard.model.values.text import Text
+from wizard.paths import check_path, real_path
 from wizard.persistence.faults import check_lax_values, describe_toml_error, describe_validation_errors
 from wizard.persistence.files import read_bytes, write_files
 from wizard.persistence.languages import LANGUAGES
@@ -181,8 +182,8 @@ def _load_config(path: Path) -> _BrandConfig:
 
 def _read_brand_asset(root: Path, name: str, path: Path, key: str) -> BrandFile:
     """Read a file referenced by the branding, which must be inside the branding folder."""
-    target = (root / name).resolve()
-    if not target.is_relative_to(root.resolve()):
+    target = real_path(root / name)
+    if not target.is_relative_to(real_path(root)):
         raise FileFault(
             path,
             [
@@ -199,7 +200,7 @@ def _read_brand_asset(root: Path, name: str, path: Path, key: str) -> BrandFile:
 def brand_version(folder: Path) -> str:
     """Return the version of a branding with its logo, fonts and texts, or an empty string if there is none."""
     path = _config_path(folder)
-    if not path.exists():
+    if check_path(path).is_missing:
         return ""
     return _combine_versions(map(file_version, _brand_files(path)))
 
@@ -220,7 +221,7 @@ def _brand_files(path: Path) -> set[Path]:
     if config.fonts is not None:
         names += [config.fonts.regular, config.fonts.semibold]
     root = path.parent
-    return {path, *(root / name for name in names if (root / name).resolve().is_relative_to(root.resolve()))}
+    return {path, *(root / name for name in names if real_path(root / name).is_relative_to(real_path(root)))}
 
 
 def write_brand(brand: Brand, folder: Path) -> Path:

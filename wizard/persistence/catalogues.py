@@ -14,6 +14,7 @@ from wizard.assets import AssetKind, asset_folder
 from wizard.model.parts.catalogue import CATALOGUE_FORMAT, NO_PRICE, Catalogue, Part
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
+from wizard.paths import check_path
 from wizard.persistence.faults import truncate_faults, with_location
 from wizard.persistence.files import DocumentType, read_bytes, read_document, write_file
 from wizard.persistence.settings import is_in_config_folder
@@ -91,7 +92,8 @@ def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = N
     data = catalogue.model_dump(mode="json", exclude_defaults=True)
     text = json.dumps({"format": CATALOGUE_FORMAT, **data}, ensure_ascii=False, indent=1) + "\n"
     content = text.encode("utf-8")
-    write_file(path, content, private=is_in_config_folder(path) or not path.exists(), expected_version=instead_of)
+    is_private = is_in_config_folder(path) or check_path(path).is_missing
+    write_file(path, content, private=is_private, expected_version=instead_of)
     return content_version(content)
 
 

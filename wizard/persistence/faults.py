@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import os
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import get_close_matches
@@ -21,6 +20,7 @@ from wizard.model.values.numerals import parse_numbers
 from wizard.model.values.text import Text
 from wizard.model.values.units import parse_size_input
 from wizard.model.values.validation import describe_rejection
+from wizard.paths import check_path
 from wizard.persistence.model_fields import (
     JsonPath,
     field_annotations,
@@ -103,14 +103,13 @@ class SaveFault(Fault):
 
     def __init__(self, path: Path | str, reason: str | Text) -> None:
         detail = sanitise_line(reason) if isinstance(reason, str) else reason
-        fault = (
-            Text(
+        if check_path(path).is_missing:
+            fault = Text("could not be saved ({reason}); no file with this name exists now", reason=detail)
+        else:
+            fault = Text(
                 "could not be saved ({reason}); any existing file is unchanged. Try another name or folder.",
                 reason=detail,
             )
-            if os.path.lexists(path)
-            else Text("could not be saved ({reason}); no file with this name exists now", reason=detail)
-        )
         super().__init__(path, [fault])
 
 

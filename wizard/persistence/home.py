@@ -9,6 +9,8 @@ from pathlib import Path
 
 from platformdirs import user_config_path
 
+from wizard.paths import check_path
+
 FOLDER_VARIABLE = "RACKWRIGHT_CONFIG"
 RECENT_FILES = 10
 PROJECT_FOLDER_SETTING = "project_folder"
@@ -24,6 +26,14 @@ def settings_path() -> Path:
 def recovery_folder() -> Path:
     """Return the folder for recovery copies, next to the settings."""
     return settings_path().parent / "recovery"
+
+
+def recovery_files() -> list[Path]:
+    """Return the recovery copies; none if their folder cannot be read."""
+    try:
+        return list(recovery_folder().glob("*.json"))
+    except OSError:
+        return []
 
 
 def read_text_setting(name: str) -> str | None:
@@ -53,13 +63,18 @@ def _read_raw_settings() -> dict[str, object] | None:
 
 def has_damaged_settings() -> bool:
     """Return whether the settings file exists, but cannot be read."""
-    return os.path.lexists(settings_path()) and _read_raw_settings() is None
+    return not check_path(settings_path()).is_missing and _read_raw_settings() is None
 
 
 def missing_catalogue_path() -> Path | None:
-    """Return the configured catalogue path if the file is missing; the bundled prices then apply."""
+    """Return the configured catalogue path if the file is missing; the bundled prices then apply.
+
+    A catalogue that refuses access is not missing: example prices must not replace it.
+    """
     configured = read_text_setting("catalogue")
-    return None if configured is None or Path(configured).exists() else Path(configured)
+    if configured is not None and check_path(configured).is_missing:
+        return Path(configured)
+    return None
 
 
 def create_private_folder(folder: Path) -> None:

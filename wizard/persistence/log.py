@@ -8,6 +8,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+from wizard.paths import check_path
 from wizard.persistence.home import create_private_folder, settings_path
 
 MAX_LOG_BYTES = 200_000
@@ -24,7 +25,7 @@ def write_log(text: str) -> None:
     path = log_path()
     with suppress(OSError):
         create_private_folder(path.parent)
-        if path.exists() and path.stat().st_size > MAX_LOG_BYTES:
+        if check_path(path).is_file and path.stat().st_size > MAX_LOG_BYTES:
             path.replace(path.with_suffix(".old.log"))
         with path.open("a", encoding="utf-8", errors="replace") as file:
             file.write(f"{datetime.now(UTC):%Y-%m-%d %H:%M:%S} UTC  {text}\n")

@@ -41,8 +41,11 @@ class ProjectSummary:
 
     path: Path
     saved: datetime | None = None
-    status: Literal["read", "skipped", "unreadable", "missing"] = "read"
-    """``skipped`` is a project that is too large to read for a list, or is embedded in a PDF."""
+    status: Literal["read", "skipped", "unreadable", "refused", "missing", "pending"] = "read"
+    """``skipped`` is a project that is too large to read for a list, or is embedded in a PDF.
+
+    ``pending`` is one whose folder has not answered yet.
+    """
     title: str = ""
     customer: str = ""
     number: str = ""
@@ -113,6 +116,8 @@ def read_summary(path: Path, *, known_project: bool = False) -> ProjectSummary |
             return _with_content(summary, data)
     except FileNotFoundError:
         summary = replace(summary, status="missing")
+    except PermissionError:
+        summary = replace(summary, status="refused")
     except (OSError, FileFault, ValueError, OverflowError, LookupError, TypeError, AttributeError):
         pass  # the content is not validated, so a value of the wrong type can raise any of these
     return summary if known_project else None

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from wizard.model.values.faults import describe_os_error
+from wizard.paths import check_path
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import write_files
 from wizard.persistence.versions import BACKUP_SUFFIX, back_up_version, content_version
@@ -33,7 +34,8 @@ def write_reproducible(
     with ExitStack() as undo:
         for path, content in contents.items():
             try:
-                if path.is_file() and not (replace_unedited and _is_unmodified(path)) and path.read_bytes() != content:
+                is_present = check_path(path).is_file
+                if is_present and not (replace_unedited and _is_unmodified(path)) and path.read_bytes() != content:
                     earlier = set((archive_folder or path.parent).glob(f"*{BACKUP_SUFFIX}"))
                     if (kept := back_up_version(path, BACKUP_SUFFIX, archive_folder)) and kept not in earlier:
                         undo.callback(kept.unlink, missing_ok=True)

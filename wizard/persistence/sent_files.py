@@ -24,6 +24,7 @@ from wizard.model.inputs.offer_terms import SentFile
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.values.faults import FileFault, describe_os_error
 from wizard.model.values.text import Text
+from wizard.paths import check_path, real_path
 from wizard.persistence.faults import SaveFault
 from wizard.persistence.files import flush_folder, read_bytes, replace_file, write_files
 from wizard.persistence.projects import read_project, write_project
@@ -40,7 +41,7 @@ _JOURNAL_GLOB: Final = ".rackwright-*.part"
 def revision_archive_folder(path: Path, revision: Revision) -> Path:
     """Return a revision's archive folder, given the project file; different files get a different folder."""
     digest = sha256("".join(file.sha256 for file in revision.files).encode()).hexdigest()
-    return path.resolve().parent / ARCHIVE_FOLDER / f"{revision.date}_Rev{revision.label}_{digest[:8]}"
+    return real_path(path).parent / ARCHIVE_FOLDER / f"{revision.date}_Rev{revision.label}_{digest[:8]}"
 
 
 # --- sending ----------------------------------------------------------------------------------------------------------
@@ -101,7 +102,7 @@ def _archive_files(
 ) -> None:
     """Archive a revision's files. They are removed if ``cleanup`` exits before the revision is recorded."""
     folder = revision_archive_folder(path, revision)
-    if all((folder / name).is_file() for name in contents):
+    if all(check_path(folder / name).is_file for name in contents):
         return  # a copy of this project has already sent identical files
 
     def roll_back(error_type: type[BaseException] | None, *_: object) -> None:
@@ -160,7 +161,7 @@ def recover_interrupted_send(path: Path, project: Project) -> None:
 
     Anything that fails now is retried the next time.
     """
-    archive = path.resolve().parent / ARCHIVE_FOLDER
+    archive = real_path(path).parent / ARCHIVE_FOLDER
     recorded = {revision_archive_folder(path, revision): revision for revision in project.revisions}
     # A colleague's folders may be unreadable, which must not prevent the project from opening.
     with _RECOVERY_LOCK, suppress(OSError):
@@ -184,7 +185,7 @@ def _resolve_journal(path: Path, journal: Path, revision: Revision | None, direc
         except FileFault:
             pass  # reported when the user next restores these files
     remove_abandoned_files(journal.parent)
-    if revision is None and not journal.exists():
+    if revision is None and check_path(journal).is_missing:
         shutil.rmtree(journal.parent, ignore_errors=True)
     remove_abandoned_files(directory)
 
@@ -209,7 +210,7 @@ def copy_sent_archive(project: Project, old: Path, new: Path) -> None:
     for revision in project.revisions:
         source = revision_archive_folder(old, revision)
         target = revision_archive_folder(new, revision)
-        if revision.files and not target.exists():
+        if revision.files and check_path(target).is_missing:
             with suppress(FileFault, SaveFault):
                 write_files({target / file.name: read_bytes(source / file.name) for file in revision.files})
 
@@ -230,7 +231,7 @@ def restore_sent_files(path: Path, revision: Revision, directory: Path) -> tuple
     if not revision.files:
         raise FileFault(path, [Text("revision {label}: no files were kept when it was sent", label=revision.label)])
     folder = revision_archive_folder(path, revision)
-    if not folder.is_dir():
+    if check_path(folder).kind in ("missing", "file"):
         raise FileFault(
             folder,
             [
@@ -268,7 +269,8 @@ def _reject_conflicting_files(targets: Mapping[Path, bytes]) -> None:
     """Raise a ``SaveFault`` rather than overwrite a sent file that has different content."""
     for target, content in targets.items():
         with _as_save_fault(target):
-            differs = target.exists() and (target.is_dir() or target.read_bytes() != content)
+            status = check_path(target).readable()
+            differs = status.is_present and (status.is_folder or target.read_bytes() != content)
         if differs:
             raise SaveFault(
                 target, Text("a different file already exists for this revision, and sent files are never replaced")

@@ -19,6 +19,7 @@ from wizard.model.inputs.offer_terms import Particulars
 from wizard.model.sales.offer import Offer
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Language, Text
+from wizard.paths import check_path
 from wizard.persistence.brands import (
     brand_version,
     read_brand,
@@ -94,10 +95,12 @@ class BrandingService:
         ------
         Fault
             If a name is too long, or the folder is missing, has changed or cannot be written. No file is changed then.
+        OSError
+            If the folder refuses access.
         """
         if origin is None:
             origin = StoredVersion(unused_path(self.default_path).absolute(), "")
-        elif not origin.path.exists():
+        elif check_path(origin.path).readable().is_missing:
             raise InputFault(Text("Your branding was not found: {path}", path=str(origin.path)))
         version = replace_brand(brand, origin.path, origin.version)
         self.activate_brand(origin.path)

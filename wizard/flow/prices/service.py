@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
+from wizard.paths import check_path
 from wizard.persistence.home import settings_path
 from wizard.persistence.settings import read_settings, update_settings
 from wizard.persistence.versions import StoredVersion, unused_path
@@ -143,5 +144,5 @@ class CatalogueService:
 
 
 def _require_reachable(path: Path | None) -> None:
-    if path is not None and not path.exists():
+    if path is not None and check_path(path).readable().is_missing:
         raise InputFault(Text("Your catalogue was not found: {path}", path=str(path)))

@@ -7,8 +7,9 @@ from pathlib import Path
 from wizard.importers.files import csvtext
 from wizard.importers.files.proxmox_text import REPORT_MARKER
 from wizard.importers.files.xls_prescan import MAGIC
-from wizard.model.values.faults import FileFault
+from wizard.model.values.faults import FileFault, describe_unreadable
 from wizard.model.values.text import Text
+from wizard.paths import check_path
 
 _WORKBOOK_SIGNATURES = (b"PK", MAGIC)
 _HEAD_BYTES = 1 << 14
@@ -20,11 +21,14 @@ def file_kind(path: Path) -> str:
     Raises
     ------
     FileFault
-        If it is missing, not a regular file, or empty.
+        If it is missing, out of reach, not a regular file, or empty.
     """
-    if not path.exists():
+    status = check_path(path)
+    if status.is_missing:
         raise FileFault(path.name, [Text("does not exist: check the name and the folder")])
-    if not path.is_file():
+    if status.error is not None:
+        raise FileFault(path.name, [describe_unreadable(status.error)])
+    if not status.is_file:
         raise FileFault(path.name, [Text("is not a file")])
     with path.open("rb") as file:
         head = file.read(_HEAD_BYTES)

@@ -17,7 +17,7 @@ from PySide6.QtCore import QLockFile, QObject, QTimer, Signal
 
 from wizard.model.values.faults import Fault, FileFault
 from wizard.model.values.text import Text
-from wizard.persistence.home import recovery_folder
+from wizard.persistence.home import recovery_files, recovery_folder
 from wizard.persistence.recovery import (
     RecoveryCopy,
     UnparsedInput,
@@ -96,7 +96,7 @@ class Autosave(QObject):
     def find_orphans(self) -> list[OrphanedAutosave]:
         """Return the unlocked autosaves, newest first. Unreadable ones are recorded and left on disk."""
         self.unreadable.clear()
-        for file in recovery_folder().glob("*.json"):
+        for file in recovery_files():
             lock = _create_lock(file)
             if not lock.tryLock(0):
                 continue

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Sequence
 from enum import Enum, auto
 from pathlib import Path
@@ -25,6 +24,7 @@ from PySide6.QtWidgets import (
 )
 
 from wizard.model.values.text import Text
+from wizard.paths import SHARE_PATIENCE_SECONDS, check_path
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.log import write_log
 from wizard.persistence.project_folders import PROJECT_SUFFIX as PROJECT_SUFFIX
@@ -80,7 +80,10 @@ class Dialogs:
         folders = [initial]
         if self._preferences is not None:
             folders += (self._preferences.get(name) or "" for name in (setting, _LAST_FOLDER, PROJECT_FOLDER_SETTING))
-        return next(filter(os.path.isdir, folders), "")
+        for folder in dict.fromkeys(folders):
+            if check_path(folder, timeout_seconds=SHARE_PATIENCE_SECONDS).is_folder:
+                return folder
+        return ""
 
     def _remember_folder(self, folder: Path, setting: str = _LAST_FOLDER) -> None:
         if self._preferences is None:

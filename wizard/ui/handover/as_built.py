@@ -22,6 +22,7 @@ from wizard.model.delivery.as_built import (
     ComparisonPoint,
 )
 from wizard.model.values.text import Text
+from wizard.paths import check_path
 from wizard.ui.inventory.drop_hint import DropHint
 from wizard.ui.models.records import RecordColumn
 from wizard.ui.text.i18n import localise, tr
@@ -128,7 +129,8 @@ class AsBuiltPage(QWidget):
         session = self._tool.session
         site = self.site_combo.currentText()
         earlier = self._pending_files if self._job.busy else self._results_by_site.get(site, ([], None))[0]
-        self._pending_files = files = [*(path for path in earlier if path not in paths and path.exists()), *paths]
+        remaining = [path for path in earlier if path not in paths and check_path(path).is_present]
+        self._pending_files = files = [*remaining, *paths]
         project = session.project
         services = session.services
         self._job.run(
