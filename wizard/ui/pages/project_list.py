@@ -16,12 +16,13 @@ from PySide6.QtWidgets import QAbstractItemView, QHBoxLayout, QHeaderView, QSize
 
 from wizard.checkpoint import with_checkpoints
 from wizard.flow.export.status import OFFER_STATE_LABELS, revision_state
+from wizard.model.values.faults import describe_os_error
 from wizard.model.values.text import Text
 from wizard.persistence.home import PROJECT_FOLDER_SETTING
 from wizard.persistence.project_folders import PROJECT_SUFFIX, ProjectSummary, find_project_files, read_summary
 from wizard.ui.models.records import RecordColumn, RecordsModel
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.runtime.worker import Worker, WorkResult
+from wizard.ui.runtime.worker import ShareReader, WorkResult
 from wizard.ui.state.services import Services
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
@@ -32,7 +33,13 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 FILES_PER_BATCH: Final = 100
 _MIN_VISIBLE_ROWS: Final = 4
-_FILE_STATUS_LABELS: Final = {"unreadable": Text("unreadable"), "missing": Text("not found"), "skipped": None}
+_FILE_STATUS_LABELS: Final = {
+    "unreadable": Text("unreadable"),
+    "refused": Text("no access"),
+    "missing": Text("not found"),
+    "pending": Text("Reading …"),
+    "skipped": None,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,6 +102,10 @@ def _read_rows(paths: list[Path], today: date, *, is_recent: bool) -> list[Proje
     return [_build_row(summary, today, is_recent=is_recent) for summary in summaries if summary is not None]
 
 
+def _row_key(row: ProjectRow) -> Path:
+    return row.summary.path
+
+
 def _cell_text(column: int, row: ProjectRow) -> str:
     return row.cells[column]
 
@@ -106,7 +117,9 @@ def _cell_tooltip(column: int, row: ProjectRow) -> str:
 class _ProjectModel(RecordsModel[ProjectRow]):
     def update_rows(self, rows: list[ProjectRow]) -> None:
         """Replace the rows; those that remain keep the selection."""
-        self._replace_records(rows, map(id, self._records), map(id, rows))
+        self._replace_records(rows, map(_row_key, self._records), map(_row_key, rows))
+        if rows:  # A recent file keeps its row when its content arrives.
+            self.dataChanged.emit(self.index(0, 0), self.index(len(rows) - 1, len(_COLUMNS) - 1))
 
 
 class ProjectList(QWidget):
@@ -119,12 +132,11 @@ class ProjectList(QWidget):
     def __init__(self, services: Services) -> None:
         super().__init__()
         self._services = services
-        self._rows: list[ProjectRow] = []
+        self._recent_rows: dict[Path, ProjectRow] = {}
+        self._folder_rows: list[ProjectRow] = []
         self._unread: list[Path] = []
         self._folder_note = ""
-        self._on_done: Callable[[WorkResult], None] = self._on_batch_read
-        self._worker = Worker((OSError,), self)
-        self._worker.result_ready.connect(self._on_result)
+        self._readers: list[ShareReader] = []
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
         column.setSpacing(8)
@@ -194,55 +206,68 @@ class ProjectList(QWidget):
     @property
     def busy(self) -> bool:
         """Whether files are being read."""
-        return self._worker.busy
+        return any(reader.busy for reader in self._readers)
 
     def reload(self) -> None:
-        """Read the recent files, then search the folder and read its files in batches."""
-        self._rows = []
+        """List the recent files at once and read each on its own, so that a share that hangs holds up no other.
+
+        The folder is searched meanwhile, and its files are read in batches.
+        """
+        self.shut_down()
+        today = self._services.today()
+        self._folder_rows = []
         self._unread = []
         self._folder_note = ""
-        recent = list(dict.fromkeys(self._services.recent.paths()))
-        self._submit(partial(_read_rows, recent, self._services.today(), is_recent=True), self._on_recent_read)
+        self._recent_rows = {
+            path: _build_row(ProjectSummary(path, status="pending"), today, is_recent=True)
+            for path in self._services.recent.paths()
+        }
+        for path in self._recent_rows:
+            self._submit(partial(_read_rows, [path], today, is_recent=True), self._on_recent_read)
+        if folder := self._services.preferences.get(PROJECT_FOLDER_SETTING):
+            self._submit(partial(find_project_files, Path(folder)), self._on_folder_searched)
         self._show_rows()
 
     def shut_down(self) -> None:
-        """Stop reading, before the window closes."""
-        self._worker.shut_down()
+        """Stop reading, without waiting for a share."""
+        for reader in self._readers:
+            reader.retire()
+        self._readers = []
 
     @guard_exceptions
     def hideEvent(self, event: QHideEvent) -> None:
         """Stop reading when a project is shown, but not when the window is minimised."""
         if not event.spontaneous():
-            self._worker.cancel()
+            self.shut_down()
 
     def _submit(self, function: Callable[[], Any], on_done: Callable[[WorkResult], None]) -> None:
-        self._on_done = on_done
-        self._worker.submit(function)
+        reader = ShareReader((OSError,), self)
+        reader.result_ready.connect(partial(self._on_result, on_done))
+        self._readers.append(reader)
+        reader.submit(function)
 
-    def _on_result(self, result: WorkResult) -> None:
+    def _on_result(self, on_done: Callable[[WorkResult], None], result: WorkResult) -> None:
         if result.bug_trace is not None:
             self.bug_found.emit(result.bug_trace)
             return
-        self._on_done(result)
+        on_done(result)
         self._show_rows()
 
     def _on_recent_read(self, result: WorkResult) -> None:
-        self._rows = result.value
-        if folder := self._services.preferences.get(PROJECT_FOLDER_SETTING):
-            self._submit(partial(find_project_files, Path(folder)), self._on_folder_searched)
+        row: ProjectRow = result.value[0]
+        self._recent_rows[row.summary.path] = row
 
     def _on_folder_searched(self, result: WorkResult) -> None:
-        if result.fault is not None:
-            self._folder_note = tr("The folder cannot be read.")
+        if isinstance(result.fault, OSError):
+            self._folder_note = tr("The folder cannot be read: {reason}", reason=describe_os_error(result.fault))
             return
         if not result.value.is_complete:
             self._folder_note = tr("The folder is too large to list completely.")
-        listed = {row.summary.path for row in self._rows}
-        self._unread = [path for path in result.value.paths if path not in listed]
+        self._unread = [path for path in result.value.paths if path not in self._recent_rows]
         self._read_next_batch()
 
     def _on_batch_read(self, result: WorkResult) -> None:
-        self._rows += result.value
+        self._folder_rows += result.value
         self._read_next_batch()
 
     def _read_next_batch(self) -> None:
@@ -256,14 +281,15 @@ class ProjectList(QWidget):
     def _show_rows(self) -> None:
         words = self.search.text().casefold().split()
         current = self._current_row()
-        rows = self._sorted([row for row in self._rows if all(word in row.search_text for word in words)])
+        all_rows = [*self._recent_rows.values(), *self._folder_rows]
+        rows = self._sorted([row for row in all_rows if all(word in row.search_text for word in words)])
         self.model.update_rows(rows)
         if rows and not self.table.currentIndex().isValid():
             position = next((number for number, row in enumerate(rows) if row is current), 0)
             self.table.setCurrentIndex(self.model.index(position, 0))
-        count = tr("{n:project|projects}", n=len(self._rows))
+        count = tr("{n:project|projects}", n=len(all_rows))
         if words:
-            count = tr("{n:number} of {all:project|projects}", n=len(rows), all=len(self._rows))
+            count = tr("{n:number} of {all:project|projects}", n=len(rows), all=len(all_rows))
         text = " · ".join(filter(None, (count, tr("Reading …") if self.busy else self._folder_note)))
         self.count_label.setText(text)
         self.count_label.setToolTip(escape_tooltip(text))
@@ -287,7 +313,7 @@ class ProjectList(QWidget):
 
     def _update_buttons(self) -> None:
         row = self._current_row()
-        is_readable = row is not None and row.summary.status not in ("unreadable", "missing")
+        is_readable = row is not None and row.summary.status in ("read", "skipped")
         self.copy_button.setVisible(is_readable)
         self.forget_button.setVisible(row is not None and row.is_recent and not is_readable)
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
-from threading import Event
+from functools import partial
+from queue import SimpleQueue
+from threading import Event, Thread
 from typing import Any, Final
 
-from PySide6.QtCore import QEventLoop, QObject, QThreadPool, Signal
+from PySide6.QtCore import QEventLoop, QObject, QThreadPool, QTimer, Signal
 
 from wizard.checkpoint import checkpoint_callback
 from wizard.model.values.faults import Fault
@@ -17,6 +19,7 @@ from wizard.ui.runtime.responsiveness import mark_gui_busy, mark_gui_idle, wait_
 
 MAX_SYNCHRONOUS_ROWS: Final = 200
 """Up to this many rows are processed in the GUI thread; more go to a worker."""
+_POLL_MS: Final = 5
 
 
 class Cancelled(BaseException):
@@ -105,12 +108,13 @@ class Worker(QObject):
             return
         self._stop_event = stop_event = Event()
         self.busy_changed.emit(True)
-        request_id = self._request_id
-        expected_errors = self._expected_errors
+        self._launch(partial(_run_task, self._request_id, function, self._expected_errors, stop_event))
+
+    def _launch(self, task: Callable[[], WorkResult]) -> None:
         finished = self._finished
 
         def run_task() -> None:
-            result = _run_task(request_id, function, expected_errors, stop_event)
+            result = task()
             with suppress(RuntimeError):  # the worker and its signal were deleted meanwhile
                 finished.emit(result)
 
@@ -128,6 +132,29 @@ class Worker(QObject):
         self.busy_changed.emit(False)
         if result.request_id == self._request_id:
             self.result_ready.emit(result)
+
+
+class ShareReader(Worker):
+    """A worker for reading from a share that may hang. Nothing waits for its thread, not even the closing window.
+
+    The thread may outlive this object, so it leaves its result in a queue instead of emitting a signal.
+    """
+
+    def __init__(self, expected_errors: tuple[type[Fault | OSError], ...], parent: QObject | None = None) -> None:
+        super().__init__(expected_errors, parent)
+        self._results = SimpleQueue[WorkResult]()
+        self._poll_timer = QTimer(self, interval=_POLL_MS)
+        self._poll_timer.timeout.connect(self._collect_result)
+
+    def _launch(self, task: Callable[[], WorkResult]) -> None:
+        results = self._results
+        Thread(target=lambda: results.put(task()), name="share reader", daemon=True).start()
+        self._poll_timer.start()
+
+    def _collect_result(self) -> None:
+        if not self._results.empty():
+            self._poll_timer.stop()
+            self._on_finished(self._results.get())
 
 
 def run_and_wait(function: Callable[[], Any], expected_errors: tuple[type[Fault | OSError], ...]) -> WorkResult:
