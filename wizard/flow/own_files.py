@@ -1,13 +1,13 @@
 """The seller's catalogue and branding as one window has read them.
 
 A window sizes, previews and finalises with what it has read, whatever others save meanwhile. It takes up their changes
-only in ``reload``, so that it can tell the user.
+only in ``take_up``, so that it can tell the user. Only ``look`` and the first use of a file wait for a share.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from threading import RLock
 from typing import TYPE_CHECKING, Generic, Literal, NamedTuple, TypeVar
@@ -15,8 +15,9 @@ from typing import TYPE_CHECKING, Generic, Literal, NamedTuple, TypeVar
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
 from wizard.model.values.faults import FileFault
 from wizard.model.values.text import Text
+from wizard.paths import check_path
 from wizard.persistence.brands import brand_version, read_brand
-from wizard.persistence.home import has_damaged_settings, missing_catalogue_path, read_text_setting, settings_path
+from wizard.persistence.home import has_damaged_settings, read_text_setting, settings_path
 from wizard.persistence.versions import StoredVersion, file_version
 
 if TYPE_CHECKING:
@@ -34,6 +35,8 @@ class FileProblem(NamedTuple):
     heading: Text
     effect: Text
     tool: Literal["prices", "branding"]
+    cause: FileFault | None = None
+    """Why a file that is not missing cannot be read."""
 
 
 def selected_catalogue_version() -> StoredVersion | None:
@@ -56,6 +59,37 @@ def _selected_version(setting: str, version_of: Callable[[Path], str]) -> Stored
         return StoredVersion(Path(selected), "")
 
 
+@dataclass(frozen=True, slots=True)
+class _Reading(Generic[_Content]):
+    """The outcome of one attempt to read the selected file."""
+
+    selected: StoredVersion | None
+    content: _Content
+    origin: StoredVersion | None
+    """The version that the content comes from; None for the program's default."""
+    fault: FileFault | None = None
+    is_missing: bool = False
+
+    @property
+    def is_substitute(self) -> bool:
+        """Whether the default stands in for a selected file that could not be read."""
+        return self.fault is not None and self.origin is None
+
+    @property
+    def source(self) -> tuple[StoredVersion | None, bool, bool]:
+        """What decides the offer. A missing catalogue gives the example prices, and an unreadable one none."""
+        return self.origin, self.is_substitute, self.is_substitute and self.is_missing
+
+
+@dataclass(frozen=True, slots=True)
+class _Update(Generic[_Content]):
+    """A new reading, which may replace only the one that was current when it began."""
+
+    reading: _Reading[_Content]
+    before: _Reading[_Content] | None
+    generation: int
+
+
 class LoadedFile(Generic[_Content]):
     """The content of a file that the settings select. It is read on first use, which may be in any thread."""
 
@@ -64,57 +98,71 @@ class LoadedFile(Generic[_Content]):
         self._locate = locate
         self._read = read
         self._lock = RLock()
-        self._content: _Content
-        self._origin: StoredVersion | None = None
-        self.is_loaded = False
-        self.selected: StoredVersion | None = None
-        self.fault: FileFault | None = None
-        """Why the selected file could not be read at the last attempt."""
+        self._generation = 0
+        self.last: _Reading[_Content] | None = None
+        """The last attempt, or None before the first use."""
 
-    @property
-    def is_substitute(self) -> bool:
-        """Whether the default stands in for a selected file that could not be read."""
-        return self.fault is not None and self._origin is None
+    def reading(self) -> _Reading[_Content]:
+        """Return the last attempt, making the first if necessary."""
+        with self._lock:
+            if self.last is None:
+                self.last = self._attempt(self._locate(), None)
+            return self.last
 
     def content(self) -> _Content:
         """Return what was read last."""
-        with self._lock:
-            if not self.is_loaded:
-                self._load()
-            return self._content
+        return self.reading().content
 
     def forget(self) -> None:
         """Read the file again on its next use, because this window has saved it or selected another."""
         with self._lock:
-            self.is_loaded = False
-            self.fault = None
+            self._generation += 1
+            self.last = None
 
-    def reload(self) -> bool:
-        """Read the file again if it has changed, and return whether other content is now in use."""
-        with self._lock:
-            if not self.is_loaded or self._locate() == self.selected:
-                return False
-            before = self._origin, self.is_substitute
-            self._load()
-            return (self._origin, self.is_substitute) != before
-
-    def _load(self) -> None:
+    def look(self) -> _Update[_Content] | None:
+        """Read the file if it may have changed, without using it yet. It holds no lock, since a share may hang."""
+        generation = self._generation
+        before = self.last
         selected = self._locate()
-        path = None if selected is None else selected.path
+        if before is None and selected is None:  # The default needs no share.
+            return None
+        # Without a version, the reason may have changed: a share that had gone may now refuse access.
+        has_no_version = selected is not None and not selected.version
+        if before is not None and selected == before.selected and not has_no_version:
+            return None
+        return _Update(self._attempt(selected, before), before, generation)
+
+    def take_up(self, update: _Update[_Content] | None) -> bool:
+        """Use what ``look`` has read, and return whether it replaces other content."""
+        # Another thread holds the lock only for the first use, whose reading is as new as this one.
+        if update is None or not self._lock.acquire(blocking=update.before is not None):
+            return False
         try:
-            self._content = self._read(path)
+            if update.generation != self._generation or update.before is not self.last:
+                return False
+            self.last = update.reading
+        finally:
+            self._lock.release()
+        return update.before is not None and update.reading.source != update.before.source
+
+    def _attempt(self, selected: StoredVersion | None, before: _Reading[_Content] | None) -> _Reading[_Content]:
+        if selected is None:
+            return _Reading(None, self._read(None), None)
+        try:
+            return _Reading(selected, self._read(selected.path), selected)
         except FileFault as fault:
+            is_missing = check_path(selected.path).is_missing
             # While a shared folder is out of reach, what was read from it stays in use.
-            was_read = self.is_loaded and self._origin is not None and self._origin.path == path
-            if not was_read:
-                self._content = self._read(None)
-                self._origin = None
-            self.fault = fault
-        else:
-            self._origin = selected
-            self.fault = None
-        self.selected = selected
-        self.is_loaded = True
+            if before is not None and (before.origin is None or before.origin.path == selected.path):
+                return replace(before, selected=selected, fault=fault, is_missing=is_missing)
+            return _Reading(selected, self._read(None), None, fault, is_missing)
+
+
+class FileUpdates(NamedTuple):
+    """What has changed on disk since the window read its catalogue and branding."""
+
+    catalogue: _Update[Sizer] | None
+    branding: _Update[Brand | None] | None
 
 
 class OwnFiles:
@@ -138,11 +186,10 @@ class OwnFiles:
         FileFault
             If the selected catalogue exists, but cannot be read.
         """
-        sizer = self.catalogue.content()
-        fault = self.catalogue.fault
-        if fault is not None and self.catalogue.is_substitute and missing_catalogue_path() is None:
-            raise fault.with_traceback(None)
-        return sizer
+        catalogue = self.catalogue.reading()
+        if catalogue.fault is not None and catalogue.is_substitute and not catalogue.is_missing:
+            raise catalogue.fault.with_traceback(None)
+        return catalogue.content
 
     def vendor_details(self, language: str) -> Particulars:
         """Return the branding's company details and terms in a language."""
@@ -164,21 +211,33 @@ class OwnFiles:
         """
         if order.plain or order.brand is not None:
             return order
-        brand = self.branding.content()
-        fault = self.branding.fault
-        if fault is None or not self.branding.is_substitute:
-            return replace(order, loaded_brand=brand, plain=brand is None)
+        branding = self.branding.reading()
+        if branding.fault is None or not branding.is_substitute:
+            return replace(order, loaded_brand=branding.content, plain=branding.content is None)
         if order.sent_files:  # Archived files need no branding.
             return order
-        raise fault.with_traceback(None)
+        raise branding.fault.with_traceback(None)
 
-    def reload(self) -> Text | None:
-        """Read what was changed elsewhere, and return the message for the user if there was anything."""
-        has_new_branding = self.branding.reload()
-        has_new_catalogue = self.catalogue.reload()
+    @property
+    def has_selection(self) -> bool:
+        """Whether the settings select a catalogue or a branding, which may be on a share."""
+        return bool(read_text_setting("catalogue") or read_text_setting("brand"))
+
+    def look(self) -> FileUpdates:
+        """Read what was changed elsewhere or has not been read yet. This may wait for a share, and changes nothing."""
+        return FileUpdates(self.catalogue.look(), self.branding.look())
+
+    def take_up(self, updates: FileUpdates) -> Text | None:
+        """Use what ``look`` has read, and return the message for the user if anything in use has changed."""
+        has_new_branding = self.branding.take_up(updates.branding)
+        has_new_catalogue = self.catalogue.take_up(updates.catalogue)
         self._had_damaged_settings |= has_damaged_settings()
         if (has_new_catalogue or has_new_branding) and self._has_lost_selection():
             return _DAMAGED_SETTINGS.filled(path=str(settings_path()))
+        if has_new_catalogue and (problem := self._describe_catalogue_problem()):
+            return problem.heading
+        if has_new_branding and (problem := self._describe_branding_problem()):
+            return problem.heading
         if has_new_catalogue and has_new_branding:
             return Text(
                 "The catalogue and the branding have changed and were reloaded. Drafts now use the new prices and "
@@ -192,7 +251,7 @@ class OwnFiles:
 
     def _has_lost_selection(self) -> bool:
         # The next write replaces a damaged file, but the selection stays lost until the user renews it.
-        return self._had_damaged_settings and not (read_text_setting("catalogue") or read_text_setting("brand"))
+        return self._had_damaged_settings and not self.has_selection
 
     def describe_problem(self) -> FileProblem | None:
         """Return the warning that stays above all pages while the seller's own files cannot be used."""
@@ -205,28 +264,31 @@ class OwnFiles:
         return self._describe_catalogue_problem() or self._describe_branding_problem()
 
     def _describe_catalogue_problem(self) -> FileProblem | None:
-        loaded = self.catalogue
-        if (missing := missing_catalogue_path()) is not None:
-            heading = Text("Your catalogue was not found: {path}", path=str(missing))
-            effect = Text("Until it is available again, the bundled example parts and prices are used.")
-        elif loaded.fault is not None and loaded.selected is not None:
-            heading = Text("Your catalogue cannot be read: {path}", path=str(loaded.selected.path))
-            effect = Text("Nothing can be priced until you repair it or select another one.")
-        else:
+        last = self.catalogue.last
+        if last is None or last.fault is None or last.selected is None:
             return None
-        if loaded.is_loaded and not loaded.is_substitute:
+        path = str(last.selected.path)
+        if last.is_missing:
+            heading = Text("Your catalogue was not found: {path}", path=path)
+            effect = Text("Until it is available again, the bundled example parts and prices are used.")
+        else:
+            heading = Text("Your catalogue cannot be read: {path}", path=path)
+            effect = Text("Nothing can be priced until it can be read again or you select another one.")
+        if not last.is_substitute:
             effect = Text("This window continues with the parts and prices that it read earlier.")
-        return FileProblem(heading, effect, "prices")
+        return FileProblem(heading, effect, "prices", None if last.is_missing else last.fault)
 
     def _describe_branding_problem(self) -> FileProblem | None:
-        loaded = self.branding
-        if loaded.fault is None or loaded.selected is None:
+        last = self.branding.last
+        if last is None or last.fault is None or last.selected is None:
             return None
+        path = str(last.selected.path)
         effect = Text("This window continues with the branding that it read earlier.")
-        if loaded.is_substitute:
-            effect = Text("No document can be written until you restore it or select another one.")
-        heading = Text("Your branding is missing or cannot be read: {path}", path=str(loaded.selected.path))
-        return FileProblem(heading, effect, "branding")
+        if last.is_substitute:
+            effect = Text("No document can be written until it is available again or you select another one.")
+        if last.is_missing:
+            return FileProblem(Text("Your branding was not found: {path}", path=path), effect, "branding")
+        return FileProblem(Text("Your branding cannot be read: {path}", path=path), effect, "branding", last.fault)
 
 
 def _read_branding(folder: Path | None) -> Brand | None:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from PySide6.QtCore import QDeadlineTimer, QEventLoop, QTimer
-from PySide6.QtWidgets import QApplication
+from PySide6.QtCore import QDeadlineTimer, QEvent, QEventLoop, QTimer
+from PySide6.QtWidgets import QApplication, QWidget
+from shiboken6 import isValid
 
-from wizard.ui.runtime.worker import Worker
+from wizard.ui.runtime.worker import ShareReader, Worker
 
 _POLL_MS = 5
 """Polling interval; background work may finish without posting an event."""
@@ -31,3 +32,13 @@ def wait_while(busy: Callable[[], bool], timeout_ms: int = 60_000) -> bool:
 def has_background_work(session) -> bool:
     """Return whether any view is still waiting for its worker."""
     return any(worker.busy for worker in session.findChildren(Worker))
+
+
+def return_to(window: QWidget, *, wait: bool = True) -> None:
+    """Come back to the main window or a tool from another program, and let it check the seller's files."""
+    window.activateWindow()
+    assert wait_while(lambda: not window.isActiveWindow())
+    QApplication.sendEvent(window, QEvent(QEvent.Type.ActivationChange))
+    if wait:
+        readers = window.findChildren(ShareReader)
+        assert wait_while(lambda: any(isValid(reader) and reader.busy for reader in readers))

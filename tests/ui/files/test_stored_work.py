@@ -5,8 +5,6 @@ from pathlib import Path
 from threading import Event, Timer
 
 import pytest
-from PySide6.QtCore import QEvent
-from PySide6.QtWidgets import QApplication
 
 from tests.support.days import DAY
 from tests.support.deals import deal_of
@@ -14,7 +12,7 @@ from tests.support.documents.reading import pdf_text
 from tests.support.ui.at_offer import finalise, open_documents
 from tests.support.ui.fakes import Answers
 from tests.support.ui.prices_tool import edit_part_cell, open_prices_tool
-from tests.support.ui.waiting import wait_while
+from tests.support.ui.waiting import return_to, wait_while
 from wizard import app, cli
 from wizard.flow.export.branding import BrandingService
 from wizard.flow.guided.steps import StepId
@@ -81,12 +79,6 @@ def price_in(path, part):
 
 def offered_price(person):
     return next(line.unit_net for line in person.session.assessment.chosen.bill if line.part == OTHER)
-
-
-def return_to(window):
-    window.activateWindow()
-    assert wait_while(lambda: not window.isActiveWindow())
-    QApplication.sendEvent(window, QEvent(QEvent.Type.ActivationChange))
 
 
 def press(person, tool, button):
@@ -260,7 +252,7 @@ def test_a_missing_branding_and_damaged_settings_are_reported(seller, alpha, tmp
     person = seller()
     alpha.rename(tmp_path / "away")
     return_to(person.window)
-    assert "Your branding is missing" in person.words(person.window)
+    assert "Your branding was not found" in person.words(person.window)
     settings_path().write_bytes(b"{,}")
     return_to(person.window)
     person.wait()

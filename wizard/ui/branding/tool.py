@@ -219,7 +219,8 @@ class BrandingTool(EditingTool):
 
     # --- files -------------------------------------------------------------------------------------------------------
 
-    def selected_version(self) -> StoredVersion | None:
+    @staticmethod
+    def selected_version() -> StoredVersion | None:
         """Return the version of the selected branding that is on disk now."""
         return selected_brand_version()
 

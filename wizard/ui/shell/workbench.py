@@ -7,7 +7,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Final, Protocol
 
-from PySide6.QtCore import QObject, QTimer
+from PySide6.QtCore import QObject, Qt, QTimer
 from PySide6.QtGui import QDragEnterEvent
 from PySide6.QtWidgets import QWidget
 
@@ -17,6 +17,7 @@ from wizard.ui.files.autosave import Autosave, OrphanedAutosave
 from wizard.ui.files.commands import FileCommands
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.exports import ExportController, WrittenFiles
+from wizard.ui.files.own_files_watch import OwnFilesWatch
 from wizard.ui.help.about import about_lines
 from wizard.ui.help.guide import GuideDialog
 from wizard.ui.inventory.drop import DropOverlay, local_file_paths
@@ -73,10 +74,12 @@ class Workbench(QObject):
         self.files = FileCommands(self.session, self.dialogs, window)
         self.exports = ExportController(self.session, self.dialogs, self.files, window)
         self.autosave = Autosave(self.session, window)
+        # A folder dialog also returns to the window, and its files must have the prices and terms of the preview.
+        self.own_files = OwnFilesWatch(self.session, lambda: self.files.busy or self.exports.is_asking, self)
         self.tools = ToolLauncher(self.session, self.dialogs, actions, window)
         self.drop_overlay = DropOverlay(window)
         self._import_worker = Worker((), self)
-        self._import_worker.result_ready.connect(self._build_first_page)
+        self._import_worker.result_ready.connect(self._on_pages_imported)
         self.session.bug_found.connect(self._on_bug)
         self.files.cancelled.connect(self._on_cancelled)
         self.files.saver.notice.connect(self._show_status)
@@ -98,13 +101,21 @@ class Workbench(QObject):
         """Import the step pages in the background and build the first one ahead of time."""
         self._import_worker.submit(lambda: import_module("wizard.ui.shell.project_view"))
 
+    def _on_pages_imported(self) -> None:
+        if not self.session.services.own_files.has_selection:
+            self._build_first_page()
+            return
+        # The page needs the catalogue, and the start page must not wait for its share.
+        self.own_files.checked.connect(self._build_first_page, Qt.ConnectionType.SingleShotConnection)
+        self.own_files.check()
+
     def _build_first_page(self) -> None:
         self._navigation.content.ensure_view()
         QTimer.singleShot(0, self, lambda: self._navigation.view)
 
     def shut_down(self) -> None:
         """Stop or wait for all background work, before the window closes."""
-        for component in (self._import_worker, self.tools, self.session, self.files, self.autosave):
+        for component in (self._import_worker, self.own_files, self.tools, self.session, self.files, self.autosave):
             component.shut_down()
 
     def create_guide(self) -> GuideDialog:

@@ -12,6 +12,7 @@ from wizard.model.values.text import Text
 from wizard.persistence.versions import StoredVersion
 from wizard.ui.files.dialogs import Dialogs, UnsavedChoice
 from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.runtime.worker import ShareReader, WorkResult
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.tools.tool import ToolDialog
@@ -54,7 +55,22 @@ class EditingTool(ToolDialog):
         super().__init__(session, dialogs, parent, title)
         self._save_job = self.create_job()
         self._after_save: Callable[[], None] | None = None
-        self._tried_version = self.selected_version()
+        self._tried_version: StoredVersion | None = None
+        self._origin_at_check: StoredVersion | None = None
+        self._has_first_version = False
+        self._version_reader = ShareReader((), self)
+        self._version_reader.result_ready.connect(self._on_version_read)
+        self._version_reader.submit(self.selected_version)
+
+    @property
+    def busy(self) -> bool:
+        """Whether the tool is being built, a job is running or the stored version is being checked."""
+        return super().busy or self._version_reader.busy
+
+    def shut_down(self) -> None:
+        """Also stop checking the stored version."""
+        super().shut_down()
+        self._version_reader.shut_down()
 
     @property
     def undoable_editor(self) -> UndoableEditor:
@@ -65,8 +81,9 @@ class EditingTool(ToolDialog):
         """Save the edits and start using them; :meth:`on_save_succeeded` or :meth:`on_save_failed` follows."""
         raise NotImplementedError
 
-    def selected_version(self) -> StoredVersion | None:
-        """Return the version of the selected file that is on disk now."""
+    @staticmethod
+    def selected_version() -> StoredVersion | None:
+        """Return the version of the selected file that is on disk now. It runs in the background."""
         raise NotImplementedError
 
     def load_selected(self, status: str = "") -> None:
@@ -78,9 +95,19 @@ class EditingTool(ToolDialog):
         """When the user returns, show what was saved elsewhere, unless that would discard edits."""
         super().changeEvent(event)
         has_returned = event.type() is QEvent.Type.ActivationChange and self.isActiveWindow()
-        if not has_returned or not self.is_ready or self._save_job.busy:
+        if has_returned and self.is_ready and self._has_first_version:
+            self._origin_at_check = self.undoable_editor.origin
+            self._version_reader.submit(self.selected_version)
+
+    def _on_version_read(self, result: WorkResult) -> None:
+        version: StoredVersion | None = result.value
+        if not self._has_first_version:
+            self._has_first_version = True
+            self._tried_version = version
             return
-        version = self.selected_version()
+        # A save may have started or ended since the check began, which makes its result useless.
+        if self._save_job.busy or self.undoable_editor.origin != self._origin_at_check:
+            return
         is_missing = version is not None and not version.version
         # An error message also returns the user here, so each version is tried only once.
         if is_missing or version in (self.undoable_editor.origin, self._tried_version):
