@@ -10,8 +10,11 @@ import pytest
 
 from tests.support.deals import Deal
 from tests.support.documents.reading import pdf_text
+from wizard.engine.requirements.held_concessions import held_concessions
 from wizard.flow.export_options import Order
 from wizard.flow.offer.accepted_warnings import accepted_warnings
+from wizard.flow.prices.part_edits import reseller_discount
+from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.quoting import order_contents
 from wizard.flow.sizing import bundled_sizer
 from wizard.model.stored.sent_result import stored_offer
@@ -33,6 +36,7 @@ VERSIONS = {
     "babf0f50": "0.6.0",
     "baed8b10": "0.7.0",
     "81e5a7c3": "0.8.0",
+    "0464492b": "0.9.0",
 }
 WITH_RESULTS = [path for release in VERSIONS for path in sorted(RELEASES.glob(f"{release}/sent*.rackwright"))]
 
@@ -165,6 +169,45 @@ def test_cited_statements_stay_confirmed():
 )
 def test_a_draft_keeps_the_total_that_its_release_gave(name, total):
     assert Deal(read_project(RELEASES / "baed8b10" / f"{name}.rackwright")).total == Decimal(total)
+
+
+@pytest.mark.parametrize("name", ["trade-offs", "sent-trade-offs"])
+def test_stored_trade_offs_still_apply(name):
+    project = read_project(RELEASES / "0464492b" / f"{name}.rackwright")
+    stored = project.budget.concessions
+    assert (stored.net, stored.waived, stored.allows_data_loss) == (68_000, ("switches", "servers"), True)
+    assert held_concessions(project, project_rules(project)) is not None
+
+
+def test_a_saved_server_price_opens():
+    (saved,) = read_catalogue(RELEASES / "0464492b" / "catalogue.json").server_prices
+    assert (saved.unit_net, saved.purchase_net, saved.date) == (24_000, 17_400, date(2026, 11, 22))
+    assert (saved.contents["sp6-1u-10n"], saved.contents["ram-rdimm-48"]) == (1, 6)
+
+
+def test_entered_subscription_prices_and_the_reseller_discount_open():
+    catalogue = read_catalogue(RELEASES / "0464492b" / "catalogue.json")
+    price = catalogue.parts["pve-basic-1"].price
+    assert (price.net, price.purchase_net, price.is_own) == (390, Decimal("331.50"), True)
+    assert reseller_discount(catalogue) == 15
+
+
+def test_the_costs_of_a_returned_request_keep_their_date():
+    terms = read_project(RELEASES / "0464492b" / "returned-request.rackwright").offer
+    assert [price.purchase_net for price in terms.server_prices] == [17_947, 4_489]
+    costs = [entry for entry in (*terms.server_prices, *terms.edits) if entry.purchase_net is not None]
+    assert [cost.price_date for cost in costs] == [date(2026, 11, 22)] * 7
+
+
+def test_an_overridden_rule_still_applies():
+    rules = project_rules(read_project(RELEASES / "0464492b" / "changed-rule.rackwright"))
+    assert rules("host.monitor_memory") == 8 * 2**30
+
+
+@pytest.mark.slow
+def test_a_sent_standby_site_restores_from_two_backup_servers():
+    design = stored_offer(read_project(RELEASES / "0464492b" / "sent-standby-restore.rackwright")).design
+    assert (design.standby.method, design.backup.side_by_side) == ("backup-sync", 2)
 
 
 def test_a_branding_opens():
