@@ -15,8 +15,9 @@ from wizard.flow.prices.currencies import has_bundled_price
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.price_list_import import with_part_price
 from wizard.flow.prices.products import part_id_from
+from wizard.flow.prices.subscription_prices import LIST_VALID_DAYS, discounted, following_prices, list_amount
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
-from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Catalogue, Part, Price
+from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Catalogue, Part, Price, Subscription
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Language, Text
@@ -31,11 +32,13 @@ _PRICE_FIELDS: Final = (
     "confidence",
     "example_net",
 )
+_FOLLOWED_FIELDS: Final = (*_AMOUNT_FIELDS, "discount_percent", "valid_until")
+_ENTERED: Final = Text("entered manually")
 _AMOUNT_LIMIT: Final = Decimal(10) ** 9
 
 
 def edit_part(catalogue: Catalogue, part_id: str, field: str, value: Any, on: date, language: Language) -> Catalogue:
-    """Return a catalogue with one field of a part changed.
+    """Return a catalogue with one field of a part changed, and the prices that follow from a subscription's.
 
     Parameters
     ----------
@@ -59,6 +62,40 @@ def edit_part(catalogue: Catalogue, part_id: str, field: str, value: Any, on: da
     ValidationError
         If the value fails model validation.
     """
+    changed = set_part_field(catalogue, part_id, field, value, on, language)
+    part = catalogue.parts[part_id]
+    if not isinstance(part, Subscription) or field not in _FOLLOWED_FIELDS:
+        return changed
+    price = changed.parts[part_id].price
+    is_sold_at_list_price = part.price.net == list_amount(part.price)
+    if value is not None and (field == "list_net" or (field == "net" and is_sold_at_list_price)):
+        price = _at_list_price(price, value)
+        has_stated_end = part.price.is_firm(on) and not part.price.end_assumed
+        last_day = part.price.valid_until if has_stated_end else on + timedelta(days=LIST_VALID_DAYS)
+        price = _validated_price(price, {"valid_until": last_day, "end_assumed": not has_stated_end})
+    return _replace_parts(changed, _repriced_family(catalogue, part, price), on, language)
+
+
+def _at_list_price(price: Price, amount: Decimal) -> Price:
+    """Return a subscription's price for a new list price. The cost follows a discount, and stays if it was entered."""
+    changes: dict[str, Any] = {"net": amount}
+    if price.list_net is not None or price.purchase_net is not None:
+        changes["list_net"] = amount
+    if price.discount_percent is not None:
+        changes["purchase_net"] = discounted(amount, price.discount_percent)
+    return _validated_price(price, changes)
+
+
+def _repriced_family(catalogue: Catalogue, part: Subscription, price: Price) -> dict[str, Part]:
+    """Return a subscription at a new price, and those for several sockets that follow it."""
+    family = ((part, price), *following_prices(catalogue, part, price))
+    return {member.id: with_part_fields(member, price=new) for member, new in family}
+
+
+def set_part_field(
+    catalogue: Catalogue, part_id: str, field: str, value: Any, on: date, language: Language
+) -> Catalogue:
+    """Return a catalogue in which only this part has changed; see :func:`edit_part`."""
     part = with_part_price(catalogue, catalogue.parts[part_id], None)
     if field in _AMOUNT_FIELDS and value is not None and part.price.currency and has_bundled_price(part, catalogue):
         # The amount replaces a bundled price, so it is in the catalogue's currency, and the old ones are void.
@@ -85,7 +122,7 @@ def _edit_price(price: Price, field: str, value: Any, on: date, language: Langua
     if field in _AMOUNT_FIELDS and value is not None and value >= _AMOUNT_LIMIT:
         raise InputFault(Text("this amount is too high for a price"))
     if field in _AMOUNT_FIELDS or field == "discount_percent":
-        changes |= {"source": Text("entered manually").render(language), "date": on, "confidence": "A"}
+        changes |= {"source": _ENTERED.render(language), "date": on, "confidence": "A"}
         # A supplier's date still holds for its purchase price when only the selling price is typed.
         keeps_end = price.is_firm(on) and not price.end_assumed and field == "net" and price.purchase_net is not None
         if not keeps_end:
@@ -116,11 +153,11 @@ def _dependent_changes(price: Price, field: str, value: Any) -> dict[str, Any]:
     discount = value if field == "discount_percent" else price.discount_percent
     if list_net is None or discount is None:
         return {}
-    discounted = to_cents(list_net * (100 - discount) / 100)
+    cost = discounted(list_net, discount)
     if field == "purchase_net":
         # A different purchase price no longer equals the list price less this discount.
-        return {} if value == discounted else {"discount_percent": None}
-    return {"purchase_net": discounted} if field != "net" else {}
+        return {} if value == cost else {"discount_percent": None}
+    return {"purchase_net": cost} if field != "net" else {}
 
 
 def _validated_price(price: Price, changes: Mapping[str, Any]) -> Price:
@@ -209,7 +246,7 @@ def new_price(purchase_net: Decimal | None, net: Decimal | None, on: date, langu
     return Price(
         net=amounts[0],
         purchase_net=purchase_net,
-        source=Text("entered manually").render(language),
+        source=_ENTERED.render(language),
         date=on,
         valid_until=on + timedelta(days=DEFAULT_PRICE_VALID_DAYS),
         end_assumed=True,
@@ -233,13 +270,32 @@ def part_group_name(catalogue: Catalogue, part_id: str) -> str:
     return next(name for name, group in catalogue.groups.items() if any(part.id == part_id for part in group))
 
 
-def unconfirmed_subscriptions(catalogue: Catalogue, on: date) -> tuple[Part, ...]:
-    """Return the subscriptions whose published price a binding offer cannot use yet, or no longer."""
-    return tuple(
-        part
-        for part in catalogue.subscriptions
-        if catalogue.indicative or (not part.price.is_firm(on) and part.price.purchase_net is None)
-    )
+def renew_subscription_prices(
+    catalogue: Catalogue, amounts: Mapping[str, Decimal], valid_until: date, on: date, language: Language
+) -> Catalogue:
+    """Return a catalogue with new list prices, by subscription and in its currency, that last until one day.
+
+    Raises
+    ------
+    InputFault
+        If that day has passed, or an amount cannot be a price.
+    """
+    if valid_until < on:
+        raise InputFault(Text("The last day has already passed."))
+    dates = {"date": on, "valid_until": valid_until, "end_assumed": False}
+    entered = {"source": _ENTERED.render(language), "confidence": "A", "indicative": False}
+    renewed: dict[str, Part] = {}
+    for part in catalogue.subscriptions:
+        amount = amounts.get(part.id)
+        if amount is None:
+            continue
+        if not 0 < amount < _AMOUNT_LIMIT:
+            raise InputFault(Text("{name:part}: enter a price above 0 and below one billion.", name=part.name))
+        price = part.price
+        if amount != list_amount(price):
+            price = _at_list_price(price, amount)
+        renewed |= _repriced_family(catalogue, part, _validated_price(price, dates | entered))
+    return _replace_parts(catalogue, renewed, on, language)
 
 
 def confirm_subscription_prices(catalogue: Catalogue, on: date, language: Language) -> Catalogue:
@@ -263,15 +319,15 @@ def with_reseller_discount(catalogue: Catalogue, percent: Decimal, on: date, lan
     """
     if not 0 <= percent <= 100:
         raise InputFault(Text("the reseller discount must be from 0 to 100 %"))
-    discounted = {}
+    parts = {}
     for part in catalogue.subscriptions:
         price = with_part_price(catalogue, part, None).price
-        listed = price.list_net or price.net
-        amounts = {"net": listed, "list_net": listed, "purchase_net": to_cents(listed * (100 - percent) / 100)}
+        listed = list_amount(price)
+        amounts = {"net": listed, "list_net": listed, "purchase_net": discounted(listed, percent)}
         changes = {"discount_percent": to_cents(percent), "indicative": False, "confidence": "A", "date": on}
         price = _validated_price(price, amounts | changes | _renewed_validity(price, on))
-        discounted[part.id] = with_part_fields(part, price=price)
-    return _replace_parts(catalogue, discounted, on, language)
+        parts[part.id] = with_part_fields(part, price=price)
+    return _replace_parts(catalogue, parts, on, language)
 
 
 def reseller_discount(catalogue: Catalogue) -> Decimal | None:
