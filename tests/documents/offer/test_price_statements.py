@@ -25,15 +25,15 @@ def printed(deal, edition="bill"):
 
 def test_hardware_and_subscriptions_have_their_own_dates():
     items = ExampleItems([(date(2026, 8, 3), Decimal(900)), (date(2026, 11, 9), Decimal(20))], 5, SUBSCRIPTIONS)
-    assert [" ".join(str(text).split()) for text in describe_example_prices(items)] == [
-        "2 items have indicative prices (August 2026), not confirmed by a supplier.",
-        "Subscriptions are at January 2026 list prices.",
-    ]
+    assert " ".join(str(describe_example_prices(items)).split()) == (
+        "Some hardware prices are indicative (August 2026) and not confirmed by a supplier. "
+        "Subscriptions are at January 2026 list prices."
+    )
 
 
 def test_own_hardware_prices_are_not_called_examples():
     items = ExampleItems([], 5, SUBSCRIPTIONS)
-    assert "example" not in " ".join(map(str, describe_example_prices(items)))
+    assert "indicative" not in str(describe_example_prices(items))
 
 
 def test_example_items_are_marked_once_other_hardware_has_its_own_price():
@@ -44,7 +44,8 @@ def test_example_items_are_marked_once_other_hardware_has_its_own_price():
     text = printed(deal.apply(change_position(deal.project, memory, unit_net=Decimal(777))))
     assert re.search(rf"{processor.position} Processor[^*×]*\*", text)
     assert re.search(rf"{memory.position} Memory[^*×]*×", text)
-    assert "* Example price." in text
+    assert "Hardware prices marked * are indicative" in text
+    assert "* Indicative price." in text
 
 
 @pytest.mark.parametrize("edition", ["bill", "offer"])

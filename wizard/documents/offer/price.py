@@ -20,6 +20,7 @@ from wizard.documents.offer.scope import printed_exclusions
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_notes, vat_rows
 from wizard.model.results.licence_notes import licence_note
+from wizard.model.sales.example_prices import describe_example_prices
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
 from wizard.model.values.text import TAX, Text
 
@@ -118,7 +119,7 @@ def parts_chapter(source: DocumentSource, crowding: Crowding = Crowding.NONE) ->
     if source.shared_response is not None:
         notes.append(render(Text("{text}.", text=source.shared_response)))
     if source.marks_examples:
-        notes.insert(0, render(Text("{mark} Example price.", mark=EXAMPLE_MARK)))
+        notes.insert(0, render(Text("{mark} Indicative price.", mark=EXAMPLE_MARK)))
     if Crowding.NOTE_AFTER_PARTS in crowding:
         notes += further_price_notes(source)
     if notes:
@@ -178,10 +179,10 @@ def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iter
 def example_price_notes(source: DocumentSource) -> Iterator[str]:
     """Yield which prices are examples; the catalogue's usage label is for the internal view only."""
     offer = source.offer
-    if offer.example_price_note is None:
+    note = describe_example_prices(offer.example_items, EXAMPLE_MARK if source.marks_examples else "")
+    if note is None:
         return
-    note = source.formatter.render(offer.example_price_note)
-    yield f"{EXAMPLE_MARK} {note}" if source.marks_examples and not source.has_decision_pages else note
+    yield source.formatter.render(note)
     if source.is_internal:
         yield truncate_line(source.formatter.language.translate(offer.assessment.catalogue_label), _MAX_LABEL_LENGTH)
 

@@ -166,7 +166,7 @@ class DocumentSource:
     @cached_property
     def marks_examples(self) -> bool:
         """Whether the items at example prices are marked, because others have the vendor's own."""
-        return self.shows_amounts and not self.offer.packaged and self.offer.example_items.is_mixed
+        return self.shows_amounts and not self.offer.packaged and self.offer.example_items.needs_marks
 
     @property
     def is_self_assessment(self) -> bool:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
+from wizard.model.labels.names import join_texts
 from wizard.model.values.text import Text
 
 
@@ -18,25 +19,38 @@ class ExampleItems(NamedTuple):
     hardware_count: int
     """The number of all hardware items, also those with the vendor's own price."""
     subscriptions: Sequence[tuple[date, Decimal]]
+    has_example_rate: bool = False
+    """Whether services are sold at our example day rate."""
 
     @property
     def is_mixed(self) -> bool:
         """Whether only some of the hardware has example prices."""
         return 0 < len(self.hardware) < self.hardware_count
 
+    @property
+    def needs_marks(self) -> bool:
+        """Whether example prices stand beside hardware prices of the vendor's, so that each must be marked."""
+        has_own_hardware = len(self.hardware) < self.hardware_count
+        return has_own_hardware and (bool(self.hardware) or self.has_example_rate)
 
-def describe_example_prices(items: ExampleItems) -> Iterator[Text]:
-    """Yield a sentence on the hardware and one on the subscriptions, as far as they have example prices."""
+
+def describe_example_prices(items: ExampleItems, mark: str = "") -> Text | None:
+    """Say which hardware, services and subscriptions have example prices; ``mark`` is the sign that the items have."""
+    sentences = []
     if items.hardware:
         text = Text("Hardware prices are indicative ({day:month}) and not confirmed by a supplier.")
-        if items.is_mixed:
-            text = Text(
-                "{n:item has an indicative price|items have indicative prices} ({day:month}), not confirmed "
-                "by a supplier."
-            )
-        yield text.filled(n=len(items.hardware), day=_main_month(items.hardware))
+        if mark:
+            text = Text("Hardware prices marked {mark} are indicative ({day:month}) and not confirmed by a supplier.")
+        elif items.is_mixed:
+            text = Text("Some hardware prices are indicative ({day:month}) and not confirmed by a supplier.")
+        sentences.append(text.filled(mark=mark, day=_main_month(items.hardware)))
+    if items.has_example_rate and mark:
+        sentences.append(Text("Services marked {mark} are at an indicative day rate.", mark=mark))
+    elif items.has_example_rate:
+        sentences.append(Text("Services are at an indicative day rate."))
     if items.subscriptions:
-        yield Text("Subscriptions are at {day:month} list prices.", day=_main_month(items.subscriptions))
+        sentences.append(Text("Subscriptions are at {day:month} list prices.", day=_main_month(items.subscriptions)))
+    return join_texts(sentences, " ") if sentences else None
 
 
 def _main_month(prices: Sequence[tuple[date, Decimal]]) -> date:
