@@ -20,6 +20,7 @@ from wizard.flow.offer.customer_view import (
 from wizard.flow.offer.defaults import offer_defaults, running_defaults
 from wizard.flow.offer.defaults import usual_country as usual_country
 from wizard.flow.offer.defaults import vat_countries as vat_countries
+from wizard.flow.offer.doubtful_prices import check_doubtful_prices
 from wizard.flow.offer.lines import PricedLine, PricingContext
 from wizard.flow.offer.missing_glyphs import check_glyphs
 from wizard.flow.offer.offer_number import automatic_offer_number
@@ -202,6 +203,7 @@ def checked_offer(
         *_about("terms", check_vendor_and_terms(terms, lines, request.words)),
         *check_seller_terms(offer),
         *_about("prices", check_customer_prices(offer, lines, validity)),
+        *_about("prices", check_doubtful_prices(offer)),
         *check_edits_against_sizing(terms, offer.sized.bill, lines),
         *_about("tax", check_tax(offer)),
         *check_open_questions(offer),

@@ -14,21 +14,9 @@ from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.offer.grid_headings import HeadingRow, with_headings
 from wizard.flow.offer.position_edits import change_group
 from wizard.flow.offer.price_sources import describe_other_prices
-from wizard.flow.offer.services import has_example_day_rate, with_day_rate
+from wizard.flow.offer.services import with_day_rate
 from wizard.flow.offers import make_offer
 from wizard.model.values.text import ENGLISH
-
-
-@pytest.mark.parametrize(
-    ("rate", "saved", "is_example"),
-    [(1250, None, True), (1250, "990.00", True), (1250, "1250.00", False), (990, None, False)],
-)
-def test_our_day_rate_is_an_example_until_the_seller_enters_it(rate, saved, is_example):
-    deal = deal_of(8).propose_services().terms(mode="binding")
-    offer = deal.apply(with_day_rate(deal.project, Decimal(rate))).offer
-    assert has_example_day_rate(offer, {"day_rate": saved}.get) == is_example
-    blocked = {remark.key for remark in offer.remarks if remark.level == "blocker"}
-    assert blocked.isdisjoint(position.id for position in deal.project.offer.positions)
 
 
 @pytest.mark.parametrize("cost", [None, Decimal(100)])
@@ -42,10 +30,11 @@ def test_expired_bundled_prices_are_not_the_sellers_own(cost):
         else:
             project = enter_in_row(project, row, rows, "purchase_net", cost, DAY)
     offer = deal.apply(project).terms(margin_percent=Decimal(18)).offer
-    assert describe_other_prices(offer, has_example_rate=False) is None
-    assert str(describe_other_prices(offer, has_example_rate=True)) == "Yours, plus example prices in 1 row"
+    assert describe_other_prices(offer) is None
     later = make_offer(deal.project, deal.assessment, on=DAY.replace(year=2030), view="internal")
-    assert str(describe_other_prices(later, has_example_rate=False)) == "Yours, plus the bundled Proxmox prices"
+    assert str(describe_other_prices(later)) == "Yours, plus the bundled Proxmox prices"
+    deal.apply(with_day_rate(deal.propose_services().project, Decimal(1250)))
+    assert str(describe_other_prices(deal.offer)) == "Yours, plus example prices in 1 row"
 
 
 def test_a_cost_does_not_change_the_date_of_a_list_price():

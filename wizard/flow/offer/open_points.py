@@ -26,6 +26,7 @@ _ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
     "upgrades": ("upgrades", Text("Reprice an option")),
     "other": ("inputs", Text("Check the requirements")),
 }
+_IN_OWN_ROW: Final[tuple[RemarkSubject, ...]] = ("subscriptions", "day-rate", "tax")
 _SHOWN_AS_FIELD: Final[tuple[RemarkKind, ...]] = ("vendor-missing", "warranty-missing", "tax-question")
 
 
@@ -64,7 +65,8 @@ def open_points(offer: Offer) -> Iterator[OpenPoint]:
             yield OpenPoint(row, action, group_remarks_by_reason(worded))
     if any(map(is_cost_blocker, blockers)):
         yield OpenPoint("prices", CHECK_PRICES)
-    if any(remark.asks_confirmation for remark in blockers):
+    doubts = [remark for remark in offer.remarks if remark.kind == "doubtful-price"]
+    if any(remark.asks_confirmation for remark in (*blockers, *doubts)):
         yield OpenPoint("prices", Text("Confirm the prices"))
 
 
@@ -78,7 +80,7 @@ def advice_notes(customer_offer: Offer) -> tuple[Text, ...]:
     remarks = [
         remark
         for remark in customer_offer.remarks
-        if remark.level == "note" and not remark.asks_confirmation and remark.subject not in ("subscriptions", "tax")
+        if remark.level == "note" and not remark.asks_confirmation and remark.subject not in _IN_OWN_ROW
     ]
     notes = list(group_remarks_by_reason(remarks))
     if customer_offer.mode != "tender":

@@ -141,7 +141,10 @@ def enter_value(project: Project, line: OfferLine, field: str, value: Any, on: d
     if field in _AMOUNT_FIELDS:
         terms = position_terms(project, line).model_copy(update=changes)
         has_amount = any(getattr(terms, name) is not None for name in _AMOUNT_FIELDS)
-        changes["price_date"] = on if has_amount else None
+        # A new selling price must not make an old cost look new.
+        keeps_date = field != "purchase_net" and terms.purchase_net is not None and terms.price_date is not None
+        if not keeps_date:
+            changes["price_date"] = on if has_amount else None
         if terms.valid_until is not None and terms.valid_until < on:
             changes["valid_until"] = None
     return change_position(project, line, **changes)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from wizard.flow.offer.grid import GridRow, grid_rows
+from wizard.flow.offer.services import example_rate_lines
 from wizard.flow.offer.subscription_list import bundled_subscription_prices
 from wizard.model.labels.names import join_with_and
 from wizard.model.sales.offer import Offer
@@ -17,11 +18,11 @@ def count_example_prices(rows: Sequence[GridRow], *, has_example_rate: bool) -> 
     return count + 1 if has_example_rate else count
 
 
-def describe_other_prices(offer: Offer, *, has_example_rate: bool) -> Text | None:
+def describe_other_prices(offer: Offer) -> Text | None:
     """Say which prices of an internal offer are not the seller's; None if there is nothing left to enter."""
     rows = grid_rows(offer)
     examples = offer.example_items
-    count = count_example_prices(rows, has_example_rate=has_example_rate)
+    count = count_example_prices(rows, has_example_rate=bool(example_rate_lines(offer)))
     if count and examples.hardware and not examples.is_mixed:
         return Text("{n:example price|example prices}, not confirmed by a supplier", n=count)
     others = []

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
 from typing import Final
 
 from wizard.flow.offer.currency import in_offer_currency
+from wizard.flow.offer.lines import PricedLine
 from wizard.flow.offer.position_edits import STANDARD_SERVICES, replace_offer_lists
 from wizard.flow.project.running_cluster import find_running_clusters
 from wizard.model.delivery.handover import RunningCluster
@@ -19,19 +20,18 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, with_site_settings_in_groups
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.configuration import BackupConfiguration, ClusterConfiguration, Configuration, storage_family
-from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer import Offer, OfferLine
 from wizard.model.sales.running_costs import ONE_OFF_COST_HEADINGS
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.text import Language, Text
+from wizard.model.values.text import Language
 from wizard.model.values.units import floor_exact
 from wizard.persistence.rulebook import bundled_rulebook
 
-EXAMPLE_DAY_RATE_NOTE: Final = Text("The services have our example day rate. Enter yours in the offer, under Prices.")
 DAY_RATE_SETTING: Final = "day_rate"
 DAY_RATE_CURRENCY_SETTING: Final = "day_rate_currency"
 _MIGRATION_WORDS = re.compile("migra|umzug", re.IGNORECASE)
-_NO_PROPOSAL = {"quantity": None, "unit_net": None}
+_PROPOSED_FIELDS = ("quantity", "unit_net")
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,23 +181,35 @@ def default_day_rate(offer: Offer, partner_rate: Decimal | None, rules: Rulebook
 def usual_day_rate(offer: Offer, rules: Rulebook, read_setting: Callable[[str], str | None]) -> Decimal:
     """Return the saved day rate, else the rulebook's; 0 if it is in another currency that no rate converts."""
     currency = read_setting(DAY_RATE_CURRENCY_SETTING) or ""
-    return default_day_rate(offer, _saved_day_rate(read_setting), rules, currency) or ZERO
+    return default_day_rate(offer, saved_day_rate(read_setting), rules, currency) or ZERO
 
 
-def _saved_day_rate(read_setting: Callable[[str], str | None]) -> Decimal | None:
+def saved_day_rate(read_setting: Callable[[str], str | None]) -> Decimal | None:
+    """Return the day rate that the seller typed last, if any."""
     saved = read_setting(DAY_RATE_SETTING) or ""
     return Decimal(saved) if re.fullmatch(DAY_RATE_PATTERN, saved) else None
 
 
-def has_example_day_rate(offer: Offer, read_setting: Callable[[str], str | None]) -> bool:
-    """Return whether a service is sold at our day rate, unless the seller has saved the same rate."""
-    rate = proposed_day_rate(offer.project)
-    if not any(position.unit_net == rate for position in offer.project.offer.positions if position.proposed):
+def with_example_rate_marked(lines: Sequence[PricedLine], offer: Offer) -> tuple[PricedLine, ...]:
+    """Return the lines with the services at our example day rate marked as example prices."""
+    marked = []
+    for priced in lines:
+        if isinstance(priced.edit, OwnPosition) and priced.line.priced and _has_example_rate(priced.edit, offer):
+            priced = replace(priced, line=replace(priced.line, price_indicative=True))
+        marked.append(priced)
+    return tuple(marked)
+
+
+def _has_example_rate(position: OwnPosition, offer: Offer) -> bool:
+    proposal = position.proposed
+    if proposal is None or proposal.is_own_rate or position.unit_net != proposal.unit_net:
         return False
-    rules = bundled_rulebook()
-    if _saved_day_rate(read_setting) is not None and rate == usual_day_rate(offer, rules, read_setting):
-        return False
-    return rate == (default_day_rate(offer, None, rules) or ZERO)
+    return proposal.unit_net == (default_day_rate(offer, None, bundled_rulebook()) or ZERO)
+
+
+def example_rate_lines(offer: Offer) -> list[OfferLine]:
+    """Return the services that an offer sells at our example day rate."""
+    return [line for line in offer.lines if line.has_example_rate]
 
 
 def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, language: Language) -> ProposedServices:
@@ -206,6 +218,7 @@ def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, 
     A service that was added by hand under its standard text is updated too, so that it is not sold twice.
     """
     positions = {position.id: position for position in project.offer.positions}
+    own_rates = {old.proposed.unit_net for old in positions.values() if old.proposed and old.proposed.is_own_rate}
     kept_edits = []
     for key, (group, unit, label) in STANDARD_SERVICES.items():
         text = label.render(language)
@@ -213,7 +226,7 @@ def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, 
         same_service = (other for other in positions.values() if (other.text, other.unit) == (text, unit))
         position = positions.get(new_id) or next(same_service, None)
         if key in days:
-            proposal = ServiceProposal(quantity=days[key], unit_net=rate)
+            proposal = ServiceProposal(quantity=days[key], unit_net=rate, is_own_rate=rate in own_rates)
             if position is None:
                 position = OwnPosition(id=new_id, text=text, group=group, unit=unit)
             position = _with_proposal(position, proposal)
@@ -257,12 +270,15 @@ def service_key(position: OwnPosition) -> str | None:
     return key if key in STANDARD_SERVICES else None
 
 
-def with_day_rate(project: Project, rate: Decimal) -> Project:
-    """Return the project with its proposed services at another day rate, except those that the user has priced."""
+def with_day_rate(project: Project, rate: Decimal, *, is_own: bool = False) -> Project:
+    """Return the project with its proposed services at another day rate, except those that the user has priced.
+
+    ``is_own`` says that the rate is the seller's, even if it equals our example.
+    """
     positions = []
     for position in project.offer.positions:
         if position.proposed is not None:
-            proposal = validated_copy(position.proposed, unit_net=rate)
+            proposal = validated_copy(position.proposed, unit_net=rate, is_own_rate=is_own)
             position = _with_proposal(position, proposal)
         positions.append(position)
     return replace_offer_lists(project, positions=tuple(positions))
@@ -270,8 +286,10 @@ def with_day_rate(project: Project, rate: Decimal) -> Project:
 
 def _with_proposal(position: OwnPosition, proposal: ServiceProposal) -> OwnPosition:
     """Return a position that follows a new proposal in the fields that still have the previous one's values."""
-    previous = _NO_PROPOSAL if position.proposed is None else dict(position.proposed)
-    unedited = {name: value for name, value in proposal if getattr(position, name) == previous[name]}
+    unedited = {}
+    for name in _PROPOSED_FIELDS:
+        if getattr(position, name) == getattr(position.proposed, name, None):
+            unedited[name] = getattr(proposal, name)
     if position.unit_net is None and (position.list_net or position.purchase_net):  # The price is derived.
         unedited.pop("unit_net", None)
     return validated_copy(position, proposed=proposal, **unedited)
@@ -280,4 +298,4 @@ def _with_proposal(position: OwnPosition, proposal: ServiceProposal) -> OwnPosit
 def _is_edited(position: OwnPosition) -> bool:
     if position.proposed is None:
         return False
-    return any(getattr(position, name) != value for name, value in position.proposed)
+    return any(getattr(position, name) != getattr(position.proposed, name) for name in _PROPOSED_FIELDS)

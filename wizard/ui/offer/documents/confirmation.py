@@ -13,7 +13,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, create_label, set_button_text
+from wizard.ui.widgets.base import create_button, create_label, set_button_text, show_text
 
 _ACTION: Final = Text("Confirm what the prices include")
 
@@ -27,6 +27,7 @@ class PriceConfirmation(QWidget):
         self._offer: Offer | None = None
         self._question = create_label("", wrap=True)
         self._explanation = create_label("", "caption", wrap=True)
+        self._doubts = create_label("", wrap=True)
         self._details = create_label("", "small", wrap=True)
         self._details.hide()
         self._details_button = create_button(tr("Details"), "link", name="confirmation-details")
@@ -49,6 +50,7 @@ class PriceConfirmation(QWidget):
         column.setSpacing(4)
         column.addLayout(head)
         column.addWidget(self._explanation)
+        column.addWidget(self._doubts)
         column.addWidget(self._details)
         column.addLayout(answers)
         self.hide()
@@ -63,6 +65,7 @@ class PriceConfirmation(QWidget):
         self._question.setText(localise(question.text))
         self._explanation.setText(" ".join(map(localise, question.explanations)))
         self._explanation.setVisible(bool(question.explanations))
+        show_text(self._doubts, "\n".join(f"• {localise(text)}" for text in question.doubts))
         self._details.setText("\n".join(f"• {localise(text)}" for text in question.details))
         self._details_button.setVisible(bool(question.details))
         self._buttons[True].setVisible(len(question.answers) > 1)

@@ -10,6 +10,7 @@ from wizard.flow.offer.services import (
     estimate_service_days,
     propose_services,
     proposed_day_rate,
+    saved_day_rate,
     usual_day_rate,
     with_day_rate,
 )
@@ -42,10 +43,16 @@ class ServiceProposals:
             return ZERO
         return usual_day_rate(self.offer, self._rules(), self._session.services.preferences.get)
 
+    def _has_saved_rate(self) -> bool:
+        # Without an exchange rate, the saved rate gives no amount in this offer.
+        return saved_day_rate(self._session.services.preferences.get) is not None and bool(self._default_rate())
+
     def enter_rate(self, rate: Decimal | None) -> Project:
         """Return the project with a typed rate, and save that for later offers."""
         services = self._session.services
-        project = with_day_rate(self._session.project, self._default_rate() if rate is None else rate)
+        if rate is None:
+            return with_day_rate(self._session.project, self._default_rate(), is_own=self._has_saved_rate())
+        project = with_day_rate(self._session.project, rate, is_own=True)
         if rate and project.offer.currency is None:
             services.preferences.set(DAY_RATE_SETTING, f"{rate:.2f}")
             services.preferences.set(DAY_RATE_CURRENCY_SETTING, services.currency())
@@ -60,13 +67,16 @@ class ServiceProposals:
         days = estimate_service_days(project, self.offer.design.configuration, self._rules())
         rate = self._default_rate() if self.day_rate is None else self.day_rate
         result = propose_services(project, days, rate, session.services.language(project.customer.language))
+        proposed = result.project
+        if self.day_rate is None and self._has_saved_rate():
+            proposed = with_day_rate(proposed, rate, is_own=True)
         messages = []
         if not days:
             messages.append(tr("There is nothing to install."))
-        elif not proposed_day_rate(result.project):
+        elif not proposed_day_rate(proposed):
             messages.append(tr("Enter your day rate in {currency}.", currency=self.offer.currency))
         if result.kept_edits:
             messages.append(tr("Your changes are kept: {items}.", items="; ".join(result.kept_edits)))
-        if result.project != project:
-            session.apply_change(result.project, Text("Propose services"))
+        if proposed != project:
+            session.apply_change(proposed, Text("Propose services"))
         return " ".join(messages)
