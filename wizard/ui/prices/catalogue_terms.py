@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QHBoxLayout, QVBoxLayout, QWidget
 
 from wizard.flow.offer.subscription_list import describe_ending_subscriptions
 from wizard.flow.prices.part_edits import (
-    confirm_subscription_prices,
     extend_prices,
     reseller_discount,
-    unconfirmed_subscriptions,
     with_reseller_discount,
 )
 from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS
@@ -17,6 +16,7 @@ from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.exchange_rates import ExchangeRateRows
+from wizard.ui.prices.subscription_form import RENEW_SUBSCRIPTIONS, CatalogueChange, SubscriptionForm
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
@@ -27,6 +27,9 @@ from wizard.ui.widgets.text_edits import LineEdit
 
 class CatalogueTerms(QWidget):
     """Each action is one change that can be undone."""
+
+    renewed = Signal()
+    """The subscription prices were renewed, and are to be saved."""
 
     def __init__(self, session: Session, editor: CatalogueEditor) -> None:
         super().__init__()
@@ -41,14 +44,13 @@ class CatalogueTerms(QWidget):
         self.discount.setFixedWidth(72)
         self.discount.editingFinished.connect(self._apply_discount)
         self.error = create_label("", "error", wrap=True)
-        hint = tr("Check the subscription prices against Proxmox’s price list. One confirmation covers all levels.")
-        self.confirm_button = create_button(tr("Confirm subscription prices"), name="bulk-subscriptions", hint=hint)
-        self.confirm_button.clicked.connect(self._confirm_subscriptions)
+        self.renew_button = create_button(f"{localise(RENEW_SUBSCRIPTIONS)} …", name="bulk-subscriptions")
+        self.renew_button.clicked.connect(self._open_renewal)
         text = tr("Extend prices by {n:day|days}", n=DEFAULT_PRICE_VALID_DAYS)
         self.extend_button = create_button(text, name="bulk-extend")
         self.extend_button.clicked.connect(self._extend_prices)
         row = QHBoxLayout()
-        for widget in (label, self.discount, self.error, self.confirm_button, self.extend_button):
+        for widget in (label, self.discount, self.error, self.renew_button, self.extend_button):
             row.addWidget(widget, int(widget is self.error))
         column = QVBoxLayout(self)
         column.setContentsMargins(0, 0, 0, 0)
@@ -64,7 +66,7 @@ class CatalogueTerms(QWidget):
         self.rates.show_rates(self._session.missing_rates)
         self.discount.setText(DecimalCodec().to_text(reseller_discount(catalogue), i18n.current_language()))
         self.error.clear()
-        self.confirm_button.setVisible(bool(unconfirmed_subscriptions(catalogue, today)))
+        self.renew_button.setVisible(bool(catalogue.subscriptions))
         ending = describe_ending_subscriptions(catalogue, today)
         self.ending.setText(localise(ending))
         self.ending.setVisible(ending is not None)
@@ -86,6 +88,11 @@ class CatalogueTerms(QWidget):
     def _extend_prices(self) -> None:
         self._editor.apply_change(extend_prices(self._editor.catalogue, self._today()), Text("Extend prices"))
 
-    def _confirm_subscriptions(self) -> None:
-        confirmed = confirm_subscription_prices(self._editor.catalogue, self._today(), i18n.current_language())
-        self._editor.apply_change(confirmed, Text("Confirm subscription prices"))
+    def _open_renewal(self) -> None:
+        form = SubscriptionForm(self._editor.catalogue, self._today(), self._renew, self.window())
+        form.accepted.connect(self.renewed)
+        form.open()
+
+    def _renew(self, change: CatalogueChange) -> str:
+        self._editor.apply_change(change(self._editor.catalogue), RENEW_SUBSCRIPTIONS)
+        return ""

@@ -1,0 +1,176 @@
+"""The form that renews Proxmox's list prices."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import date, timedelta
+from decimal import Decimal
+from functools import partial
+from typing import Any, Final, get_args
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QDialog, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
+
+from wizard.flow.prices.part_edits import renew_subscription_prices, reseller_discount
+from wizard.flow.prices.subscription_prices import (
+    LIST_VALID_DAYS,
+    follows_base,
+    list_amount,
+    listed_subscriptions,
+)
+from wizard.model.labels.names import join_texts
+from wizard.model.parts.catalogue import Catalogue, Subscription
+from wizard.model.values.faults import InputFault
+from wizard.model.values.text import Text
+from wizard.ui.text import i18n
+from wizard.ui.text.i18n import localise, tr
+from wizard.ui.text.parsers import INPUT_ERRORS, DateCodec, FieldCodec, MoneyCodec, describe_input_error
+from wizard.ui.theme import apply_style_sheet
+from wizard.ui.widgets.base import create_button, create_label, set_style_property, show_text
+from wizard.ui.widgets.text_edits import LineEdit
+
+RENEW_SUBSCRIPTIONS: Final = Text("Renew subscription prices")
+_LEVELS: Final = get_args(Subscription.model_fields["level"].annotation)
+_PRODUCTS: Final = {
+    "pve": Text("Proxmox VE, per socket"),
+    "pbs": Text("Backup Server, per server"),
+    "pmg": Text("Mail Gateway, per host"),
+}
+_FIELD_WIDTH: Final = 108
+_MAX_NAMED_PARTS: Final = 3
+
+CatalogueChange = Callable[[Catalogue], Catalogue]
+
+
+class SubscriptionForm(QDialog):
+    """Proxmox's list prices and their last day. Saving it unchanged renews the prices as they are."""
+
+    def __init__(
+        self, catalogue: Catalogue, today: date, save: Callable[[CatalogueChange], str], parent: QWidget
+    ) -> None:
+        """``save`` applies the renewal, and returns the reason if that fails."""
+        super().__init__(parent)
+        apply_style_sheet(self)
+        self.setWindowTitle(localise(RENEW_SUBSCRIPTIONS))
+        self.setAccessibleName(self.windowTitle())
+        self._catalogue = catalogue
+        self._today = today
+        self._save = save
+        self.amounts: dict[str, LineEdit] = {}
+        self.error = create_label("", "error", wrap=True)
+        self.error.hide()
+        column = QVBoxLayout(self)
+        column.setContentsMargins(20, 16, 20, 12)
+        column.setSpacing(12)
+        column.addWidget(create_label(tr("Enter Proxmox’s current net list prices for one year."), wrap=True))
+        column.addLayout(self._build_grid())
+        column.addWidget(create_label(self._describe_effect(), "caption", wrap=True))
+        column.addWidget(self.error)
+        column.addLayout(self._build_buttons())
+        self.finished.connect(self.deleteLater)
+        if self.amounts:
+            self._go_to(next(iter(self.amounts.values())))
+
+    def _build_grid(self) -> QGridLayout:
+        language = i18n.current_language()
+        grid = QGridLayout()
+        grid.setHorizontalSpacing(10)
+        for number, level in enumerate(_LEVELS, 1):
+            grid.addWidget(create_label(level.capitalize(), "label"), 0, number, Qt.AlignmentFlag.AlignRight)
+        row = 0
+        for product, title in _PRODUCTS.items():
+            parts = [part for part in listed_subscriptions(self._catalogue) if part.product == product]
+            parts.sort(key=lambda part: _LEVELS.index(part.level))
+            # A price list can bring a second subscription of a level, or prices in another currency.
+            levels: set[str] = set()
+            currency = ""
+            for part in parts:
+                if part.level in levels or self._catalogue.currency_of(part.price) != currency:
+                    levels = set()
+                    currency = self._catalogue.currency_of(part.price)
+                    row += 1
+                    grid.addWidget(create_label(f"{localise(title)} ({currency})"), row, 0)
+                levels.add(part.level)
+                text = MoneyCodec().to_text(list_amount(part.price), language)
+                self.amounts[part.id] = _create_field(part.id, language.translate(part.name), text)
+                grid.addWidget(self.amounts[part.id], row, _LEVELS.index(part.level) + 1)
+        last_day = DateCodec().to_text(self._today + timedelta(days=LIST_VALID_DAYS), language)
+        self.last_day = _create_field("subscriptions-valid-until", tr("Valid until"), last_day)
+        grid.setRowMinimumHeight(row + 1, 6)
+        grid.addWidget(create_label(tr("Valid until")), row + 2, 0)
+        grid.addWidget(self.last_day, row + 2, 1)
+        return grid
+
+    def _describe_effect(self) -> str:
+        catalogue = self._catalogue
+        sentences = [tr("The prices for several sockets follow.")]
+        if (discount := reseller_discount(catalogue)) is not None:
+            sentences.append(tr("Your costs follow with your reseller discount of {n:number} %.", n=discount))
+        separate = [
+            Text("{name:part}", name=part.name)
+            for part in catalogue.subscriptions
+            if part.id not in self.amounts and not follows_base(catalogue, part)
+        ]
+        if len(separate) > _MAX_NAMED_PARTS:
+            separate[_MAX_NAMED_PARTS:] = [Text("and {n} more", n=len(separate) - _MAX_NAMED_PARTS)]
+        if separate:
+            names = join_texts(separate, "; ")
+            sentences.append(tr("These keep the price and the last day that you entered: {names}.", names=names))
+        return " ".join(sentences)
+
+    def _build_buttons(self) -> QHBoxLayout:
+        self.save_button = create_button(tr("Save and use"), "primary", name="save-subscriptions")
+        self.save_button.setDefault(True)
+        self.save_button.clicked.connect(self._on_save)
+        cancel = create_button(tr("Cancel"), name="cancel-subscriptions")
+        cancel.clicked.connect(self.reject)
+        row = QHBoxLayout()
+        row.addStretch(1)
+        row.addWidget(self.save_button)
+        row.addWidget(cancel)
+        return row
+
+    def _on_save(self) -> None:
+        language = i18n.current_language()
+        try:
+            amounts: dict[str, Decimal] = {id: self._read(field, MoneyCodec()) for id, field in self.amounts.items()}
+            last_day = self._read(self.last_day, DateCodec())
+            renew = partial(
+                renew_subscription_prices, amounts=amounts, valid_until=last_day, on=self._today, language=language
+            )
+            renew(self._catalogue)
+        except INPUT_ERRORS as error:
+            show_text(self.error, describe_input_error(error))
+            return
+        show_text(self.error, self._save(renew))
+        if not self.error.text():
+            self.accept()
+
+    def _read(self, field: LineEdit, codec: FieldCodec) -> Any:
+        """Return a field's value; if it has none, mark the field and raise the reason with its name."""
+        try:
+            value = codec.parse(field.text(), i18n.current_language())
+            reason = tr("is missing")
+        except INPUT_ERRORS as error:
+            value = None
+            reason = describe_input_error(error)
+        set_style_property(field, "invalid", value is None)
+        if value is None:
+            self._go_to(field)
+            raise InputFault(Text("{place}: {message}", place=field.accessibleName(), message=reason))
+        return value
+
+    @staticmethod
+    def _go_to(field: LineEdit) -> None:
+        field.setFocus()
+        field.selectAll()
+
+
+def _create_field(name: str, title: str, text: str) -> LineEdit:
+    field = LineEdit()
+    field.setObjectName(name)
+    field.setAccessibleName(title)
+    field.setText(text)
+    field.setAlignment(Qt.AlignmentFlag.AlignRight)
+    field.setFixedWidth(_FIELD_WIDTH)
+    return field
