@@ -88,8 +88,10 @@ def _named_makers(text: str) -> tuple[str, ...]:
 
 
 @lru_cache(maxsize=1024)  # each step of an import asks about the same row and class again
-def describe_part(description: str, maker: str = "") -> PartDescription:
+def describe_part(description: str, maker: str = "", model_kind: DescribedKind | None = None) -> PartDescription:
     """Return what a description, and the manufacturer column beside it, state about a product.
+
+    ``model_kind`` is the kind of the model that the part number names. It applies if the description leaves that open.
 
     Examples
     --------
@@ -99,11 +101,11 @@ def describe_part(description: str, maker: str = "") -> PartDescription:
     >>> describe_part("Fan kit for EPYC 8224P").unsuitable
     'accessory'
     """
-    return _describe(description, maker)
+    return _describe(description, maker, model_kind)
 
 
 @lru_cache(maxsize=16_384)  # an import asks about each row when it selects, proposes, checks and accepts it
-def _describe(description: str, maker: str) -> PartDescription:
+def _describe(description: str, maker: str, model_kind: DescribedKind | None) -> PartDescription:
     vocabulary = part_vocabulary()
     text = normalise_description(description)
     product = _without_extras(text)
@@ -112,6 +114,8 @@ def _describe(description: str, maker: str) -> PartDescription:
     unsuitable = _unsuitability(kind, head, product, text)
     if unsuitable in (None, "accessory", "service") and (fields := _accessory(head, text, maker)):
         return PartDescription(words=model_words(head), **fields, **_read_servers(text, maker, None))
+    if kind is None and unsuitable is None:
+        kind = model_kind
     if kind is None:
         may_be_gpu = unsuitable == "device" or "nvidia" in text  # a catalogue's graphics cards are matched by name
         if vocabulary.named_products.search(head):

@@ -2,12 +2,13 @@
 
 from datetime import date
 from decimal import Decimal
+from string import ascii_letters
 
 import pytest
 
 from tests.support.prices.labelled_rows import LABELLED, labelled_rows
 from wizard.flow.prices import selection
-from wizard.flow.prices.part_matching import PartMatcher, contradictions
+from wizard.flow.prices.part_matching import PartMatcher, contradictions, specification_of
 from wizard.flow.prices.price_list_import import import_price_list
 from wizard.flow.prices.report import price_report_lines
 from wizard.importers.part_descriptions import describe_part, may_be_server_part
@@ -66,6 +67,95 @@ def test_no_part_contradicts_a_row_that_describes_it():
 def test_an_assignment_that_contradicts_the_part_is_refused(tmp_path, part, text, difference):
     catalogue, report, _ = import_rows(tmp_path, f"EX-1;{text};900", aliases={"EX-1": part})
     assert (outcomes(report), catalogue.parts[part]) == ([("refused", False)], bundled_catalogue().parts[part])
+    assert difference in str(report.problems[0].text)
+
+
+MODEL_ROWS = [
+    ("st650-v3", "ST650 V3", "Tower server, 1100W"),
+    ("dl145-g11", "DL145 Gen11", "Edge server for EPYC 8004"),
+    ("sr635-v3", "SR635 V3", "Rack server 1U, 1100W"),
+    ("sr655-v3", "SR655 V3", "Rack server 2U, 1100W"),
+    ("sr655-v3-12lff", "SR655 V3", "Rack server 2U, 12x 3.5in, 1100W"),
+    ("sr645-v3", "SR645 V3", "Rack server 1U, 1100W"),
+    ("sr665-v3", "SR665 V3", "Rack server 2U, 1100W"),
+    ("sr630-v4", "SR630 V4", "Rack server 1U, 1300W"),
+    ("sr650-v4", "SR650 V4", "Rack server 2U, 1300W"),
+    ("dl380-g12", "DL380 Gen12", "Rack server 2U, 8SFF, iLO7"),
+    ("dl380-g12-12lff", "DL380 Gen12", "Rack server 2U, 12LFF, iLO7"),
+    ("r7715", "R7715", "PowerEdge 7715 server"),
+    ("r7615-12lff", "R7615", "PowerEdge 7615 server, 12x 3.5in"),
+    ("as-2015cs", "AS-2015CS-TNR", "CloudDC A+ Server 2015CS-TNR, 2U, 1x SP5, 12x 3.5in"),
+    ("sw-sn2201", "SN2201", "Spectrum 2201 switch, 48x 1G RJ45"),
+    ("sw-crs326", "CRS326-24S+2Q+RM", "Cloud Router Switch 326, 24x 10G SFP+"),
+    ("sw-crs518", "CRS518-16XS-2XQ-RM", "Cloud Router Switch 518, 16x 25G SFP28"),
+    ("sw-crs504", "CRS504-4XQ-IN", "Cloud Router Switch 504, 4x 100G QSFP28"),
+    ("nic-1g-4", "I350-T4", "Network card 4x 1GBASE-T"),
+    ("nic-1g-4-ocp", "BCM5719", "Network card 4x 1GBASE-T OCP 3.0"),
+    ("nic-10g-2-sfp", "X710-DA2", "Network card 2x 10G SFP+"),
+    ("nic-25g-2-e810", "E810-XXVDA2", "Network card 2x 25G SFP28"),
+    ("nic-25g-2-bcm", "BCM57414", "Network card 2x 25G SFP28"),
+    ("nic-25g-2-cx6lx", "MCX631102AN", "Network card 2x 25G SFP28"),
+    ("nic-25g-4", "E810-XXVDA4", "Network card 4x 25G SFP28"),
+    ("nic-100g-2-cx6dx", "MCX623106AN", "Network card 2x 100G QSFP56"),
+    ("nic-100g-2-bcm", "BCM57508", "Network card 2x 100G QSFP56"),
+    ("hba-9500-8e", "9500-8e", "SAS HBA, two external ports"),
+    ("hba-9500-16i", "9500-16i", "Tri-mode HBA"),
+    ("raid-9560-8i", "9560-8i", "RAID controller"),
+    ("raid-9560-16i", "9560-16i", "RAID controller"),
+]
+"""The bundled models, each with its model name as the part number and a description that does not repeat it."""
+
+
+def test_every_bundled_server_switch_and_card_model_has_a_row():
+    catalogue = bundled_catalogue()
+    kinds = {part.id: specification_of(part).kind for part in catalogue.parts.values() if not part.generic}
+    models = {id for id, kind in kinds.items() if kind in ("server", "switch", "nic", "controller", "host-adapter")}
+    assert models == {id for id, _, _ in MODEL_ROWS}
+
+
+@pytest.mark.parametrize(("part", "number", "text"), MODEL_ROWS)
+@pytest.mark.parametrize("is_assigned", [False, True])
+def test_a_row_whose_part_number_names_a_model_is_that_model(tmp_path, part, number, text, is_assigned):
+    price = round(bundled_catalogue().parts[part].price.net) + 1
+    aliases = {number: part} if is_assigned else {}
+    catalogue, report, _ = import_rows(tmp_path, f"{number};{text};{price}", accept=True, aliases=aliases)
+    products = [product for product in catalogue.parts.values() if part in (product.id, product.class_id)]
+    assert report.problems == ()
+    assert [product.price.net for product in products if product.number == number] == [price]
+
+
+def test_no_model_contradicts_a_row_with_its_name_as_the_part_number():
+    models = [part for part in bundled_catalogue().parts.values() if not part.generic]
+    for part in models:
+        without_prefix = part.name.lstrip(ascii_letters)
+        assert contradictions(part, without_prefix, part.vendor, part.name) == (), part.id
+
+
+def test_an_accessory_with_a_model_name_as_its_part_number_is_not_proposed_as_the_server(tmp_path):
+    _, report, _ = import_rows(tmp_path, "SR635 V3;Rail kit;90", "SR635V3-X1;Widget;90")
+    assert "sr635-v3" not in [proposal.id for proposal in report.proposals]
+
+
+@pytest.mark.parametrize(
+    ("part", "text", "maker"),
+    [("as-2015cs", "A+ Server 2015CS-TNR, 2U", "Supermicro"), ("r7715", "Rack server 2U", "Dell Technologies")],
+)
+def test_a_short_model_name_or_a_long_manufacturer_name_is_no_other_model(part, text, maker):
+    assert contradictions(bundled_catalogue().parts[part], text, maker) == ()
+
+
+@pytest.mark.parametrize(
+    ("part", "number", "text", "difference"),
+    [
+        ("as-2015cs", "AS-2015HS-TNR", "A+ Server 2015HS-TNR, 2U, 1x SP5, 12x 3.5in", "another model"),
+        ("as-2015cs", "EX-1", "Server SYS-2015CS-TNR, 2U", "another model"),
+        ("sr650-v4", "SR650 V3", "ThinkSystem SR650 V3 server", "another model"),
+        ("r7715", "R7715", "PowerEdge R6715 server, 1U", "rack units: 1 in the row, 2 for the part"),
+    ],
+)
+def test_a_row_of_another_model_is_refused(tmp_path, part, number, text, difference):
+    _, report, _ = import_rows(tmp_path, f"{number};{text};3000", aliases={number: part})
+    assert outcomes(report) == [("refused", False)]
     assert difference in str(report.problems[0].text)
 
 

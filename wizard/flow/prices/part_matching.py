@@ -9,10 +9,11 @@ from fractions import Fraction
 from functools import cached_property, lru_cache
 from itertools import chain, pairwise
 from operator import attrgetter
+from string import ascii_lowercase
 from typing import Any, NamedTuple
 
 from wizard.flow.prices.articles import normalise_name
-from wizard.importers.part_descriptions import describe_part, model_words
+from wizard.importers.part_descriptions import describe_part, model_words, server_maker_of
 from wizard.model.parts.catalogue import (
     Adapter,
     ArrayDrive,
@@ -95,6 +96,8 @@ _OTHER_MAKER_NAMES = {"nvidia": ("mellanox", "connectx"), "broadcom": ("bcm", "l
 _CAPACITY_TOLERANCE = Fraction(2, 100)
 """Makers round: a drive of 1920 GB is also sold as 1.9 TB."""
 _MIXED_USE_DWPD = 3
+_MIN_SHORT_NAME_LENGTH = 8
+"""A name identifies a model without its prefix only if it is long: “2015CS-TNR” does, “650 V3” does not."""
 _SPECIFICATION_WORD = re.compile(
     r"\d+(?:x|x\d+|[gt]b?|gbaset|u|k|in|[sl]ff)|\d+x\d+\w*|(?:q?sfp|ddr|gen|lga|sff|rj|om|cat)\d+a?"
 )
@@ -127,9 +130,8 @@ def _model_names(part: Part) -> tuple[str, ...]:
     return tuple(names)
 
 
-def _named_models(described: PartDescription) -> set[str]:
-    """Return the model names that a description may have: perhaps split in two, with a prefix or with a suffix."""
-    words = described.words
+def _named_models(words: Sequence[str]) -> set[str]:
+    """Return the model names that some words may have: perhaps split in two, with a prefix or with a suffix."""
     return set().union(*map(_names_within, (*words, *map("".join, pairwise(words)))))
 
 
@@ -142,9 +144,36 @@ def _names_within(word: str) -> tuple[str, ...]:
     return tuple(word[start:end] for start in range(min(digit.start(), 3) + 1) for end in ends)
 
 
-def names_model_of(part: Part, description: str) -> bool:
-    """Return whether a description names a part's model."""
-    return not _named_models(describe_part(description)).isdisjoint(_model_names(part))
+def describe_row(description: str, maker: str, number: str, model_kind: DescribedKind | None) -> PartDescription:
+    """Return what a row states. ``model_kind`` is the kind of the model whose name its part number is, if any."""
+    if model_kind in _CARDS:  # only the model tells whether a “SAS HBA” connects internal drives or an array
+        description = f"{number} {description}"
+    return describe_part(description, maker, model_kind)
+
+
+class _RowModels:
+    """The models that a row names in its description or its part number."""
+
+    def __init__(self, described: PartDescription, number: str) -> None:
+        self._words = described.words
+        self._in_description = _named_models(described.words)
+        self._in_number = _named_models(model_words(number))
+
+    def include(self, candidate: _Candidate) -> bool:
+        """Return whether the row names a candidate's model."""
+        if not self._in_description.isdisjoint(candidate.models):
+            return True
+        if candidate.is_class:  # the “9005” in its name is a processor series, which any number may contain
+            return False
+        if not self._in_number.isdisjoint(candidate.models):
+            return True
+        short_names = (model.lstrip(ascii_lowercase) for model in candidate.models)
+        return any(len(name) >= _MIN_SHORT_NAME_LENGTH and name in self._words for name in short_names)
+
+
+def names_model_of(part: Part, described: PartDescription, number: str) -> bool:
+    """Return whether a row's description or part number names a part's model."""
+    return _RowModels(described, number).include(_Candidate(part, _model_names(part), part.generic))
 
 
 def named_gpu(described: PartDescription, catalogue: Catalogue) -> Gpu | None:
@@ -312,15 +341,17 @@ def _display(name: str, value: str | int | Fraction) -> Text | str:
     return Text("{value:number}", value=round(value) if name == "gigabytes" else value)
 
 
-def contradictions(part: Part, description: str, maker: str = "") -> tuple[Text, ...]:
+def contradictions(part: Part, description: str, maker: str = "", number: str = "") -> tuple[Text, ...]:
     """Return why a described product cannot stand for a part; empty if nothing that it states speaks against it.
 
-    A server or switch accepts only its own model, unless it is a class. Any other part accepts any make.
+    A server or switch accepts only its own model, unless it is a class. The description or the part number may name
+    that model. Any other part accepts any make.
     """
     if normalise_name(description) in (normalise_name(part.full_name), normalise_name(part.name)):
         return ()
-    described = describe_part(description, maker)
     specification = specification_of(part)
+    is_named_card = specification.kind in _CARDS and "".join(model_words(number)) in _model_names(part)
+    described = describe_row(description, maker, number, specification.kind if is_named_card else None)
     if specification.kind is None:  # the vocabulary does not cover this kind of part
         described = replace(
             described, unsuitable="used" if described.unsuitable == "used" else None, is_configured=False
@@ -328,13 +359,13 @@ def contradictions(part: Part, description: str, maker: str = "") -> tuple[Text,
     found = tuple(_differences(described, specification))
     if found or part.generic or described.kind is None or specification.kind not in _OWN_MODEL_ONLY:
         return found
-    models = _model_names(part)
-    if not models or not _named_models(described).isdisjoint(models):
+    if not _model_names(part) or names_model_of(part, described, number):
         return ()
     names_a_model = any(
         len(w) >= 4 and re.search(r"\d", w) and not _SPECIFICATION_WORD.fullmatch(w) for w in described.words
     )
-    if names_a_model or (maker and maker.casefold() not in part.vendor.casefold() and isinstance(part, Platform)):
+    is_same_maker = maker.casefold() in part.vendor.casefold() or server_maker_of(maker) == part.vendor
+    if names_a_model or (isinstance(part, Platform) and not is_same_maker):
         return (Text("the row is another model than {name}; add it as a new part", name=f"{part.vendor} {part.name}"),)
     return ()
 
@@ -361,7 +392,21 @@ class PartMatcher:
             alike.append(_Candidate(part, _model_names(part), part.generic))
         return index
 
-    def matching_parts(self, described: PartDescription) -> tuple[Part, ...]:
+    @cached_property
+    def _kinds_by_model(self) -> dict[str, DescribedKind | None]:
+        kinds: dict[str, DescribedKind | None] = {}
+        for part in self._catalogue.parts.values():
+            if isinstance(part, Platform | Switch | Adapter | Controller) and not part.generic:
+                # Digits alone, such as the “5719” of a chip, may be any supplier's article number.
+                models = (model for model in _model_names(part) if not model.isdigit())
+                kinds |= dict.fromkeys(models, specification_of(part).kind)
+        return kinds
+
+    def kind_of_model(self, number: str) -> DescribedKind | None:
+        """Return the kind of the server, switch or card whose model name a part number is, such as “SR635 V3”."""
+        return self._kinds_by_model.get("".join(model_words(number)))
+
+    def matching_parts(self, described: PartDescription, number: str = "") -> tuple[Part, ...]:
         """Return the part that a product can stand for: the one whose model it names, or else one with its data.
 
         There are several only if the catalogue lists one product for different purposes.
@@ -378,12 +423,13 @@ class PartMatcher:
         fitting: list[_Candidate] = []
         for specification in same_bus or specifications:
             fitting += groups[specification]
-        names = _named_models(described) if has_model and fitting else set()
-        found = [candidate for candidate in fitting if not names.isdisjoint(candidate.models)]
-        # A model that the catalogue knows with other data is not replaced by one with these data.
-        is_known = described.kind in _CARDS and any(
-            not names.isdisjoint(candidate.models) for candidate in chain.from_iterable(groups.values())
-        )
+        found: list[_Candidate] = []
+        is_known = False
+        if has_model and fitting:
+            named = _RowModels(described, number)
+            found = list(filter(named.include, fitting))
+            # A model that the catalogue knows with other data is not replaced by one with these data.
+            is_known = described.kind in _CARDS and any(map(named.include, chain.from_iterable(groups.values())))
         if not found and is_complete and not is_known:
             found = [candidate for candidate in fitting if candidate.is_class or described.kind not in _OWN_MODEL_ONLY]
         return _closest(found, described)

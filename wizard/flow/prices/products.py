@@ -7,7 +7,14 @@ from collections.abc import Mapping
 from typing import Any, Final, get_args
 
 from wizard.flow.prices.articles import normalise_name, product_name, repeats_name
-from wizard.flow.prices.part_matching import KIND_LABELS, PartMatcher, contradictions, named_product, names_model_of
+from wizard.flow.prices.part_matching import (
+    KIND_LABELS,
+    PartMatcher,
+    contradictions,
+    describe_row,
+    named_product,
+    names_model_of,
+)
 from wizard.importers.part_descriptions import describe_part, server_maker_of
 from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.article import ACCESSORY_LABELS, AccessoryKind
@@ -73,17 +80,27 @@ class ClassMatcher:
         self.classes = product_classes(catalogue)
         self._matcher = PartMatcher(self.classes)
 
-    def class_of(self, described: PartDescription) -> Part | None:
-        """Return the class of a product, if the catalogue has it."""
+    def is_model_name(self, number: str) -> bool:
+        """Return whether a part number is the model name of a server, switch or card."""
+        return self._matcher.kind_of_model(number) is not None
+
+    def class_of_row(self, row: PriceRow) -> Part | None:
+        """Return the class of a row's product. A model's name as its part number makes up for a short description."""
+        described = describe_row(row.text, row.maker, row.part, self._matcher.kind_of_model(row.part))
+        return self.class_of(described, row.part)
+
+    def class_of(self, described: PartDescription, number: str = "") -> Part | None:
+        """Return the class of a product, if the catalogue has it. Its part number may name the model."""
         if described.accessory is not None and described.unsuitable in (None, "accessory", "service"):
             return ACCESSORY_CLASSES[f"server-{described.accessory}"]
-        return next(iter(self._matcher.matching_parts(described)), None) or named_product(described, self.classes)
+        matching = self._matcher.matching_parts(described, number)
+        return next(iter(matching), None) or named_product(described, self.classes)
 
 
 def class_contradictions(part: Part, row: PriceRow) -> tuple[Text, ...]:
     """Return why a row cannot be a product of a class; empty if nothing that it states speaks against it."""
     if not isinstance(part, ServerAccessory):
-        return contradictions(part, row.text, row.maker)
+        return contradictions(part, row.text, row.maker, row.part)
     described = describe_part(row.text, row.maker)
     if described.accessory is not None:
         theirs = ACCESSORY_LABELS[described.accessory] if described.accessory != part.kind else None
@@ -154,7 +171,9 @@ def can_stand_for_class(part: Part, row: PriceRow) -> bool:
         return True
     fields = stated_fields(part, row, narrows_slots=True)
     is_same = all(getattr(part, name) == value for name, value in fields.items() if name != "assumed")
-    return is_same and (part.generic or isinstance(part, Cpu) or names_model_of(part, row.text))
+    if part.generic or isinstance(part, Cpu):
+        return is_same
+    return is_same and names_model_of(part, describe_part(row.text), row.part)
 
 
 def product_fields(part: Part, row: PriceRow, part_id: str) -> dict[str, Any]:

@@ -99,7 +99,7 @@ def propose_matches(
             state.add_problem(row, "unreadable", row.problem)
         elif row_key(row) in state.prices.mapping.kinds:
             classless.append(row)
-        elif (part := state.matcher.class_of(describe_part(row.text, row.maker))) is not None:
+        elif (part := state.matcher.class_of_row(row)) is not None:
             fitting.setdefault(part.id, []).append(row)
         else:
             classless.append(row)

@@ -47,6 +47,9 @@ class RowSelection:
         # A spreadsheet drops the leading zeros of an EAN.
         if any(normalise_name(name) in self._known for name in (*numbers, text, numbers[-1].zfill(13)) if name):
             return True
+        supplier_number, maker_number, _ = numbers
+        if self._matcher.is_model_name(maker_number or supplier_number):
+            return True
         described = describe_part(text) if may_be_server_part(text) else None
         if described is not None and (part := self._matcher.class_of(described)) is not None:
             self._proposals += 1
