@@ -11,6 +11,7 @@ from typing import Final
 from wizard.importers.columns.cells import normalise_heading
 from wizard.importers.columns.headings import REQUIREMENT_HEADINGS, REQUIREMENT_WORDS, match_headings
 from wizard.importers.columns.rows import locate_header
+from wizard.importers.files import limits
 from wizard.importers.files.tables import RawTable
 from wizard.model.inputs.tender import STATUS_SYNONYMS, AnswerStatus, RequirementField, StatedBound
 
@@ -109,8 +110,10 @@ def _known_part(heading: str) -> str:
     """Return the recognised part of a heading: all of it, the text outside brackets, or a prefix."""
     if is_known_heading(heading):
         return heading
+    if len(heading) > limits.HEADING_CHARACTERS:  # the search for brackets takes quadratic time
+        return ""
     stripped = normalise_heading(_BRACKETS.sub("", heading))
-    if stripped in _KNOWN_HEADINGS or len(stripped) > _MAX_HEADING_LENGTH:
+    if not stripped or stripped in _KNOWN_HEADINGS or len(stripped) > _MAX_HEADING_LENGTH:
         return stripped
     return max(
         (word for word in _KNOWN_HEADINGS if len(word) >= _MIN_PREFIX_LENGTH and stripped.startswith(word)),

@@ -13,7 +13,7 @@ from wizard.importers.files import limits
 from wizard.importers.files.html_text import is_html_table, parse_html_rows, parse_prose_rows
 from wizard.importers.files.json_text import JSON_START
 from wizard.importers.files.proxmox_text import REPORT_MARKER, parse_guest_lists
-from wizard.importers.files.record_text import parse_record_blocks
+from wizard.importers.files.record_text import Row, parse_record_blocks
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import report_progress
 from wizard.model.values.text import Text
@@ -41,17 +41,45 @@ _SAMPLE_CHARS = 1 << 16
 """Number of characters searched for the delimiter."""
 
 
-def decode_text(content: bytes) -> str:
+def decode_text(content: bytes, *, allows_json: bool = False) -> str:
     """Decode by the byte order mark, else as UTF-8, else as Windows-1252.
 
     The text is normalised to NFC: macOS stores accents as combining characters, which breaks word matching.
+    A web page may be one line of any length. With ``allows_json``, so may JSON.
 
     Raises
     ------
     FileFault
-        If it is binary.
+        If it is binary, or a line is too long.
     """
-    return _MARKUP.sub("", normalize("NFC", _decode_bytes(content)))
+    text = _decode_bytes(content)
+    head = text[:_SAMPLE_CHARS]
+    may_be_minified = is_html_table(head) or (allows_json and JSON_START.search(head) is not None)
+    if not may_be_minified:
+        _require_short_lines(text)
+    return _MARKUP.sub("", normalize("NFC", text))
+
+
+def _require_short_lines(text: str) -> None:
+    """Refuse a line that no table has, because looking for headings and amounts in it would take minutes."""
+    start = 0
+    while len(text) - start > limits.LINE_CHARACTERS:
+        # Jumping to the last line end within reach is much faster than visiting each line of a large file.
+        reach = start + limits.LINE_CHARACTERS + 1
+        line_end = max(text.rfind("\n", start, reach), text.rfind("\r", start, reach))
+        if line_end < 0:
+            lines_above = text.count("\n", 0, start) + text.count("\r", 0, start) - text.count("\r\n", 0, start)
+            raise _long_line_fault(lines_above + 1)
+        start = line_end + 1
+
+
+def _long_line_fault(number: int) -> FileFault:
+    reason = Text(
+        "line {number} has more than {limit:character|characters}: export the file again with one row per line",
+        number=str(number),
+        limit=limits.LINE_CHARACTERS,
+    )
+    return FileFault.inside(reason)
 
 
 def _decode_bytes(content: bytes) -> str:
@@ -122,18 +150,31 @@ def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | floa
     Raises
     ------
     FileFault
-        If it is binary, or a field or the table is larger than any real export.
+        If it is binary, or a field, a row or the table is larger than any real export.
     """
+    records, note = _split_records(content)
+    for number, record in enumerate(records, 1):
+        if len(record) > limits.ROW_CELLS and len(record) - record.count("") > limits.ROW_CELLS:
+            reason = Text(
+                "row {number} has more than {limit:cell|cells}: export the file again with one row per line",
+                number=str(number),
+                limit=limits.ROW_CELLS,
+            )
+            raise FileFault.inside(reason)
+    return enumerate(records, 1), note
+
+
+def _split_records(content: bytes) -> tuple[list[Row], Text | None]:
     text = decode_text(content).replace("\u00a0", " ")  # from web pages and e-mails
     if is_html_table(text[:_SAMPLE_CHARS]):
-        return enumerate([list[str | int | float | bool](row) for row in parse_html_rows(text)], 1), None
+        return _html_records(text), None
     if records := (
         parse_guest_lists(text, parse_aligned_table)
         or parse_record_blocks(text)
         or parse_aligned_table(text)
         or [list(row) for row in parse_prose_rows(text[:_SAMPLE_CHARS])]
     ):
-        return enumerate(records, 1), None
+        return records, None
     separator, start = detect_delimiter(text)
     try:
         records = _read_records(text[start:], separator, strict=True)
@@ -145,9 +186,20 @@ def parse_csv(content: bytes) -> tuple[Iterator[tuple[int, list[str | int | floa
             raise FileFault.inside(Text("cannot be read as a CSV table: export it again")) from error
         note = Text("the file has unmatched quotation marks: rows may be missing or merged; export it again")
     if text.startswith('"') and _is_single_quoted_column(records):
-        return parse_csv("\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace"))
+        return _split_records(
+            "\n".join(str(record[0]) if record else "" for record in records).encode(errors="replace")
+        )
     # The remainder of a ``sep=`` line is an empty record, so row numbers are right with or without it.
-    return enumerate(records, 1), note
+    return records, note
+
+
+def _html_records(text: str) -> list[Row]:
+    """Return the rows of a web page. They are its lines, wherever its source has line ends."""
+    rows = parse_html_rows(text)
+    for number, row in enumerate(rows, 1):
+        if sum(map(len, row)) > limits.LINE_CHARACTERS:
+            raise _long_line_fault(number)
+    return [list(row) for row in rows]
 
 
 def _is_single_quoted_column(records: list[list[str | int | float | bool]]) -> bool:

@@ -30,6 +30,12 @@ PDF_CHARACTERS = 500_000
 CSV_FILES = 200
 CSV_BYTES = 128 * _MIB
 CSV_CELLS = 10_000_000
+LINE_CHARACTERS = 100_000
+"""Length of a line of text: room for three full Excel cells."""
+ROW_CELLS = 2_000
+"""Filled cells in one row of a text table. Each of them may be compared with all known headings."""
+HEADING_CHARACTERS = 1_000
+"""A longer text is not searched for the words and units of a heading."""
 WORD_PART_BYTES = 32 * _MIB
 WORD_ELEMENTS = 1_000_000
 """Size and XML elements of the text of a Word document, which is parsed in this process: about 1,000 pages."""

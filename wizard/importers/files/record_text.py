@@ -58,8 +58,11 @@ def parse_json_records(value: Any) -> list[Row]:
 
 def _json_cell(value: Any) -> str | int | float | bool:
     """Return a value as a cell; a list of plain values becomes one line for each."""
-    if isinstance(value, list) and not any(isinstance(item, list | dict) for item in value):
-        return "\n".join(item if isinstance(item, str) else json.dumps(item) for item in value)
+    if isinstance(value, list):
+        items = value[: limits.CELL_CHARACTERS]  # no more lines fit into a cell
+        if any(isinstance(item, list | dict) for item in items):
+            return ""
+        value = "\n".join(item if isinstance(item, str) else json.dumps(item) for item in items)
     if isinstance(value, str):
         return value[: limits.CELL_CHARACTERS].encode(errors="replace").decode()
     return value if isinstance(value, int | float) else ""
@@ -69,4 +72,5 @@ def records_to_rows(records: Sequence[Mapping[str, str | int | float | bool]]) -
     """Return a header with the keys of all records, and a row for each record."""
     keys = list(dict.fromkeys(key for record in records for key in record))
     keys = keys[: min(_MAX_KEYS, limits.CSV_CELLS // max(1, len(records)))]
-    return [list(keys), *([record.get(key, "") for key in keys] for record in records)] if keys else []
+    header: Row = [key[: limits.CELL_CHARACTERS] for key in keys]
+    return [header, *([record.get(key, "") for key in keys] for record in records)] if keys else []

@@ -134,7 +134,7 @@ def read_text_source(path: Path) -> ImportSource:
     if path.stat().st_size > limits.CSV_BYTES:
         raise _too_large_fault(path, limits.CSV_BYTES)
     with with_fault_source(path.name):
-        text = csvtext.decode_text(path.read_bytes())
+        text = csvtext.decode_text(path.read_bytes(), allows_json=True)
     return ImportSource(path.name, {}, (" ".join(text[:_EXCERPT_CHARS].split()),), hash_files((path,)), text)
 
 

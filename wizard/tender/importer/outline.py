@@ -36,7 +36,7 @@ _OPEN_END: Final = re.compile(
     r"and|or|with|per|for|of|the|an?|to|least))$"
 )
 """The end of a line that must continue, as in “two servers with” or “Arbeits-”."""
-_LOT: Final = re.compile(r"\b(los|lot|teil|part|kapitel|chapter|anlage|annex) \d+|\d+[/-]\d+", re.IGNORECASE)
+_LOT: Final = re.compile(r"\b(los|lot|teil|part|kapitel|chapter|anlage|annex) \d+|(?<!\d)\d+[/-]\d+", re.IGNORECASE)
 """A number in a title that is no amount, as in “Lot 2” or “Tender 2025/17”."""
 _NAMES_DEVICE: Final = re.compile(r"(servers?|systeme?|systems|switch(es|e)?|clients?|storage|backup)$", re.IGNORECASE)
 """A title that ends in a kind of device, such as “Backup servers”."""
