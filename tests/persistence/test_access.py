@@ -80,9 +80,10 @@ def share_with(path, user, kind="access"):
 
 @each_save
 def test_a_file_is_saved_again_where_permissions_cannot_be_set(shared, monkeypatch, save):
+    mode = shared.stat().st_mode
     remove_permission_support(monkeypatch)
     save(shared)
-    assert shared.read_bytes() == b"new"
+    assert (shared.read_bytes(), shared.stat().st_mode) == (b"new", mode)
 
 
 @each_save

@@ -64,13 +64,19 @@ def may_write(path: Path) -> bool:
     return os.access(path, os.W_OK, effective_ids=os.access in os.supports_effective_ids)
 
 
-def grant_access(handle: int, access: FileAccess) -> None:
+def grant_access(handle: int, access: FileAccess) -> int | None:
     """Give a new, owner-only file these permissions, as far as the user and the file system can set them.
 
     Nobody gets more than ``access`` allowed them. On Windows, a new file has the permissions of its folder.
+
+    Returns
+    -------
+    int or None
+        If the file system cannot change a mode, the one with which the file should be created instead.
     """
     if sys.platform == "win32":
-        return
+        return None
+    created_group = os.fstat(handle).st_gid
     # Only root may give a file away, but everyone may pass it to a group of their own.
     for owner, group in ((_UNCHANGED, access.group), (access.owner, _UNCHANGED)):
         with suppress(OSError):
@@ -80,13 +86,21 @@ def grant_access(handle: int, access: FileAccess) -> None:
         access = _for_another_group(access)
     if status.st_uid != access.owner and access.entries:
         access = _with_former_owner(access)
-    # Some shares, such as those that GNOME's file manager opens, support none of this. The server then decides.
-    with suppress(OSError):
+    try:
         if access.entries:
             _write_entries(handle, access.entries)  # This also sets the mode.
-        else:
-            _remove_inherited_entries(handle)
-            os.fchmod(handle, access.mode)
+            return None
+        _remove_inherited_entries(handle)
+    except OSError:  # Without the right list, no mode but the owner's is safe.
+        return None
+    try:
+        os.fchmod(handle, access.mode)
+    except OSError:  # such as on a share that GNOME's file manager has opened
+        needs_other_mode = stat.S_IMODE(status.st_mode) == OWNER_ONLY and access.mode != OWNER_ONLY
+        if needs_other_mode:
+            # A new file may not get the old one's group either.
+            return access.mode if status.st_gid == created_group else _for_another_group(access).mode
+    return None
 
 
 def _for_another_group(access: FileAccess) -> FileAccess:

@@ -35,13 +35,11 @@ def temporary_file(
     It stays locked until then, so that other processes know it is in use. ``access`` is that of the file it
     replaces; ``private`` makes it readable only by its owner.
     """
-    # Whoever opens the file now can read it later, so a replacement starts with the least access.
-    is_restricted = private or access is not None
-    temporary, handle = _create_locked(target, OWNER_ONLY if is_restricted else _FILE_MODE)
+    if private and access is not None:
+        access = access.for_owner_only()
+    temporary, handle = _create_with_access(target, access, OWNER_ONLY if private else _FILE_MODE)
     try:
         with os.fdopen(handle, "wb") as file:
-            if access is not None:
-                grant_access(handle, access.for_owner_only() if private else access)
             file.write(content)
             file.flush()
             if flush:
@@ -52,6 +50,19 @@ def temporary_file(
             yield temporary
     finally:
         temporary.unlink(missing_ok=True)
+
+
+def _create_with_access(target: Path, access: FileAccess | None, usual_mode: int) -> tuple[Path, int]:
+    if access is None:
+        return _create_locked(target, usual_mode)
+    # Whoever opens the file now can read it later, so a replacement starts with the least access.
+    temporary, handle = _create_locked(target, OWNER_ONLY)
+    initial_mode = grant_access(handle, access)
+    if initial_mode is None:
+        return temporary, handle
+    os.close(handle)
+    temporary.unlink(missing_ok=True)
+    return _create_locked(target, initial_mode)
 
 
 def _create_locked(target: Path, mode: int) -> tuple[Path, int]:
