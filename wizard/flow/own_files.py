@@ -13,7 +13,7 @@ from threading import RLock
 from typing import TYPE_CHECKING, Generic, Literal, NamedTuple, TypeVar
 
 from wizard.model.inputs.offer_terms import EMPTY_PARTICULARS, Particulars
-from wizard.model.values.faults import FileFault
+from wizard.model.values.faults import UNREADABLE, FileFault
 from wizard.model.values.text import Text
 from wizard.paths import check_path
 from wizard.persistence.brands import brand_version, read_brand
@@ -35,7 +35,7 @@ class FileProblem(NamedTuple):
     heading: Text
     effect: Text
     tool: Literal["prices", "branding"]
-    cause: FileFault | None = None
+    cause: Text | None = None
     """Why a file that is not missing cannot be read."""
 
 
@@ -191,6 +191,12 @@ class OwnFiles:
             raise catalogue.fault.with_traceback(None)
         return catalogue.content
 
+    @property
+    def lacks_prices(self) -> bool:
+        """Whether the catalogue was found to be unreadable, so that nothing can be priced."""
+        last = self.catalogue.last
+        return last is not None and last.is_substitute and not last.is_missing
+
     def vendor_details(self, language: str) -> Particulars:
         """Return the branding's company details and terms in a language."""
         brand = self.branding.content()
@@ -229,6 +235,7 @@ class OwnFiles:
 
     def take_up(self, updates: FileUpdates) -> Text | None:
         """Use what ``look`` has read, and return the message for the user if anything in use has changed."""
+        had_problems = bool(self.describe_problems())
         has_new_branding = self.branding.take_up(updates.branding)
         has_new_catalogue = self.catalogue.take_up(updates.catalogue)
         self._had_damaged_settings |= has_damaged_settings()
@@ -238,6 +245,8 @@ class OwnFiles:
             return problem.heading
         if has_new_branding and (problem := self._describe_branding_problem()):
             return problem.heading
+        if (has_new_catalogue or has_new_branding) and had_problems:
+            return Text("Your files were reloaded. Drafts now use their prices and terms.")
         if has_new_catalogue and has_new_branding:
             return Text(
                 "The catalogue and the branding have changed and were reloaded. Drafts now use the new prices and "
@@ -253,15 +262,15 @@ class OwnFiles:
         # The next write replaces a damaged file, but the selection stays lost until the user renews it.
         return self._had_damaged_settings and not self.has_selection
 
-    def describe_problem(self) -> FileProblem | None:
-        """Return the warning that stays above all pages while the seller's own files cannot be used."""
+    def describe_problems(self) -> list[FileProblem]:
+        """Return the warnings that stay above all pages while the seller's own files cannot be used."""
         if self._has_lost_selection():
             effect = Text(
                 "The example prices apply, without a branding. Select your own again, or repair the file. "
                 "Before it is replaced, it is kept with the ending .bak."
             )
-            return FileProblem(_DAMAGED_SETTINGS.filled(path=str(settings_path())), effect, "prices")
-        return self._describe_catalogue_problem() or self._describe_branding_problem()
+            return [FileProblem(_DAMAGED_SETTINGS.filled(path=str(settings_path())), effect, "prices")]
+        return list(filter(None, (self._describe_catalogue_problem(), self._describe_branding_problem())))
 
     def _describe_catalogue_problem(self) -> FileProblem | None:
         last = self.catalogue.last
@@ -276,7 +285,7 @@ class OwnFiles:
             effect = Text("Nothing can be priced until it can be read again or you select another one.")
         if not last.is_substitute:
             effect = Text("This window continues with the parts and prices that it read earlier.")
-        return FileProblem(heading, effect, "prices", None if last.is_missing else last.fault)
+        return FileProblem(heading, effect, "prices", None if last.is_missing else _describe_cause(last.fault))
 
     def _describe_branding_problem(self) -> FileProblem | None:
         last = self.branding.last
@@ -288,7 +297,17 @@ class OwnFiles:
             effect = Text("No document can be written until it is available again or you select another one.")
         if last.is_missing:
             return FileProblem(Text("Your branding was not found: {path}", path=path), effect, "branding")
-        return FileProblem(Text("Your branding cannot be read: {path}", path=path), effect, "branding", last.fault)
+        return FileProblem(
+            Text("Your branding cannot be read: {path}", path=path), effect, "branding", _describe_cause(last.fault)
+        )
+
+
+def _describe_cause(fault: FileFault) -> Text:
+    """Name the file and its first fault, without repeating that it cannot be read."""
+    reason = fault.fault
+    if reason.template == UNREADABLE.template:
+        return Text("{place}: {message}.", place=fault.path.name, message=dict(reason.values)["reason"])
+    return Text("{place}: {message}.", place=fault.path.name, message=reason)
 
 
 def _read_branding(folder: Path | None) -> Brand | None:

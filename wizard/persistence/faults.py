@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from fractions import Fraction
 from functools import cache, partial
@@ -17,7 +17,7 @@ from pydantic_core import ErrorDetails
 from wizard.model.values.faults import AMBIGUOUS_VALUE, Fault, FieldFault, sanitise_line
 from wizard.model.values.faults import FileFault as FileFault  # re-exported
 from wizard.model.values.numerals import parse_numbers
-from wizard.model.values.text import Text
+from wizard.model.values.text import Language, Text
 from wizard.model.values.units import parse_size_input
 from wizard.model.values.validation import describe_rejection
 from wizard.paths import check_path
@@ -111,6 +111,14 @@ class SaveFault(Fault):
                 reason=detail,
             )
         super().__init__(path, [fault])
+        self._reason = detail
+
+    def lines_in(self, language: Language, heading: str = "", said: Callable[[str], str] = str) -> tuple[str, ...]:
+        """Return the message; below a heading that has announced the failure, only the path and the reason."""
+        if not heading:
+            return super().lines_in(language, heading, said)
+        line = Text("{place}: {message}", place=sanitise_line(self.source), message=self._reason)
+        return (line.render(language),)
 
 
 class OtherVersionFault(SaveFault):

@@ -118,7 +118,7 @@ def test_saving_to_a_deleted_folder_prompts_for_a_new_path(open_window: OpenWind
     shutil.rmtree(path.parent)
     assert person.window.files.save()
     ((_, lines),) = person.answers.shown_faults
-    assert "no file with this name exists now" in lines[0]
+    assert lines[0].endswith("mill.rackwright: No such file or directory")
     assert read_project(tmp_path / "rescued.json") == sample.project().with_workload_date(
         person.session.services.today()
     )

@@ -22,6 +22,7 @@ from wizard.persistence.settings import update_settings
 from wizard.ui.branding.tool import BrandingTool
 from wizard.ui.files.dialogs import Dialogs, UnsavedChoice
 from wizard.ui.shell.window import MainWindow
+from wizard.ui.state.step_status import first_blocked_step
 
 pytestmark = [pytest.mark.slow, pytest.mark.posix]
 
@@ -81,7 +82,7 @@ def test_the_program_starts_and_names_what_refuses_access(start, share):
     with refusing(share):
         window = start()
         assert wait_while(lambda: states(window) != ["no access", "draft"])
-        assert wait_while(lambda: window.session.services.own_files.describe_problem() is None)
+        assert wait_while(lambda: len(window.session.services.own_files.describe_problems()) < 2)
         window.files.load_project(share / "deal.rackwright")
         assert wait_while(lambda: window.files.busy)
     assert "Permission denied" in str(window.dialogs.shown_faults)
@@ -96,6 +97,7 @@ def test_a_refused_catalogue_gives_no_prices_until_it_can_be_read(open_window, s
         words = person.words(person.window)
         assert (person.session.assessment, person.answers.reports) == (None, [])
         assert ("Your catalogue cannot be read" in words, "Permission denied" in words) == (True, True)
+        assert first_blocked_step(person.session) is None
     return_to(person.window)
     person.wait()
     assert person.session.offer_total() > 0
@@ -136,7 +138,7 @@ def test_an_unusable_output_folder_is_named_and_asked_for_again(seller, tmp_path
     seller.answers.directory = tmp_path / "other"
     seller.window.exports.send()
     seller.wait()
-    assert cause in seller.answers.shown_faults[0][0]
+    assert cause in str(seller.answers.shown_faults[0])
     assert list((tmp_path / "other").glob("*.pdf"))
 
 

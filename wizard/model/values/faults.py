@@ -29,6 +29,7 @@ _OS_ERROR_TEXTS: Final = {
     errno.ETIMEDOUT: Text("Connection timed out"),
 }
 """Translatable versions of the operating system's file error messages."""
+UNREADABLE: Final = Text("cannot be read: {reason}")
 DAMAGED_PDF: Final = Text("the PDF is damaged or incomplete: download it again")
 AMBIGUOUS_VALUE: Final = Text("{value} could mean {first} or {second}: enter one of them")
 
@@ -135,7 +136,7 @@ def fault_from_os_error(error: OSError, source: str = "") -> Fault:
 
 def describe_unreadable(error: OSError) -> Text:
     """Return the reason why a file or folder cannot be read, to follow its name."""
-    return Text("cannot be read: {reason}", reason=describe_os_error(error))
+    return UNREADABLE.filled(reason=describe_os_error(error))
 
 
 def sanitise_line(text: str, length: int | None = None) -> str:

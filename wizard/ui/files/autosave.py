@@ -195,7 +195,7 @@ class Autosave(QObject):
 
     def _describe_error(self, fault: Fault | OSError) -> str:
         # Omit the autosave's file name, which is meaningless to the user.
-        return error_lines(fault, i18n.current_language(), self._file.name)[0]
+        return error_lines(fault, i18n.current_language(), self._file.name)[0].removeprefix(f"{self._file}: ")
 
     def _report_error_once(self, reason: str) -> None:
         if not self._error_reported:

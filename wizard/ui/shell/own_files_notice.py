@@ -27,8 +27,6 @@ class OwnFilesNotice(Notice):
         for action in self._tool_button.actions():
             self._tool_button.removeAction(action)
         self._tool_button.setDefaultAction(self._actions[problem.tool])
-        lines = [localise(problem.effect)]
-        if problem.cause is not None:
-            lines.insert(0, f"{problem.cause.path.name}: {localise(problem.cause.fault)}")
-        self.set_message("warning", localise(problem.heading), "\n".join(lines))
+        details = filter(None, (problem.cause, problem.effect))
+        self.set_message("warning", localise(problem.heading), " ".join(map(localise, details)))
         self.show()

@@ -32,7 +32,8 @@ def step_problems(session: Session, step: WizardStep) -> list[StepProblem]:
     ]
     from_step = step.problems(session.project, session.assessment)
     result += from_step if session.plain else from_step + open_question_problems(session.project, step.id)
-    if not any(problem.blocking for problem in from_step):
+    # An unreadable catalogue is no fault of any step, and has its own warning above them.
+    if not any(problem.blocking for problem in from_step) and not session.services.own_files.lacks_prices:
         result += [
             StepProblem(
                 line.split(":")[0],
