@@ -6,8 +6,8 @@ from decimal import Decimal
 import pytest
 
 from wizard.flow.offer.subscription_list import describe_ending_subscriptions
+from wizard.flow.offer.subscription_prices import list_amount, listed_subscriptions
 from wizard.flow.prices.part_edits import edit_part, renew_subscription_prices, set_part_field, with_reseller_discount
-from wizard.flow.prices.subscription_prices import list_amount, listed_subscriptions
 from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.catalogues import bundled_catalogue

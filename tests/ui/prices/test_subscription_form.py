@@ -14,7 +14,7 @@ from wizard import app
 from wizard.persistence.catalogues import read_catalogue
 from wizard.persistence.settings import read_settings
 from wizard.ui.offer.documents.prices import PricesRow
-from wizard.ui.prices.subscription_form import SubscriptionForm
+from wizard.ui.offer.subscription_form import SubscriptionForm
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from wizard.flow.offer.defaults import offer_defaults
-from wizard.flow.prices.subscription_prices import base_subscription, bundled_price
+from wizard.flow.offer.subscription_prices import base_subscription, bundled_price
 from wizard.model.parts.catalogue import Catalogue, Price, Subscription
 from wizard.model.results.line_keys import line_keys
 from wizard.model.sales.offer import Offer, OfferLine, Remark

@@ -10,12 +10,12 @@ from itertools import count
 from typing import Any, Final
 
 from wizard.engine.search.vendor_parts import superseded_part_ids
+from wizard.flow.offer.subscription_prices import LIST_VALID_DAYS, discounted, following_prices, list_amount
 from wizard.flow.prices.articles import with_part_fields
 from wizard.flow.prices.currencies import has_bundled_price
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.price_list_import import with_part_price
 from wizard.flow.prices.products import part_id_from
-from wizard.flow.prices.subscription_prices import LIST_VALID_DAYS, discounted, following_prices, list_amount
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
 from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Catalogue, Part, Price, Subscription
 from wizard.model.values.faults import InputFault

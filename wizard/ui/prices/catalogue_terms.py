@@ -14,9 +14,9 @@ from wizard.flow.prices.part_edits import (
 from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
+from wizard.ui.offer.subscription_form import RENEW_SUBSCRIPTIONS, CatalogueChange, SubscriptionForm
 from wizard.ui.prices.catalogue_editor import CatalogueEditor
 from wizard.ui.prices.exchange_rates import ExchangeRateRows
-from wizard.ui.prices.subscription_form import RENEW_SUBSCRIPTIONS, CatalogueChange, SubscriptionForm
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr

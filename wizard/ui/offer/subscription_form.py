@@ -11,13 +11,13 @@ from typing import Any, Final, get_args
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QDialog, QGridLayout, QHBoxLayout, QVBoxLayout, QWidget
 
-from wizard.flow.prices.part_edits import renew_subscription_prices, reseller_discount
-from wizard.flow.prices.subscription_prices import (
+from wizard.flow.offer.subscription_prices import (
     LIST_VALID_DAYS,
     follows_base,
     list_amount,
     listed_subscriptions,
 )
+from wizard.flow.prices.part_edits import renew_subscription_prices, reseller_discount
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Catalogue, Subscription
 from wizard.model.values.faults import InputFault
