@@ -13,30 +13,30 @@ from dataclasses import replace
 from datetime import date, datetime
 from decimal import Decimal
 from functools import partial
+from itertools import islice, takewhile
 from pathlib import Path
 
 from wizard.assets import AssetKind, asset_folder
 from wizard.checkpoint import with_checkpoints
-from wizard.importers.columns.amounts import CURRENCIES, CURRENCY, MAX_AMOUNT, currency_code
+from wizard.importers.columns.amounts import CURRENCY, MAX_AMOUNT, currency_code, parse_amount
 from wizard.importers.columns.cells import FieldSheet, SheetRow, normalise_heading
 from wizard.importers.columns.headings import (
     CELL_KEYWORDS,
     PRICE_HEADINGS,
     count_matched_fields,
-    currency_in_heading,
     match_headings,
 )
 from wizard.importers.columns.pdf_table import read_pdf_table
-from wizard.importers.columns.price_columns import with_likely_columns, with_quote_columns
+from wizard.importers.columns.price_columns import is_item_header, with_likely_columns, with_quote_columns
 from wizard.importers.columns.rows import is_total_row, locate_header, repeats_header
 from wizard.importers.files import tables
 from wizard.importers.files.pdf_text import is_pdf
 from wizard.importers.files.tables import Cell, RawTable
+from wizard.importers.price_terms import note_on_own_currencies, read_terms
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.imported.price_list import PriceList, PriceRow, PriceTable
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PART_ID_FIELDS, PriceField, PriceMapping
-from wizard.model.values.exchange import OTHER_DOLLARS
 from wizard.model.values.faults import FileFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.progress import iter_with_progress
@@ -47,6 +47,8 @@ RowFilter = Callable[[tuple[str, ...], str], bool]
 
 _NUMERIC_FIELDS = frozenset({*MONEY_FIELDS, "discount", "price_unit"})
 _SAMPLE_ROWS = 200
+_MAX_NOTE_ROWS = 200
+_MAX_NOTE_CELLS = 3
 _CENT = Decimal("0.01")
 _DATE_FORMATS = ("%Y-%m-%d", "%d.%m.%Y", "%d.%m.%y", "%d/%m/%Y", "%Y/%m/%d", "%d-%m-%Y")
 _SLASH_DATE = re.compile(r"(\d\d?)/(\d\d?)/")
@@ -74,10 +76,28 @@ def open_price_list(
     mapping = _propose_mapping(table, saved_mapping, overrides).model_copy(update={"sheet": chosen})
     names = tuple(sheet.name for sheet in sheets)
     opened = PriceTable(
-        path.name, table.header, table.rows, mapping, saved_mapping is not None, table.notes, names, table.surroundings
+        file=path.name,
+        headings=table.header,
+        cells=table.rows,
+        proposed=mapping,
+        remembered=saved_mapping is not None,
+        notes=table.notes,
+        sheets=names,
+        surroundings=table.surroundings,
+        number_formats=_formats_by_heading(table),
+        remembered_currency=None if saved_mapping is None else saved_mapping.currency,
     )
     is_explicit = saved_mapping is not None or "list" in overrides.columns
     return opened if is_explicit or not _list_price_is_gross(opened) else _drop_list_price_column(opened)
+
+
+def _formats_by_heading(table: RawTable) -> dict[str, tuple[str, ...]]:
+    formats: dict[str, tuple[str, ...]] = {}
+    for column, code in table.number_formats:
+        if column < len(table.header):
+            heading = table.header[column]
+            formats[heading] = (*formats.get(heading, ()), code)
+    return formats
 
 
 def _saved_mapping(table: RawTable, saved: Sequence[PriceMapping]) -> PriceMapping | None:
@@ -99,7 +119,8 @@ def _list_price_is_gross(opened: PriceTable) -> bool:
     columns = opened.proposed.columns
     if PART_ID_FIELDS.isdisjoint(columns) or "list" not in columns or not {"purchase", "selling"} & columns.keys():
         return False
-    rows = read_prices(replace(opened, cells=opened.cells[:_SAMPLE_ROWS]), opened.proposed).rows
+    as_written = opened.proposed.model_copy(update={"tax_percent": None})
+    rows = read_prices(replace(opened, cells=opened.cells[:_SAMPLE_ROWS]), as_written).rows
     pairs = [(row.list_net, net) for row in rows if row.list_net and (net := row.purchase_net or row.selling_net)]
     rates = map(
         Decimal, tomllib.loads((asset_folder(AssetKind.RESOURCES) / "vat.toml").read_text(encoding="utf-8")).values()
@@ -119,8 +140,12 @@ def _drop_list_price_column(opened: PriceTable) -> PriceTable:
     return replace(opened, proposed=proposed, notes=(*opened.notes, note))
 
 
-def read_prices(opened: PriceTable, mapping: PriceMapping, is_wanted: RowFilter | None = None) -> PriceList:
+def read_prices(
+    opened: PriceTable, mapping: PriceMapping, is_wanted: RowFilter | None = None, on: date | None = None
+) -> PriceList:
     """Read the rows of an opened price list using a column mapping; rows that are not wanted are only counted.
+
+    A period of validity counts from ``on`` if the list has no date.
 
     Raises
     ------
@@ -141,7 +166,9 @@ def read_prices(opened: PriceTable, mapping: PriceMapping, is_wanted: RowFilter 
         )
     wanted = table if is_wanted is None else _select_rows(table, mapping, is_wanted)
     skipped = len(table.rows) - len(wanted.rows)
-    table, currencies = _extract_currencies(_drop_header_and_total_rows(wanted), mapping)
+    terms = read_terms(opened, mapping, _note_rows(opened, mapping), on)
+    currency = mapping.currency or terms.currency
+    table, currencies = _extract_currencies(_drop_header_and_total_rows(wanted), mapping, currency)
     fields: dict[str, tuple[str, ...]] = {
         field: (normalise_heading(heading),) for field, heading in mapping.columns.items()
     }
@@ -151,11 +178,47 @@ def read_prices(opened: PriceTable, mapping: PriceMapping, is_wanted: RowFilter 
     days = sorted({*sheet.texts("date"), *sheet.texts("valid_until")})
     month_first = any(read_date(day) is None and read_date(day, month_first=True) for day in days)
     rows = tuple(
-        _parse_price_row(sheet, row, currencies.get(row.number) or mapping.currency, month_first=month_first)
-        for row in sheet
+        _parse_price_row(sheet, row, currencies.get(row.number) or currency, month_first=month_first) for row in sheet
     )
+    if mapping.tax_percent:
+        rows = tuple(_without_tax(row, mapping.tax_percent, terms.gross_fields or MONEY_FIELDS) for row in rows)
     notes = (*sheet.notes, *_check_ambiguous_columns(rows, days), *_check_eans(sheet))
-    return PriceList(opened.file, mapping, rows, notes, skipped)
+    if rows and all(row.number in currencies or sheet.text(row, "currency") for row in sheet):
+        of_rows = {row.currency for row in rows}
+        notes += note_on_own_currencies(terms, of_rows)
+        if terms.currency not in of_rows:
+            terms = replace(terms, currencies={})
+    return PriceList(opened.file, mapping, rows, notes, skipped, terms)
+
+
+def _note_rows(table: PriceTable, mapping: PriceMapping) -> Iterator[str]:
+    """Yield the text of the rows that are no products: the captions, and the lines below the last price."""
+    captions = (cells for _, cells in table.cells if len(cells) - cells.count("") == 1)
+    price_headings = {mapping.columns.get(field) for field in MONEY_FIELDS}
+
+    def is_footnote(cells: Sequence[Cell]) -> bool:
+        prices = (cell for heading, cell in zip(table.headings, cells, strict=False) if heading in price_headings)
+        return not any(map(parse_amount, prices))
+
+    last_rows = (cells for _, cells in reversed(table.cells[-_MAX_NOTE_ROWS:]))
+    # A label and its value, or a sentence with commas in a CSV file, take several cells.
+    footnotes = [
+        cells for cells in takewhile(is_footnote, last_rows) if len(cells) - cells.count("") <= _MAX_NOTE_CELLS
+    ]
+    for cells in (*islice(captions, _MAX_NOTE_ROWS), *reversed(footnotes)):
+        yield " ".join(map(str, cells))
+
+
+def _without_tax(row: PriceRow, percent: Decimal, fields: Sequence[PriceField]) -> PriceRow:
+    def net(field: PriceField, amount: Decimal | None) -> Decimal | None:
+        return to_cents(amount * 100 / (100 + percent)) if amount and field in fields else amount
+
+    return replace(
+        row,
+        list_net=net("list", row.list_net),
+        purchase_net=net("purchase", row.purchase_net),
+        selling_net=net("selling", row.selling_net),
+    )
 
 
 def _select_rows(table: RawTable, mapping: PriceMapping, is_wanted: RowFilter) -> RawTable:
@@ -230,12 +293,25 @@ def _read_sheets(path: Path) -> list[RawTable]:
     if is_pdf(head):
         return [read_pdf_table(path)]
     if not head.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
-        return [locate_header(tables.read_csv(path, path.stem), count_price_fields)]
+        return [_from_header(tables.read_csv(path, path.stem))]
     sheets = tables.read_workbook(path, tables.ANY_SHEET).tables.values()
-    located = [locate_header(sheet, count_price_fields) for sheet in sheets]
+    located = [_from_header(sheet) for sheet in sheets]
     if not (filled := [sheet for sheet in located if sheet.rows]):
         raise FileFault(path.name, [Text("contains no rows")])
     return filled
+
+
+def _from_header(sheet: RawTable) -> RawTable:
+    located = locate_header(sheet, count_price_fields)
+    if count_price_fields(located.header) > 1 or is_item_header(located.header):
+        return located
+    # Below a title, “Description, Qty, Price incl. VAT” has too few known headings to stand out.
+    return locate_header(sheet, _count_item_headings)
+
+
+def _count_item_headings(headings: Sequence[str]) -> int:
+    count = count_price_fields(headings)
+    return max(count, 2) if is_item_header(headings) else count
 
 
 def _join_sheets(filled: Sequence[RawTable], saved: Sequence[PriceMapping]) -> RawTable:
@@ -251,7 +327,22 @@ def _join_sheets(filled: Sequence[RawTable], saved: Sequence[PriceMapping]) -> R
     skipped = [sheet.name for sheet in filled if ordered[sheet.name] is None and count_price_fields(sheet.header) > 1]
     note = Text("sheets with different headings are skipped: {sheets}", sheets=", ".join(skipped)[:200])
     rows = tuple(row for sheet_rows in ordered.values() for row in sheet_rows or ())
-    return replace(main_sheet, rows=rows, notes=(*main_sheet.notes, *([note] if skipped else [])))
+    joined = replace(main_sheet, rows=rows, notes=(*main_sheet.notes, *([note] if skipped else [])))
+    for sheet in filled:
+        if sheet is not main_sheet and ordered[sheet.name] is not None:
+            joined = _with_terms_of(joined, sheet)
+    return joined
+
+
+def _with_terms_of(table: RawTable, sheet: RawTable) -> RawTable:
+    """Return a table with the titles and the number formats of a sheet whose rows it has taken over."""
+    columns = {normalise_heading(heading): column for column, heading in enumerate(table.header)}
+    formats = list(table.number_formats)
+    for heading, codes in _formats_by_heading(sheet).items():
+        if (column := columns.get(normalise_heading(heading))) is not None:
+            formats += [(column, code) for code in codes]
+    titles = [line for line in sheet.surroundings if line not in table.surroundings]
+    return replace(table, surroundings=(*table.surroundings, *titles), number_formats=tuple(formats))
 
 
 def _reorder_columns(header: Sequence[str], table: RawTable) -> Sequence[tuple[int, list[Cell]]] | None:
@@ -282,15 +373,6 @@ def _price_headings(headings: Sequence[str]) -> set[str]:
 def count_price_fields(headings: Sequence[str]) -> int:
     """Return how many price fields the headings match."""
     return count_matched_fields(headings, PRICE_HEADINGS)
-
-
-def currency_from_headings(columns: Mapping[PriceField, str]) -> str | None:
-    """Return the currency named in the price headings, if they agree on one."""
-    words = (word for field in MONEY_FIELDS for word in re.findall(r"[€$£]|[^\W_]+", columns.get(field, "")))
-    codes = {code for word in words if (code := CURRENCIES.get(word) or currency_in_heading(word))}
-    if codes & OTHER_DOLLARS and "USD" not in "".join(columns.values()).upper():
-        codes.discard("USD")  # only the sign
-    return codes.pop() if len(codes) == 1 else None
 
 
 def propose_columns(opened: PriceTable) -> Mapping[PriceField, str]:
@@ -324,7 +406,9 @@ def _propose_mapping(table: RawTable, saved: PriceMapping | None, overrides: Pri
     return PriceMapping(
         headings=headings,
         columns=columns,
-        currency=overrides.currency or base.currency or currency_from_headings(columns),
+        currency=overrides.currency,
+        tax_percent=overrides.tax_percent,
+        valid_until=overrides.valid_until,
         valid_days=overrides.valid_days or base.valid_days,
         markup_percent=base.markup_percent if overrides.markup_percent is None else overrides.markup_percent,
         aliases={**base.aliases, **overrides.aliases},
@@ -361,7 +445,7 @@ def _drop_header_and_total_rows(table: RawTable) -> RawTable:
     )
 
 
-def _extract_currencies(table: RawTable, mapping: PriceMapping) -> tuple[RawTable, dict[int, str]]:
+def _extract_currencies(table: RawTable, mapping: PriceMapping, usual: str | None) -> tuple[RawTable, dict[int, str]]:
     """Strip ``€`` and ``EUR`` from price cells, and return them as the currency of each row."""
     columns = [
         i for i, heading in enumerate(table.header) if heading in {mapping.columns.get(field) for field in MONEY_FIELDS}
@@ -374,7 +458,7 @@ def _extract_currencies(table: RawTable, mapping: PriceMapping) -> tuple[RawTabl
         for index in columns:
             cell = cells[index] if index < len(cells) else ""
             if isinstance(cell, str) and any(map(str.isdigit, cell)) and (match := CURRENCY.search(cell)):
-                currencies[number] = currency_code(match[0], mapping.currency)
+                currencies[number] = currency_code(match[0], usual)
                 cells[index] = cell.replace(match[0], "").strip()
         for index in percents:
             if index < len(cells) and isinstance(cell := cells[index], str):

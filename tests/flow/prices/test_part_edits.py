@@ -172,7 +172,7 @@ def test_price_list_is_previewed_and_its_mapping_is_saved(tmp_path):
     assert price_list.proposed.columns == {"part": "SKU", "list": "UVP", "purchase": "Dealer price"}
     assert not price_list.remembered
     chosen = price_list.proposed.model_copy(update={"columns": {"part": "SKU", "purchase": "Dealer price"}})
-    catalogue, report = apply_price_list(BUNDLED, service.read_list(price_list, chosen, BUNDLED), DAY)
+    catalogue, report = apply_price_list(BUNDLED, service.read_list(price_list, chosen, BUNDLED, DAY), DAY)
     assert catalogue.parts[PART].price.list_net is None
     assert [(price.row, price.id) for price in report.prices] == [(2, PART), (3, "am5-1u")]
     service.save_mapping(chosen)
@@ -180,4 +180,4 @@ def test_price_list_is_previewed_and_its_mapping_is_saved(tmp_path):
     assert reopened.remembered
     assert reopened.proposed.columns == chosen.columns, "a column that was left out stays out"
     with pytest.raises(FileFault, match="no part number column was found: assign one"):
-        service.read_list(price_list, chosen.model_copy(update={"columns": {"purchase": "Dealer price"}}), BUNDLED)
+        service.read_list(price_list, chosen.model_copy(update={"columns": {"purchase": "Dealer price"}}), BUNDLED, DAY)

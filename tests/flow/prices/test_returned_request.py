@@ -3,6 +3,7 @@
 import csv
 import io
 from dataclasses import astuple
+from datetime import timedelta
 from decimal import Decimal
 
 import openpyxl
@@ -26,6 +27,8 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.languages import language
 from wizard.persistence.projects import read_project
+
+LAST_DAY = DAY + timedelta(days=5)
 
 
 def returned_table(deal, folder, kind="csv", code="en", *, per_server=False, unit="", stored=None):
@@ -145,13 +148,157 @@ def test_the_price_column_names_the_currency_and_reads_back_only_with_that_one(t
     if currency != "EUR":
         deal.terms(currency={"code": currency, "rate": "0.95", "date": DAY})
     file = SupplierFile(deal.offer, tmp_path)
-    assert file.headings[-1] == f"Unit price ({currency})"
-    assert returned_table(deal, tmp_path, "xlsx", "de")[0].headings[-1] == f"Einzelpreis ({currency})"
+    assert file.headings[-2:] == [f"Unit price ({currency})", "Valid until"]
+    assert returned_table(deal, tmp_path, "xlsx", "de")[0].headings[-2:] == (f"Einzelpreis ({currency})", "Gültig bis")
     review, _ = use(deal, file.table())
     assert {item.unit_net for item in review.items} == {100}
-    file.headings[-1] = "Unit price (USD)"
+    file.headings[-2] = "Unit price (USD)"
     with pytest.raises(InputFault, match=f"net and in {currency}"):
         use(deal, file.table())
+
+
+@pytest.mark.parametrize(
+    ("title", "remark", "reason"),
+    [
+        ("All prices in USD", "", "in USD, according to the text “All prices in USD”"),
+        ("", "USD", "in USD"),
+        ("All prices include VAT", "", "may include tax"),
+        ("", "incl. 19 % VAT", "may include tax"),
+    ],
+)
+def test_our_heading_does_not_win_over_the_suppliers_words(tmp_path, title, remark, reason):
+    deal = deal_of(30)
+    file = SupplierFile(deal.offer, tmp_path).titled(title).change("Memory", remark=remark)
+    with pytest.raises(InputFault, match=reason):
+        read_answer(deal.project, deal.offer, file.table())
+
+
+def filled_workbook(deal, folder, code, number_format="0.00", last_day=None):
+    path = folder / returned_table(deal, folder, "xlsx", code)[0].file
+    book = openpyxl.load_workbook(path)
+    book.active["L4"].number_format = number_format
+    book.active["M4"] = last_day
+    book.save(path)
+    return open_quote(path)
+
+
+def test_our_heading_does_not_win_over_the_number_format(tmp_path):
+    deal = deal_of(30)
+    with pytest.raises(InputFault, match="in GBP, according to the number format"):
+        read_answer(deal.project, deal.offer, filled_workbook(deal, tmp_path, "en", "[$£-809]#,##0.00"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("code", ["en", "de"])
+@pytest.mark.parametrize("last_day", [None, LAST_DAY])
+def test_our_workbook_takes_the_last_day_and_has_no_remark_of_its_own(tmp_path, code, last_day):
+    deal = deal_of(30)
+    answer = read_answer(deal.project, deal.offer, filled_workbook(deal, tmp_path, code, last_day=last_day))
+    assert (answer.first_choices.valid_until, answer.request.remarks) == (last_day, [])
+
+
+@pytest.mark.parametrize(
+    ("cells", "last_day", "warning"),
+    [
+        ({"valid_until": LAST_DAY.strftime("%d %B %Y")}, LAST_DAY, ""),
+        ({"valid_until": "5 days"}, LAST_DAY, ""),
+        ({"remark": "daily price, follows the USD rate, valid for 5 days"}, LAST_DAY, ""),
+        ({"valid_until": "2099-01-01", "remark": "valid for 5 days"}, LAST_DAY, "several last days"),
+        ({"valid_until": "while stocks last"}, None, "while stocks last"),
+    ],
+)
+def test_the_review_proposes_the_earliest_last_day(tmp_path, cells, last_day, warning):
+    deal = deal_of(30)
+    answer = read_answer(deal.project, deal.offer, SupplierFile(deal.offer, tmp_path).change("Memory", **cells).table())
+    assert answer.first_choices.valid_until == last_day
+    warnings = warnings_of(review_request(answer, deal.offer, ENGLISH))
+    assert warning in warnings
+    assert bool(warning) == bool(warnings)
+
+
+def dated_file(deal, folder, last_day, remark="", *, per_server=False):
+    file = SupplierFile(deal.offer, folder).change("Memory", valid_until=last_day, remark=remark).add("Freight", 1, 280)
+    return file.with_one_price_per_server(9000) if per_server else file
+
+
+def last_days(deal):
+    return {line.price_valid_until for line in deal.offer.lines if line.price_entered or line.own} - {None}
+
+
+def expiry_blockers(deal):
+    return [remark for remark in deal.offer.remarks if remark.level == "blocker" and "expired" in str(remark.text)]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("per_server", [True, False])
+def test_the_last_day_limits_the_offer_until_a_file_without_one_replaces_it(tmp_path, per_server):
+    deal = deal_of(30).terms(mode="binding", margin_percent=15)
+    usual_end = deal.offer.valid_until
+    dated, undated = (
+        dated_file(deal, tmp_path, day, day and "only today", per_server=per_server) for day in (LAST_DAY, "")
+    )
+    use(deal, dated.table())
+    node = grid_rows(deal.offer)[0].line
+    freight = next(line for line in deal.offer.lines if line.own)
+    assert deal.offer.valid_until == node.price_valid_until == freight.price_valid_until == LAST_DAY
+    assert node.is_whole_server == per_server
+    assert [edit.supplier_remark for edit in deal.project.offer.edits if edit.supplier_remark] == ["only today"]
+    use(deal, undated.table())
+    assert (deal.offer.valid_until, last_days(deal)) == (usual_end, set())
+    assert "supplier_remark" not in deal.project.model_dump_json()
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("per_server", [True, False])
+def test_a_passed_day_blocks_a_binding_offer_until_the_cost_is_entered_again(tmp_path, per_server):
+    deal = deal_of(30).terms(mode="binding", margin_percent=15)
+    use(deal, dated_file(deal, tmp_path, DAY - timedelta(days=1), per_server=per_server).table())
+    assert grid_rows(deal.offer)[0].line.price_stale
+    assert expiry_blockers(deal)
+    enter_for_nodes(deal, "purchase_net", 9500)
+    assert grid_rows(deal.offer)[0].line.price_valid_until is None
+
+
+@pytest.mark.slow
+def test_a_server_with_a_selling_price_ends_with_the_costs_of_its_parts(tmp_path):
+    deal = deal_of(30).terms(margin_percent=15)
+    enter_for_nodes(deal, "unit_net", 24_000)
+    use(deal, dated_file(deal, tmp_path, LAST_DAY).change("Server", price="on request").table())
+    assert grid_rows(deal.offer)[0].line.price_valid_until == LAST_DAY
+
+
+@pytest.mark.slow
+def test_a_servers_cost_that_stays_keeps_its_last_day(tmp_path):
+    deal = deal_of(30).terms(margin_percent=15)
+    by_server = dated_file(deal, tmp_path, LAST_DAY, per_server=True)
+    incomplete = dated_file(deal, tmp_path, "").change("Processor", price="on request")
+    use(deal, by_server.table())
+    use(deal, incomplete.table())
+    node = grid_rows(deal.offer)[0]
+    assert (node.cost, node.line.price_valid_until) == (9000, LAST_DAY)
+
+
+@pytest.mark.slow
+def test_a_later_file_leaves_the_sent_revision_alone(tmp_path):
+    deal = deal_of(30).terms(margin_percent=15)
+    use(deal, dated_file(deal, tmp_path, LAST_DAY).table())
+    (sent,) = deal.send().project.revisions
+    use(deal, dated_file(deal, tmp_path, "", per_server=True).table())
+    assert deal.project.revisions == (sent,)
+    assert sent.valid_until == LAST_DAY
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["pdf", "xlsx", "csv", "json"])
+def test_the_suppliers_remarks_are_in_no_customer_file(tmp_path, kind):
+    deal = deal_of(30).terms(margin_percent=15)
+    use(deal, dated_file(deal, tmp_path, LAST_DAY, "zebra rebate").titled("Ask Quagga first").table())
+    assert {position.supplier_remark for position in deal.project.offer.positions} == {"Ask Quagga first"}
+    offer = make_offer(deal.send().project, deal.assessment, on=DAY)
+    contents = order_contents(offer, ENGLISH, Order(kinds=(kind,)))
+    for text in (repr(offer.project.offer), *(repr(extract_all_texts(*file)) for file in contents.items())):
+        assert "zebra" not in text
+        assert "Quagga" not in text
 
 
 def test_a_request_without_prices_is_refused(tmp_path):

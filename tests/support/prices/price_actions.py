@@ -1,6 +1,7 @@
 """A seller's price actions. Each returns its outcome, or None if the window does not offer it."""
 
 from dataclasses import replace
+from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
@@ -37,6 +38,7 @@ class Promise(NamedTuple):
     cost: Decimal | None = None
     node_cost: Decimal | None = None
     part_costs: dict | None = None
+    last_day: date | None = None
 
 
 class Outcome(NamedTuple):
@@ -80,7 +82,7 @@ def _with_one_price_per_server(rows, prices):
 
 
 def load_request(state, folder, *, by_server):
-    """Load our request with a price for each server, or with one for each part and two further rows."""
+    """Load our request with a price for each server and a last day, or with one for each part and two further rows."""
     parts = state.first_catalogue.parts
     if state.rows[0].line.part not in parts:  # The servers are quoted already.
         return None
@@ -95,13 +97,14 @@ def load_request(state, folder, *, by_server):
         for name, quantity, price in _ADDED_BY_SUPPLIER:
             rows.append(RequestRow(*[""] * len(REQUEST_TITLES))._replace(kind=name, quantity=quantity))
             prices[rows[-1]] = price
-    headings = [*map(str, REQUEST_TITLES), "Unit price"]
+    headings = [*map(str, REQUEST_TITLES), "Unit price", "Valid until"]
+    last_day = DAY + timedelta(days=5) if by_server else None
     path = folder / "returned.csv"
-    path.write_bytes(csv_content(headings, [(*row, prices.get(row)) for row in rows], ENGLISH))
+    path.write_bytes(csv_content(headings, [(*row, prices.get(row), str(last_day or "")) for row in rows], ENGLISH))
     answer = read_answer(state.project, state.offer, open_quote(path))
     project = with_returned_prices(answer, answer.first_choices, state.sizer.catalogue, DAY)
     asked = sum(row.quantity * price for row, price in prices.items())
-    return Outcome(state.edited(project), Promise(cost=asked, part_costs=part_costs))
+    return Outcome(state.edited(project), Promise(cost=asked, part_costs=part_costs, last_day=last_day))
 
 
 def load_quote(state, folder):

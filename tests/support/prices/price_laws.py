@@ -92,6 +92,16 @@ def cost_is_what_the_supplier_asks(walk):
                 yield path, f"a drive of {asked} takes the cost from {before.node.cost} to {after.node.cost}"
 
 
+def an_offer_ends_with_its_costs(walk):
+    for path, before, after, promise, _ in walk.steps.values():
+        if promise.last_day not in (None, after.valid_until):
+            yield path, f"the prices end on {promise.last_day}, the offer on {after.valid_until}"
+        if path[-1] == "request by part" and after.valid_until != walk.seen[()].valid_until:
+            yield path, f"a file without a last day keeps {after.valid_until}"
+        if path[-1] not in _COSTS | _HARDWARE and after.valid_until > before.valid_until:
+            yield path, f"the offer's last day moves from {before.valid_until} to {after.valid_until}"
+
+
 def _keeps_cell(step, name):
     path, before, after, *_ = step
     cell = _CELLS[name]
@@ -159,6 +169,7 @@ LAWS = (
     confirming_changes_only_what_it_shows,
     rows_compute,
     cost_is_what_the_supplier_asks,
+    an_offer_ends_with_its_costs,
     entered_cells_stay,
     no_price_is_silently_out_of_bounds,
     prices_do_not_steer_the_hardware,

@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import dataclass, replace
+from datetime import date
 from decimal import Decimal
 from functools import cached_property
 from typing import NamedTuple
@@ -40,6 +41,7 @@ class Seen(NamedTuple):
     total_in_design: Decimal
     total_in_pdf_project: Decimal | None
     cost: Decimal
+    valid_until: date
     rows: tuple[SeenRow, ...]
     drive: str
     hardware: tuple
@@ -110,6 +112,7 @@ class State:
             total_in_design=self.assessment.offer_total_net,
             total_in_pdf_project=self._total_in_pdf_project(),
             cost=sum(line.cost_net or 0 for line in offer.costing.lines),
+            valid_until=offer.valid_until,
             rows=tuple(map(_see_row, self.rows)),
             drive=self.drive.line.part if self.drive else "",
             hardware=(self.rows[0].quantity, *machines(design.configuration)),

@@ -8,7 +8,7 @@ from wizard.documents.request_files import RequestRow, request_csv
 from wizard.importers.server_quote import open_quote
 from wizard.model.values.text import ENGLISH
 
-_FIELDS = (*RequestRow._fields, "price", "remark")
+_FIELDS = (*RequestRow._fields, "price", "valid_until", "remark")
 
 
 class SupplierFile:
@@ -18,6 +18,7 @@ class SupplierFile:
         content = request_csv(offer_source(offer, ENGLISH, edition="request"))
         self.headings, *rows = csv.reader(io.StringIO(content.decode("utf-8-sig")))
         self._rows = [dict(zip(_FIELDS, row, strict=False), price=price) for row in rows]
+        self._titles = []
         self._path = folder / "returned.csv"
 
     def change(self, kind, **cells):
@@ -25,13 +26,23 @@ class SupplierFile:
         next(row for row in self._rows if row["kind"].startswith(kind)).update(cells)
         return self
 
+    def with_one_price_per_server(self, price):
+        for row in self._rows:
+            if row.get("per_server"):
+                row["price"] = price if row["kind"].startswith("Server") else ""
+        return self
+
     def add(self, text, quantity, price, **cells):
         self._rows.append({"kind": text, "quantity": quantity, "price": price, **cells})
         return self
 
+    def titled(self, text):
+        self._titles.append([text])
+        return self
+
     def write(self):
         with self._path.open("w", encoding="utf-8", newline="") as file:
-            csv.writer(file).writerow([*self.headings, "Remark"])
+            csv.writer(file).writerows([*self._titles, [*self.headings, "Remark"]])
             csv.DictWriter(file, _FIELDS).writerows(self._rows)
         return self._path
 

@@ -70,6 +70,27 @@ def map_column(person: Person, heading: str, meaning: str) -> None:
 
 
 @pytest.mark.slow
+def test_a_price_list_cannot_be_used_until_its_doubts_are_settled(open_window: OpenWindow, listing: Path) -> None:
+    listing.write_text(
+        f"All prices in USD\nPart,Description,Price incl. VAT (EUR)\n{PART_ID},CPU,240\n", encoding="utf-8"
+    )
+    person = open_window(answers=fakes.Answers(listing=listing))
+    tool = open_prices_tool(person)
+    person.click(person.found(QPushButton, "tab-list"))
+    person.click(person.found(QPushButton, "choose-list"))
+    person.settle(tool)
+    for term, answer in (("currency", "EUR"), ("tax_percent", "20")):
+        assert not tool.price_list.use_button.isEnabled()
+        tool.price_list.form.questions.edits[term].setFocus()
+        person.write(answer)
+        person.settle(tool)
+    person.click(tool.price_list.use_button)
+    person.settle(tool)
+    catalogue = read_catalogue(Path(read_settings().catalogue))
+    assert (catalogue.currency, catalogue.parts[PART_ID].price.purchase_net) == ("EUR", 200)
+
+
+@pytest.mark.slow
 def test_a_price_list_is_previewed_before_anything_is_saved(open_window: OpenWindow, listing: Path) -> None:
     person = open_window(answers=fakes.Answers(listing=listing))
     tool = open_prices_tool(person)
@@ -288,10 +309,10 @@ def test_cancelling_interrupts_the_import_of_a_long_list(open_window: OpenWindow
     finished = threading.Event()
 
     class SignallingCatalogueService(CatalogueService):
-        def read_list(self, opened: Any, mapping: Any, catalogue: Any) -> Any:
+        def read_list(self, opened: Any, mapping: Any, catalogue: Any, on: Any) -> Any:
             started.set()
             cancelled.wait(20)  # otherwise a fast machine has read the list before the click
-            preview = super().read_list(opened, mapping, catalogue)
+            preview = super().read_list(opened, mapping, catalogue, on)
             finished.set()
             return preview
 

@@ -1,6 +1,7 @@
 """A returned request is shown with its amounts, and changes the offer only by what it shows."""
 
 import threading
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -65,6 +66,21 @@ def test_the_new_total_is_the_total_after_the_click_and_one_undo_takes_it_back(p
     assert person.session.project == before
 
 
+def test_the_typed_last_day_limits_the_offer(person, tmp_path):
+    tool = open_request(person, deal_of(30).terms(margin_percent=15), tmp_path)
+    field = tool.request_page.last_day
+    field.setText("soon")
+    person.click(tool.use_button)
+    assert field.hasFocus()
+    last_day = person.session.services.today() + timedelta(days=5)
+    field.setText(last_day.isoformat())
+    wait_for_tool(tool)
+    person.click(tool.use_button)
+    assert wait_while(lambda: person.window.tools.current is not None)
+    person.wait()
+    assert person.session.make_offer().valid_until == last_day
+
+
 @pytest.mark.parametrize("margin", ["", "100", "much"])
 def test_the_button_asks_for_a_valid_margin_and_cancel_changes_nothing(person, tmp_path, margin):
     tool = open_request(person, deal_of(30), tmp_path)
@@ -93,7 +109,7 @@ def test_the_keyboard_reaches_each_row_and_a_role_is_priced_in_the_background(pe
     links = page.findChildren(QPushButton, "request-details")
     (role,) = page.table.roles.values()
     tool.open_button.setFocus()
-    for control in (*links, role, page.margin, tool.use_button):
+    for control in (*links, role, page.last_day, page.margin, tool.use_button):
         person.press("Tab")
         assert person.focus() is control
         assert control.accessibleName()
@@ -126,6 +142,7 @@ def test_shift_tab_scrolls_to_the_last_row(person, tmp_path):
     wait_for_tool(tool)
     (role,) = tool.request_page.table.roles.values()
     assert role.visibleRegion().isEmpty()
+    tool.request_page.last_day.setFocus()
     person.press("Shift+Tab")
     assert person.focus() is role
     assert not role.visibleRegion().isEmpty()

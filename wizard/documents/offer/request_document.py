@@ -20,16 +20,20 @@ COMPLETE_SERVERS = Text(
 def request_blocks(source: DocumentSource) -> Iterator[Block]:
     """Yield the terms and the items alone: a finding may name the customer's sites and VMs."""
     yield from head_blocks(source)
-    if terms := describe_request_terms(source):
-        yield Paragraph(terms, "lead")
+    yield Paragraph(describe_request_terms(source), "lead")
     yield items_table(source)
 
 
 def describe_request_terms(source: DocumentSource) -> str:
-    """Return what the supplier's prices must include, because the offer promises it."""
+    """Return what the supplier's prices must include because the offer promises it, and ask for their last day."""
+    texts = [*_device_terms(source), Text("Please state until when your prices are valid.")]
+    return " ".join(map(source.formatter.render, texts))
+
+
+def _device_terms(source: DocumentSource) -> list[Text]:
     devices = [line for line in source.offer.lines if line.article.machine]
     if not devices:
-        return ""
+        return []
     needed = set[str]()
     for line in devices:
         # The line no longer lacks what an estimate covers, so its part is asked.
@@ -47,4 +51,4 @@ def describe_request_terms(source: DocumentSource) -> str:
         texts.append(Text("Please quote each device with at least this warranty: {warranty}.", warranty=warranty))
     else:
         texts.append(Text("Please quote each device with a warranty, and state its period and response time."))
-    return " ".join(map(source.formatter.render, texts))
+    return texts

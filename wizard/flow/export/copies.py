@@ -87,6 +87,7 @@ _PRICE_FIELDS: Final = (
     "unit_net",
     "lead_weeks",
     "price_source",
+    "supplier_remark",
     "price_date",
     "valid_until",
 )

@@ -42,6 +42,7 @@ _VENDOR_PRICE_FIELDS = {
     "markup_percent": None,
     "margin_percent": None,
     "price_source": "",
+    "supplier_remark": "",
     "proposed": None,
     "divided": (),
 }

@@ -30,7 +30,7 @@ def has_bundled_price(part: Part, catalogue: Catalogue) -> bool:
 
 def is_known_currency(row: PriceRow, prices: PriceList, catalogue: Catalogue) -> bool:
     """Return whether a row names no currency or a real one, rather than some other word."""
-    return row.currency in MAGNITUDES or row.currency in (None, prices.mapping.currency, catalogue.currency)
+    return row.currency in MAGNITUDES or row.currency in (None, prices.currency, catalogue.currency)
 
 
 def in_currency_of_first_list(catalogue: Catalogue, prices: PriceList) -> Catalogue:

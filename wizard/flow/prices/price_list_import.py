@@ -28,9 +28,16 @@ from wizard.model.imported.price_list import (
 from wizard.model.parts.catalogue import Catalogue, Part, Platform, Price, ServerAccessory
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.parts.server_options import is_option_for
+from wizard.model.parts.stated_terms import Term
 from wizard.model.values.faults import FileFault
 from wizard.model.values.progress import progress_stage
 from wizard.model.values.text import Text
+
+_SETTLING_FLAGS: Mapping[Term, Text] = {
+    "currency": Text("{reason} State it with --currency CODE."),
+    "tax_percent": Text("{reason} State the included tax with --included-tax PERCENT, or 0 if the prices are net."),
+    "valid_until": Text("{reason} State it with --valid-until YYYY-MM-DD."),
+}
 
 
 class PriceImport(NamedTuple):
@@ -73,7 +80,7 @@ def import_price_list(
     Raises
     ------
     FileFault
-        If the file cannot be read as a price list.
+        If the file cannot be read as a price list, or ``mapping`` does not settle a doubt about its terms.
     """
     from wizard.flow.prices.request_reading import request_language
     from wizard.importers.price_list import open_price_list  # slow to import and often not needed
@@ -85,7 +92,9 @@ def import_price_list(
         raise FileFault(table.file, [Text("this is a returned request. In the window, open it with “Load prices”.")])
     table = with_note_on_quote(table)
     with progress_stage(0.3, 1):
-        prices = read_relevant_prices(table, table.proposed, catalogue)
+        prices = read_relevant_prices(table, table.proposed, catalogue, on)
+    if doubts := prices.open_doubts:
+        raise FileFault(table.file, [_SETTLING_FLAGS[doubt.term].filled(reason=doubt.reason) for doubt in doubts])
     del table  # the cells of a long list take most of the memory
     updated, report = apply_price_list(catalogue, prices, on)
     if accept and (best := [proposal for proposal in report.proposals if proposal.is_best]):
@@ -105,7 +114,9 @@ def with_assigned(mapping: PriceMapping, accepted: Mapping[str, str]) -> PriceMa
     return mapping.model_copy(update={"aliases": aliases, "accepted": {**mapping.accepted, **accepted}})
 
 
-def read_relevant_prices(table: PriceTable, mapping: PriceMapping, catalogue: Catalogue) -> PriceList:
+def read_relevant_prices(
+    table: PriceTable, mapping: PriceMapping, catalogue: Catalogue, on: date | None = None
+) -> PriceList:
     """Parse the rows that name or describe a part of the catalogue, and a limited number of the others.
 
     Raises
@@ -116,7 +127,7 @@ def read_relevant_prices(table: PriceTable, mapping: PriceMapping, catalogue: Ca
     from wizard.importers.price_list import read_prices
 
     selection = RowSelection(catalogue, {*known_names(catalogue, mapping), *map(normalise_name, mapping.accepted)})
-    prices = read_prices(table, mapping, selection.is_wanted)
+    prices = read_prices(table, mapping, selection.is_wanted, on)
     if not selection.skipped_proposals:
         return prices
     text = Text("{n:further row matches|further rows match} a part. Import the list again to have them proposed.")
@@ -137,7 +148,7 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
     )
     accepted = {key: id for key, id in prices.mapping.accepted.items() if key not in state.aliases}
     mapping = prices.mapping.model_copy(
-        update={"aliases": prices.mapping.aliases | state.aliases, "accepted": accepted}
+        update={"aliases": prices.mapping.aliases | state.aliases, "accepted": accepted, "currency": prices.currency}
     )
     mentioned = {match.part.id for match in matches if match.part is not None} | state.new_prices.keys()
     missing = missing_parts(catalogue, mapping, mentioned)
@@ -155,13 +166,28 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
         unmatched,
         prices.skipped,
         mapping,
-        tuple(_currency_notes(state, catalogue.currency)),
+        (*_notes_on_terms(prices), *_currency_notes(state, catalogue.currency)),
         tuple(state.questions),
         describe_missing(missing),
     )
     if not state.new_prices:
         return catalogue, report
     return with_listed_parts(_updated_catalogue(state), mapping, list(state.new_prices), missing), report
+
+
+def _notes_on_terms(prices: PriceList) -> Iterator[Text]:
+    """Say which currency, tax and last day the list was read with."""
+    mapping = prices.mapping
+    terms = prices.terms
+    if mapping.currency is None and terms.currency is not None:
+        yield Text("The prices are in {statements}.", statements=terms.describe_currencies())
+    elif terms.currency not in (None, mapping.currency):
+        text = Text("The prices are read in {code} as you entered, and not in {statements}.")
+        yield text.filled(code=mapping.currency, statements=terms.describe_currencies())
+    if mapping.tax_percent:
+        yield Text("The included tax of {percent:number} % is taken off the gross prices.", percent=mapping.tax_percent)
+    if mapping.valid_until is None and len(terms.last_days) == 1:
+        yield Text("The prices are valid until {statements}.", statements=terms.describe_last_days())
 
 
 def _currency_notes(state: ImportState, before: str) -> Iterator[Text]:

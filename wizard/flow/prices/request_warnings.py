@@ -21,6 +21,9 @@ def file_warnings(answer: SupplierAnswer) -> Iterator[Text]:
     """Yield what the file says outside its items."""
     request = answer.request
     yield from request.terms.notes
+    if len(request.stated.last_days) > 1:
+        text = Text("The file has several last days, and the earliest is proposed: {statements}.")
+        yield text.filled(statements=request.stated.describe_last_days())
     for remark in dict.fromkeys(request.remarks):
         yield _SUPPLIER_WRITES.filled(remark=remark.removesuffix("."))
     stated = request.terms.quote_net

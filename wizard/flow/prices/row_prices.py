@@ -30,7 +30,8 @@ def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
         state.add_problem(row, "missing-price", message)
         return None
     days = state.prices.mapping.valid_days or DEFAULT_PRICE_VALID_DAYS
-    until = row.valid_until or max(row.date or state.on, state.on) + timedelta(days=days)
+    last_day = row.valid_until or state.prices.last_day
+    until = last_day or max(row.date or state.on, state.on) + timedelta(days=days)
     since = row.date or min(state.on, until)
     for message in _date_problems(row, since, until, state.on):
         state.add_problem(row, "date", message, taken=until >= since)
@@ -41,7 +42,7 @@ def row_price(state: ImportState, row: PriceRow, part: Part) -> Price | None:
         source=", ".join(filter(None, (state.prices.file, row.supplier_number))),
         date=since,
         valid_until=until,
-        end_assumed=row.valid_until is None and state.prices.mapping.valid_days is None,
+        end_assumed=last_day is None and state.prices.mapping.valid_days is None,
         confidence="A",
         list_net=list_net,
         discount_percent=row.discount_percent,

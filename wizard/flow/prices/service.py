@@ -14,6 +14,8 @@ from wizard.persistence.settings import read_settings, update_settings
 from wizard.persistence.versions import StoredVersion, unused_path
 
 if TYPE_CHECKING:
+    from datetime import date
+
     from wizard.model.imported.price_list import PriceList, PriceTable
     from wizard.model.parts.catalogue import Catalogue
     from wizard.model.parts.price_mapping import PriceMapping
@@ -69,7 +71,7 @@ class CatalogueService:
 
         return open_quote(path, (*catalogue.price_lists, *read_settings().price_lists), sheet)
 
-    def read_list(self, table: PriceTable, mapping: PriceMapping, catalogue: Catalogue) -> PriceList:
+    def read_list(self, table: PriceTable, mapping: PriceMapping, catalogue: Catalogue, on: date) -> PriceList:
         """Parse the rows of an opened price list that concern a catalogue.
 
         Raises
@@ -79,7 +81,7 @@ class CatalogueService:
         """
         from wizard.flow.prices.price_list_import import read_relevant_prices
 
-        return read_relevant_prices(table, mapping, catalogue)
+        return read_relevant_prices(table, mapping, catalogue, on)
 
     def save_mapping(self, mapping: PriceMapping) -> None:
         """Save a column mapping for future lists with the same headings."""

@@ -52,6 +52,8 @@ class RawTable:
     is_comma_separated: bool = False
     surroundings: tuple[tuple[str, ...], ...] = ()
     """The lines of text outside the table, such as a title above its header."""
+    number_formats: tuple[tuple[int, str], ...] = ()
+    """The number formats of a workbook that may show a currency, each with its column."""
 
 
 @dataclass(frozen=True)
@@ -282,7 +284,9 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
     hidden: list[int] = []
     hidden_sheets: set[str] = set()
     struck: dict[str, list[int]] = {}
+    formats: dict[str, list[tuple[int, str]]] = {}
     for message in messages:
+        formats.update(message.get("formats", {}))
         struck.update(message.get("struck", {}))
         hidden_sheets.update(message.get("hidden_sheets", ()))
         names = tuple(message.get("sheets", names))
@@ -293,7 +297,9 @@ def _build_source(path: Path, messages: Iterable[dict[str, Any]]) -> ImportSourc
         report_progress(message.get("done", 0))
     tables: dict[str, RawTable] = {}
     for name, (rows, hidden) in with_checkpoints(sheets.items()):
-        table = replace(build_table(name, enumerate(rows, 1)), is_hidden=name in hidden_sheets)
+        table = build_table(name, enumerate(rows, 1))
+        number_formats = tuple((column, code) for column, code in formats.get(name, ()))
+        table = replace(table, is_hidden=name in hidden_sheets, number_formats=number_formats)
         table = _note_rows(table, hidden, Text("hidden or filtered rows, still counted: {count}; rows {rows}"))
         table = _note_rows(
             table, struck.get(name, ()), Text("rows with struck-through cells, still counted: {count}; rows {rows}")

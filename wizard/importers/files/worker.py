@@ -7,7 +7,7 @@ a memory limit, so that the parent survives. The result is streamed as JSON line
 ``sheets`` and of the ``hidden_sheets``, then for each requested one its name as ``sheet`` and, in batches, its ``rows``
 and which of them are ``hidden``. If a sheet is announced again, its earlier rows are discarded. Any line may report the
 fraction of the work that is ``done``. If the file is rejected, the last line gives the reason as ``refused``.
-A PDF gives one ``page`` of phrases per line.
+The ``struck`` rows and the ``formats`` of the columns precede the sheets. A PDF gives one ``page`` of phrases per line.
 """
 
 from __future__ import annotations
@@ -22,9 +22,9 @@ from itertools import compress, islice
 from pathlib import Path
 from typing import IO, Any
 from unicodedata import normalize
+from zipfile import ZipFile
 
-from wizard.importers.files import limits, pdf_text, prescan, xls_prescan, xlsx_fast
-from wizard.importers.files.struck_rows import rows_with_styles, struck_styles
+from wizard.importers.files import cell_styles, limits, pdf_text, prescan, xls_prescan, xlsx_fast
 from wizard.importers.files.xlsx_trim import trim_workbook
 
 SheetSelection = Mapping[str, Sequence[int]]
@@ -134,9 +134,8 @@ def _read_xlsx(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter) -
         selected = _select_sheets(parts, wanted)
         sent: set[str] = set()
         writer.send(sheets=list(parts), hidden_sheets=prescan.hidden_sheets(archive))
-        if styles := struck_styles(archive):
-            with suppress(*xlsx_fast.FALLBACK_ERRORS):  # The readers below report a damaged sheet.
-                writer.send(struck={name: rows_with_styles(archive, parts[name], styles) for name in selected})
+        with suppress(*xlsx_fast.FALLBACK_ERRORS):  # The readers below report a damaged sheet.
+            _send_styles(archive, {name: parts[name] for name in selected}, writer)
         with suppress(*xlsx_fast.FALLBACK_ERRORS):
             done, total_bytes = 0, sum(archive.getinfo(parts[name]).file_size for name in selected)
             reader = xlsx_fast.FastXlsxReader(archive)
@@ -153,6 +152,13 @@ def _read_xlsx(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter) -
     if any(remaining.values()):
         book = trim_workbook(book, remaining)
     _read_with_calamine(book, remaining if sent else wanted, writer, prescan.validate_xlsx(book))
+
+
+def _send_styles(archive: ZipFile, parts: Mapping[str, str], writer: _ResultWriter) -> None:
+    if styles := cell_styles.struck_styles(archive):
+        writer.send(struck={name: cell_styles.rows_with_styles(archive, part, styles) for name, part in parts.items()})
+    if formats := cell_styles.labelled_formats(archive):
+        writer.send(formats={name: cell_styles.column_formats(archive, part, formats) for name, part in parts.items()})
 
 
 def _read_with_calamine(book: IO[bytes], wanted: SheetSelection, writer: _ResultWriter, hidden: HiddenRows) -> None:

@@ -76,4 +76,5 @@ def _from_form(table: PriceTable) -> PriceTable:
     rows: list[list[Cell]] = [[description, quantity, price], *([label, "", value] for label, value in amounts[1:])]
     columns: dict[PriceField, str] = {"text": table.headings[1], "quantity": quantity_label, "purchase": price_label}
     proposed = table.proposed.model_copy(update={"columns": columns})
+    table = replace(table, number_formats={price_label: table.number_formats.get(table.headings[1], ())})
     return replace(table, headings=tuple(columns.values()), cells=tuple(enumerate(rows, 2)), proposed=proposed)

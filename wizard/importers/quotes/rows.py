@@ -18,6 +18,7 @@ from wizard.importers.columns.headings import QUOTE_PATTERNS
 from wizard.importers.columns.rows import is_total_label
 from wizard.importers.files.tables import Cell
 from wizard.importers.part_descriptions import describe_part
+from wizard.importers.price_terms import in_heading, note_on_own_currencies, read_terms
 from wizard.importers.quotes.contents import (
     description_lines,
     has_cpu_and_memory,
@@ -26,13 +27,14 @@ from wizard.importers.quotes.contents import (
     may_be_content,
     split_contents,
 )
-from wizard.importers.quotes.terms import find_further_terms, read_currency, read_validity
+from wizard.importers.quotes.terms import find_further_terms
 from wizard.importers.quotes.totals import LabelledAmount, labelled_amount, net_total
 from wizard.model.imported.price_list import PriceTable
 from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, MAX_CONTENTS, ServerContent
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.price_mapping import MONEY_FIELDS, PriceField
 from wizard.model.parts.server_quote import ServerQuote, adds_up
+from wizard.model.parts.stated_terms import StatedTerms
 from wizard.model.values.days import parse_dates
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Text
@@ -96,7 +98,7 @@ def read_rows(table: PriceTable, yearly: Container[str] = ()) -> QuoteRows:
     reader = _RowReader(table)
     for _, cells in with_checkpoints(table.cells):
         reader.read(cells)
-    text = "\n".join(reader.other_text)
+    text = "\n".join((*map(" ".join, (*table.surroundings, table.headings)), *reader.other_text))
     # A summary outside the table may cover more than the table's own sum does.
     summary = list(filter(None, map(labelled_amount, table.surroundings)))
     total = net_total(summary) or net_total(reader.sums)
@@ -109,37 +111,51 @@ def read_rows(table: PriceTable, yearly: Container[str] = ()) -> QuoteRows:
     rows = _spread_discounts(rows, yearly)
     _find_contents(rows)
     named = next((row.currency for row in rows if row.currency), None)
+    in_file = read_terms(table, table.proposed, reader.other_text)
+    if named:
+        notes += note_on_own_currencies(in_file, {row.currency for row in rows})
+        in_file = replace(in_file, currencies={})
+    if reader.last_days:
+        in_column = {min(reader.last_days): in_heading(table.proposed.columns["valid_until"])}
+        in_file = replace(in_file, last_days=in_column | in_file.last_days)
+    in_file = replace(in_file, gross=_find_included_tax(rows, total, [*summary, *reader.sums], table, text, in_file))
     terms = ServerQuote(
-        currency=named or table.proposed.currency or read_currency(text),
-        valid_until=min(reader.last_days, default=None) or read_validity(text),
+        currency=named or table.proposed.currency or in_file.currency,
+        valid_until=in_file.last_day,
         source=table.file,
         notes=notes,
         quote_net=total,
-        may_include_tax=_may_include_tax(rows, total, [*summary, *reader.sums], table, text),
+        doubts=in_file.doubts,
         further_terms=tuple(islice(find_further_terms(reader.outside_items), _MAX_FURTHER_TERMS)),
     )
     return QuoteRows(rows, terms)
 
 
-def _may_include_tax(
-    rows: Sequence[QuoteRow], total: Decimal | None, sums: Sequence[LabelledAmount], table: PriceTable, text: str
-) -> bool:
-    """Return whether something suggests gross prices, and no net sum shows that they are not."""
+def _find_included_tax(
+    rows: Sequence[QuoteRow],
+    total: Decimal | None,
+    sums: Sequence[LabelledAmount],
+    table: PriceTable,
+    text: str,
+    in_file: StatedTerms,
+) -> Text | None:
+    """Return the place that suggests gross prices, unless a net sum shows that they are not."""
     amount = sum((row.net for row in rows), ZERO)
     pieces = sum(row.count for row in rows)
     matched = {stated.kind for stated in sums if amount and adds_up(amount, stated.amount, pieces)}
     if "net" in matched:
-        return False
+        return None
+    in_sums = Text("the sums in the file")
     taxes = [stated.amount for stated in sums if stated.kind in ("tax", "included tax")]
     if taxes and total is not None:
-        return any(tax and adds_up(amount - tax, total, pieces) for tax in taxes)
-    if "gross" in matched or QUOTE_PATTERNS["gross_prices"].search(text):
-        return True
+        return in_sums if any(tax and adds_up(amount - tax, total, pieces) for tax in taxes) else None
+    if "gross" in matched or in_file.gross is not None:
+        return in_file.gross or in_sums
     columns = table.proposed.columns
     price_heading = columns.get("extended") or columns.get("purchase", "")
     if QUOTE_PATTERNS["before_tax"].search(text) or QUOTE_PATTERNS["net"].search(price_heading):
-        return False
-    return any(map(QUOTE_PATTERNS["tax"].search, table.headings))
+        return None
+    return next(map(in_heading, filter(QUOTE_PATTERNS["tax"].search, table.headings)), None)
 
 
 class _RowReader:
@@ -159,12 +175,13 @@ class _RowReader:
         """The number of rows above the last gross total."""
         self.sums: list[LabelledAmount] = []
         self.last_days: list[date] = []
-        self.other_text = [" ".join(cells) for cells in (*table.surroundings, table.headings)]
+        self.other_text: list[str] = []
+        self._usual_currency = table.proposed.currency or read_terms(table, table.proposed, ()).currency
         self.outside_items = [" ".join(cells) for cells in table.surroundings]
 
     def read(self, cells: Sequence[Cell]) -> None:
         fields = {name: cells[column] for name, column in self._columns.items() if column < len(cells)}
-        row = _parse_row(fields, self._table.proposed.currency)
+        row = _parse_row(fields, self._usual_currency)
         stated = labelled_amount(cells)
         if row.amount and row.lines and (stated is None or stated.amount != row.amount or not stated.label):
             stated = labelled_amount([row.text, fields["extended"]])  # the amount is not in the last column

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import datetime
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Literal
 
@@ -16,6 +17,7 @@ from wizard.model.imported.column_meanings import (
     cells_as_text,
 )
 from wizard.model.parts.price_mapping import PriceMapping
+from wizard.model.parts.stated_terms import Doubt, StatedTerms
 from wizard.model.values.text import Text
 
 _PREVIEW_ROWS = 4
@@ -54,6 +56,22 @@ class PriceList:
     notes: tuple[Text, ...] = ()
     skipped: int = 0
     """Number of further rows that were not parsed because they concern no part."""
+    terms: StatedTerms = field(default_factory=StatedTerms)
+
+    @property
+    def currency(self) -> str | None:
+        """The currency of the rows that name none."""
+        return self.mapping.currency or self.terms.currency
+
+    @property
+    def last_day(self) -> datetime.date | None:
+        """The last day of the rows that state none."""
+        return self.mapping.valid_until or self.terms.last_day
+
+    @property
+    def open_doubts(self) -> tuple[Doubt, ...]:
+        """The doubts that the mapping does not settle."""
+        return tuple(doubt for doubt in self.terms.doubts if getattr(self.mapping, doubt.term) is None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,10 +91,14 @@ class PriceTable:
     """The sheets of a workbook that have rows."""
     surroundings: tuple[tuple[str, ...], ...] = ()
     """The lines of text outside the table."""
+    number_formats: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """The number formats that may show a currency, by heading."""
+    remembered_currency: str | None = None
+    """The currency of the earlier list. ``proposed`` has a currency only if the user has entered it for this one."""
 
     def understood(self, mapping: PriceMapping) -> TableInterpretation:
         """Return a preview of the first rows and each column's meaning; of duplicate headings the first is used."""
-        fields = {heading: field for field, heading in mapping.columns.items()}
+        fields = {heading: name for name, heading in mapping.columns.items()}
         reason = REASON_SAVED_MAPPING if self.remembered else REASON_HEADING
         columns = tuple(
             ColumnMeaning(heading, fields.pop(heading), reason, ColumnCertainty.CERTAIN)
@@ -177,7 +199,7 @@ class PriceReport:
     mapping: PriceMapping | None = None
     """The mapping to save, in which an accepted row that took its class's place is an alias of it."""
     currency_notes: tuple[Text, ...] = ()
-    """Whether the list sets the catalogue's currency, and how many of its prices are in another."""
+    """The terms with which the list was read, and what its currency means for the catalogue."""
     questions: tuple[PartQuestion, ...] = ()
     """The new parts that a design could use, and that the user has to complete."""
     missing: Text | None = None

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import datetime
+from decimal import Decimal
 from operator import not_
 from typing import Annotated, Any, Literal
 
@@ -52,7 +54,7 @@ class PriceMapping(BaseModel):
     sheet: str = Field(default="", exclude_if=not_)
     """The only sheet to read. Default: the one with the most known headings, and those with the same."""
     currency: Annotated[str, Field(pattern=r"^[A-Z]{3}$")] | None = None
-    """Currency to use if the list does not specify one."""
+    """Currency of the rows that name none. If the next list states another, the user is asked."""
     valid_days: Annotated[int, Field(ge=1, le=730)] | None = None
     """Days for which a price is valid if the list does not specify it."""
     markup_percent: Markup | None = None
@@ -75,10 +77,15 @@ class PriceMapping(BaseModel):
     """Part numbers whose queried price the user has confirmed for this import; this is not saved."""
     part_data: SkipJsonSchema[dict[str, dict[str, Any]]] = Field(default_factory=dict, exclude=True)
     """The technical data that the user has entered for new parts, by part number; the parts keep it."""
+    tax_percent: SkipJsonSchema[Annotated[Decimal, Field(ge=0, lt=100)] | None] = Field(default=None, exclude=True)
+    """The tax that this list's prices include. It is not saved, so that each gross list is asked about."""
+    valid_until: SkipJsonSchema[datetime.date | None] = Field(default=None, exclude=True)
+    """The last day of the rows that state none, in place of the one that this list states; this is not saved."""
 
     def for_saving(self) -> PriceMapping:
         """Return the settings without those for one import."""
-        return self.model_copy(update={"confirmed": (), "part_data": {}, "kinds": {}, "is_complete": False})
+        choices = {"confirmed": (), "part_data": {}, "kinds": {}, "is_complete": False}
+        return self.model_copy(update={**choices, "tax_percent": None, "valid_until": None})
 
 
 MAX_SAVED_MAPPINGS = 50

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from wizard.model.parts.catalogue import ServerContent
+from wizard.model.parts.stated_terms import Doubt
 from wizard.model.values.text import Text
 
 
@@ -35,10 +36,15 @@ class ServerQuote:
     """The net total that the whole quote states."""
     further_terms: tuple[str, ...] = ()
     """Sentences outside the items that name a discount or a charge. The total may not include it."""
-    may_include_tax: bool = False
-    """Whether the user has to say how much tax the prices include."""
+    doubts: tuple[Doubt, ...] = ()
+    """What the user has to settle about all prices of the file."""
     row: int = 0
     """The place of the block's first row among the items of its file."""
+
+    @property
+    def may_include_tax(self) -> bool:
+        """Whether the user has to say how much tax the prices include."""
+        return any(doubt.term == "tax_percent" for doubt in self.doubts)
 
 
 def adds_up(amount: Decimal, total: Decimal | None, pieces: int) -> bool:

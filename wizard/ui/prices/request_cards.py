@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from datetime import date
 from decimal import Decimal
 from typing import Final
 
@@ -10,12 +11,14 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QHBoxLayout
 
 from wizard.flow.prices.request_outcome import RequestOutcome
+from wizard.model.parts.stated_terms import StatedTerms
 from wizard.model.values.text import Text
 from wizard.ui.offer.items.margin import margin_line, margin_placeholder
 from wizard.ui.offer.items.side_cards import SideCard
 from wizard.ui.text.i18n import current_language, localise, tr
-from wizard.ui.text.parsers import DecimalCodec
+from wizard.ui.text.parsers import DateCodec, DecimalCodec
 from wizard.ui.widgets.base import create_label, create_separator, show_text
+from wizard.ui.widgets.fields.labelled import LabelledControl
 from wizard.ui.widgets.tables.sums import TotalLine, TotalsList
 from wizard.ui.widgets.text_edits import LineEdit
 
@@ -23,14 +26,33 @@ _MARGIN_WIDTH: Final = 58
 
 
 class CostCard(SideCard):
-    """Leads from the supplier's sum to the new cost."""
+    """Leads from the supplier's sum to the new cost, and has the last day of the prices."""
 
-    def __init__(self) -> None:
+    def __init__(self, stated: StatedTerms, today: date) -> None:
         super().__init__(tr("Your cost"))
+        self._stated = stated
+        self._today = today
         self._steps = TotalsList("request")
         self._cost = TotalsList("request")
-        for widget in (self._steps, create_separator(), self._cost):
+        self.last_day = LineEdit()
+        self.last_day.setObjectName("request-valid_until")
+        self.last_day.setPlaceholderText(tr("not stated"))
+        self.last_day.setText(DateCodec().to_text(stated.last_day, current_language()))
+        self.last_day_field = LabelledControl(tr("Prices valid until"), self.last_day)
+        for widget in (self._steps, create_separator(), self._cost, self.last_day_field):
             self.add(widget)
+        self.show_last_day(stated.last_day)
+
+    def show_last_day(self, day: date | None) -> None:
+        """Say where a valid day comes from, and what it does to the offer."""
+        hints = []
+        if day is not None and day in self._stated.last_days:
+            hints.append(tr("According to {place}.", place=self._stated.last_days[day]))
+        if day is not None and day < self._today:
+            hints.append(tr("This day has passed, so these prices block a binding offer."))
+        elif day is not None:
+            hints.append(tr("This day also limits your offer’s validity."))
+        self.last_day_field.set_hint(" ".join(hints))
 
     def show_outcome(self, outcome: RequestOutcome) -> None:
         money = current_language().money

@@ -25,7 +25,7 @@ from wizard.ui.runtime.exception_guard import guard_exceptions
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.services import Services
 from wizard.ui.text.i18n import current_language, tr
-from wizard.ui.text.parsers import DecimalCodec
+from wizard.ui.text.parsers import DateCodec, DecimalCodec, describe_input_error
 from wizard.ui.text.screen_reader import announce
 from wizard.ui.tools.tool import BackgroundJob
 from wizard.ui.widgets.base import set_style_property
@@ -72,7 +72,8 @@ class RequestPage(QWidget):
         self._job = job
         answer = loaded.pricer.answer
         self.table = RequestTable(loaded.review, answer.offer, loaded.outcome.steps.supplier_sum)
-        self._cost_card = CostCard()
+        self._cost_card = CostCard(answer.request.stated, loaded.pricer.on)
+        self.last_day = self._cost_card.last_day
         self._offer_card = OfferCard(answer.offer.total_net, answer.first_choices.margin_percent)
         self.margin = self._offer_card.margin
         cards = QWidget()
@@ -94,6 +95,7 @@ class RequestPage(QWidget):
         self._show_outcome(loaded.outcome)
         self.table.roles_changed.connect(self._on_choices_changed)
         self.margin.textChanged.connect(self._on_choices_changed)
+        self.last_day.textChanged.connect(self._on_choices_changed)
 
     @guard_exceptions
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -127,9 +129,10 @@ class RequestPage(QWidget):
         return f"{file} · {counts} {tr('Your hardware stays as it is.')}"
 
     def use_prices(self) -> None:
-        """Accept the prices with the present choices, or ask for the margin."""
+        """Accept the prices with the present choices, or go to the field that is invalid."""
         if not self._price_choices(tr("Checking the quote …"), self._accept):
-            self.margin.setFocus()
+            invalid = self.last_day if self.last_day.property("invalid") else self.margin
+            invalid.setFocus()
 
     def _on_choices_changed(self) -> None:
         # The busy bar would move the page with each keystroke.
@@ -137,6 +140,13 @@ class RequestPage(QWidget):
 
     def _price_choices(self, busy_text: str, on_priced: Callable[[RequestOutcome], None]) -> bool:
         """Price the choices in the background; return whether they are valid."""
+        try:
+            last_day = DateCodec().parse(self.last_day.text(), current_language())
+        except InputFault as error:
+            self._job.cancel()
+            self._cost_card.last_day_field.show_error(describe_input_error(error))
+            return False
+        self._cost_card.show_last_day(last_day)
         try:
             margin = DecimalCodec().parse(self.margin.text(), current_language())
             with_offer_margin(self._pricer.answer.project, margin)
@@ -146,7 +156,7 @@ class RequestPage(QWidget):
             self._show_problem(tr("Enter the margin as a percentage below 100, such as 18."))
             return False
         self._show_problem("")
-        price = partial(self._pricer.outcome, RequestChoices(self.table.offered, margin))
+        price = partial(self._pricer.outcome, RequestChoices(self.table.offered, margin, last_day))
         self._job.run(busy_text, tr("The quote cannot be used."), price, on_priced, self._offer_card.show_no_total)
         return True
 
