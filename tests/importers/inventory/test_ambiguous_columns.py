@@ -9,7 +9,9 @@ import pytest
 
 from tests.support.importers.books import Rows, write_workbook
 from tests.support.prices.price_lists import read_price_list
+from wizard.flow.inventory.machine_lists import read_machine_list
 from wizard.importers.read_inventory import import_files
+from wizard.model.values.text import ENGLISH
 from wizard.model.values.units import GIB
 from wizard.tender.importer.read import read_requirements
 
@@ -122,3 +124,16 @@ def test_other_sheets_with_requirements_are_listed(tmp_path: Path) -> None:
     }
     requirement_list = read_requirements(write_workbook(tmp_path / "list.xlsx", sheets))
     assert [sheet.sheet for sheet in requirement_list.sheets] == ["Server", "Netz", "Server (Kopie)"]
+
+
+@pytest.mark.parametrize("headings", ["vSockets,vCPUs per socket", "vSockets,Cores per Socket", "Sockets,Width"])
+@pytest.mark.parametrize("place", [0, -1], ids=["first question first", "last question first"])
+def test_the_offered_answers_multiply_sockets_and_cores(tmp_path: Path, headings: str, place: int) -> None:
+    path = write_list(tmp_path, f"Name,{headings},RAM GB,Disk GB\napp,2,4,16,100\ndb,4,2,64,500\nweb,1,2,4,50\n")
+    machines = read_machine_list(path.name, lambda answers: import_files([path], ENGLISH, answers))
+    while machines.open_questions:
+        question = machines.open_questions[place]
+        choice = next(choice for choice in question.choices if choice.field in ("sockets", "cores_per_socket"))
+        machines = machines.reread(machines.choose_answer(question, choice))
+    assert machines.inventory is not None
+    assert machines.inventory.totals.vcpus == 18

@@ -63,6 +63,19 @@ def choose_cpu_column(columns: ColumnDetection, candidates: Sequence[int]) -> li
     return processors if is_pair else list(candidates)
 
 
+def possible_cpu_fields(columns: ColumnDetection, column: int) -> list[str]:
+    """Return what an unread column of counts may be in a list without vCPUs, the most likely first."""
+    names_sockets = _has_word(columns, column, "socket")
+    if names_sockets and not _is_per_cpu(columns, column) and not columns.columns_for("sockets"):
+        return ["sockets"]
+    if columns.columns_for("cores_per_socket"):
+        return ["sockets", "vcpus"]
+    if names_sockets:
+        return ["cores_per_socket", "vcpus"]
+    has_sockets = any(_has_word(columns, other, "socket") for other in range(len(columns.table.header)))
+    return ["vcpus", "cores_per_socket"] if has_sockets else ["vcpus"]
+
+
 def _is_plain(columns: ColumnDetection, column: int) -> bool:
     """Whether a heading is only about CPUs and cores, unlike “Target cores”."""
     return _PLAIN_WORDS.issuperset(split_words(columns.heading(column)))
@@ -86,7 +99,10 @@ def _find_pair(columns: ColumnDetection) -> tuple[int, int] | None:
         return None if cpus is None else (cpus, vcpus)
     totals = [column for column in plain if _has_word(columns, column, "total")]
     named_cores = [column for column in (*plain, *free) if _has_word(columns, column, "cores")]
-    candidates = [*totals, *cores, *named_cores]
+    per_socket = [
+        column for column in free if _has_word(columns, column, "per") and _has_word(columns, column, "socket")
+    ]
+    candidates = [*totals, *cores, *named_cores, *per_socket]
     cpus = sockets if vcpus is None else vcpus
     if cpus is None or not candidates:
         return None
