@@ -28,11 +28,12 @@ from wizard.importers.columns.headings import (
 )
 from wizard.importers.columns.pdf_table import read_pdf_table
 from wizard.importers.columns.price_columns import is_item_header, with_likely_columns, with_quote_columns
-from wizard.importers.columns.rows import is_total_row, locate_header, repeats_header
+from wizard.importers.columns.rows import is_total_row, repeats_header
 from wizard.importers.files import tables
 from wizard.importers.files.pdf_text import is_pdf
 from wizard.importers.files.tables import Cell, RawTable
 from wizard.importers.price_terms import note_on_own_currencies, read_terms
+from wizard.importers.quotes.further_tables import join_further_tables, locate_first_header
 from wizard.model.imported.column_meanings import cell_as_text
 from wizard.model.imported.price_list import PriceList, PriceRow, PriceTable
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
@@ -67,7 +68,11 @@ def open_price_list(
         If the file cannot be read, or holds no rows.
     """
     overrides = overrides or PriceMapping()
-    sheets = _read_sheets(path)
+
+    def columns_of(table: RawTable) -> Mapping[PriceField, str]:
+        return _propose_mapping(table, _saved_mapping(table, saved), PriceMapping()).columns
+
+    sheets = [join_further_tables(sheet, columns_of) for sheet in _read_sheets(path)]
     chosen = overrides.sheet or _remembered_sheet(sheets, saved)
     table = _join_sheets([sheet for sheet in sheets if sheet.name == chosen] or sheets, saved)
     if not table.header and not table.surroundings:
@@ -302,11 +307,11 @@ def _read_sheets(path: Path) -> list[RawTable]:
 
 
 def _from_header(sheet: RawTable) -> RawTable:
-    located = locate_header(sheet, count_price_fields)
+    located = locate_first_header(sheet, count_price_fields)
     if count_price_fields(located.header) > 1 or is_item_header(located.header):
         return located
     # Below a title, “Description, Qty, Price incl. VAT” has too few known headings to stand out.
-    return locate_header(sheet, _count_item_headings)
+    return locate_first_header(sheet, _count_item_headings)
 
 
 def _count_item_headings(headings: Sequence[str]) -> int:

@@ -21,7 +21,7 @@ _SAMPLE_ROWS: Final = 200
 _MAX_HEADING_WORDS: Final = 5
 _MIN_DESCRIPTION_WORDS: Final = 2.5
 """A description has more words than this on average, and a part number fewer."""
-_QUOTE_HEADINGS: Final[Mapping[PriceField, tuple[str, ...]]] = {
+QUOTE_HEADINGS: Final[Mapping[PriceField, tuple[str, ...]]] = {
     "quantity": normalise_all(QUOTE_WORDS["quantity"]),
     "extended": normalise_all(QUOTE_WORDS["extended"]),
 }
@@ -29,7 +29,7 @@ _QUOTE_HEADINGS: Final[Mapping[PriceField, tuple[str, ...]]] = {
 
 def is_quantity_heading(heading: str) -> bool:
     """Return whether a heading has a word for a quantity, as “Qty quoted” has; “Preis je Stück” is a price."""
-    has_word = not heading_words(heading).isdisjoint(_QUOTE_HEADINGS["quantity"])
+    has_word = not heading_words(heading).isdisjoint(QUOTE_HEADINGS["quantity"])
     return has_word and not QUOTE_PATTERNS["price"].search(heading)
 
 
@@ -46,7 +46,7 @@ def is_item_header(texts: Sequence[str]) -> bool:
 def with_quote_columns(table: RawTable, columns: Mapping[PriceField, str]) -> dict[PriceField, str]:
     """Return the columns with those that only a quote needs: the quantity and the amount of a row."""
     found = dict(columns)
-    for heading, meaning in zip(table.header, match_headings(table.header, _QUOTE_HEADINGS), strict=True):
+    for heading, meaning in zip(table.header, match_headings(table.header, QUOTE_HEADINGS), strict=True):
         if meaning is not None and heading not in columns.values():
             found.setdefault(meaning.field, heading)
     return found
@@ -84,6 +84,6 @@ def _is_price(heading: str, cells: list[str]) -> bool:
     """Return whether a column has amounts, under a heading with a word for the vendor's price and none for another."""
     words = heading_words(heading)
     others = {*PRICE_HEADINGS["list"], *PRICE_HEADINGS["selling"], *PRICE_HEADINGS["discount"]}
-    if words.isdisjoint(PRICE_HEADINGS["purchase"]) or not words.isdisjoint({*others, *_QUOTE_HEADINGS["extended"]}):
+    if words.isdisjoint(PRICE_HEADINGS["purchase"]) or not words.isdisjoint({*others, *QUOTE_HEADINGS["extended"]}):
         return False
     return all(any(map(str.isdigit, cell)) for cell in cells)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -25,7 +25,7 @@ def with_quote_layout(table: PriceTable) -> PriceTable:
         return _from_form(table)
     columns = dict(table.proposed.columns)
     free = [heading for heading in table.headings if heading.strip() and heading not in columns.values()]
-    quantity = columns.get("quantity") or next(filter(is_quantity_heading, free), None)
+    quantity = columns.get("quantity") or next(filter(is_quantity_heading, free), None) or _factor_heading(table, free)
     if quantity is None:
         return table
     columns["quantity"] = quantity
@@ -33,6 +33,25 @@ def with_quote_layout(table: PriceTable) -> PriceTable:
         columns = {field: heading for field, heading in columns.items() if heading != amounts}
         columns["extended"] = amounts
     return replace(table, proposed=table.proposed.model_copy(update={"columns": columns}))
+
+
+def _factor_heading(table: PriceTable, free: Sequence[str]) -> str | None:
+    """Return the column of whole numbers that, times the price, gives the amount of every row."""
+    columns = table.proposed.columns
+    if "extended" not in columns or "purchase" not in columns:
+        return None
+    rows = [dict(zip(table.headings, cells, strict=False)) for _, cells in table.cells[:_SAMPLE_ROWS]]
+    items = [row for row in rows if parse_amount(row.get(columns["purchase"], ""))]
+
+    def is_factor(heading: str, row: Mapping[str, Cell]) -> bool:
+        count = parse_quantity(row.get(heading, "")) or 0
+        price = parse_amount(row[columns["purchase"]]) or ZERO
+        return count > 0 and adds_up(count * price, parse_amount(row.get(columns["extended"], "")), count)
+
+    for heading in free[:_MAX_COLUMNS]:
+        if items and all(is_factor(heading, row) for row in items):
+            return heading
+    return None
 
 
 def _amount_heading(table: PriceTable, free: Sequence[str], quantity: str) -> str | None:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
-from itertools import filterfalse, islice, takewhile
+from itertools import filterfalse, islice, pairwise, takewhile
 from typing import Final, NamedTuple
 
 from wizard.checkpoint import with_checkpoints
@@ -86,6 +86,13 @@ class QuoteRow:
         return ZERO if self.is_optional else (self.price or ZERO) * self.count
 
 
+class _TableStart(NamedTuple):
+    """The number of items and of sums above a row of headings."""
+
+    row: int
+    sum: int
+
+
 class QuoteRows(NamedTuple):
     """The rows of a quote, and a block with what applies to all of them."""
 
@@ -101,7 +108,7 @@ def read_rows(table: PriceTable, yearly: Container[str] = ()) -> QuoteRows:
     text = "\n".join((*map(" ".join, (*table.surroundings, table.headings)), *reader.other_text))
     # A summary outside the table may cover more than the table's own sum does.
     summary = list(filter(None, map(labelled_amount, table.surroundings)))
-    total = net_total(summary) or net_total(reader.sums)
+    total = net_total(summary) or reader.total()
     states_net = any(stated.kind in ("net", "tax", "included tax") for stated in reader.sums)
     if not states_net and QUOTE_PATTERNS["gross_prices"].search(text):
         total = None
@@ -173,6 +180,7 @@ class _RowReader:
         self._may_have_unknown_tax = False
         self._taxed_rows: int | None = None
         """The number of rows above the last gross total."""
+        self._table_starts = [_TableStart(0, 0)]
         self.sums: list[LabelledAmount] = []
         self.last_days: list[date] = []
         self.other_text: list[str] = []
@@ -203,6 +211,23 @@ class _RowReader:
             self.last_days += parse_dates(str(fields.get("valid_until", "")).partition("T")[0])
         elif tuple(cells) != self._table.headings:
             self._add_note(row.lines or [text], text)
+        else:
+            self._table_starts.append(_TableStart(len(self._rows), len(self.sums)))
+
+    def total(self) -> Decimal | None:
+        """Return the net total: the last one, or that of all tables if each states only its own."""
+        last = net_total(self.sums)
+        starts = [*self._table_starts, _TableStart(len(self._rows), len(self.sums))]
+        own_totals = []
+        for start, end in pairwise(starts):
+            has_items = any(not row.is_optional for row in self._rows[start.row : end.row])
+            if has_items and (own := net_total(self.sums[start.sum : end.sum])):
+                own_totals.append(own)
+        if last is None or not own_totals or len(self._table_starts) == 1:
+            return last
+        # “Net total” below the last table may be that table's or the whole quote's.
+        amount = sum(row.amount or row.net for row in self._rows if not row.is_optional)
+        return min(last, sum(own_totals, ZERO), key=lambda total: abs(total - amount))
 
     def _changes_total(self, stated: LabelledAmount) -> bool:
         """Below a sum, any amount of money may change the total. It must not be lost for want of a column."""
