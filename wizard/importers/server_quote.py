@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from wizard.importers.columns.amounts import is_money
-from wizard.importers.columns.headings import QUOTE_PATTERNS, QUOTE_WORDS
+from wizard.importers.columns.headings import QUOTE_PATTERNS
 from wizard.importers.price_list import open_price_list
+from wizard.importers.quotes.accessories import WARRANTY, listed_warranty
 from wizard.importers.quotes.contents import (
     ESSENTIAL_KINDS,
     MIN_UNKNOWN_CONTENTS,
@@ -26,7 +27,6 @@ from wizard.importers.quotes.contents import (
 from wizard.importers.quotes.layout import with_quote_layout
 from wizard.importers.quotes.rows import QuoteRow, QuoteRows, read_rows
 from wizard.model.imported.price_list import PriceTable
-from wizard.model.parts.article import ACCESSORIES, Accessory
 from wizard.model.parts.catalogue import MAX_CONTENT_COUNT, MAX_CONTENTS, ServerContent
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.parts.server_quote import ServerQuote
@@ -45,7 +45,6 @@ _MAX_MODULE_TYPES = 2
 _FACTORY = re.compile(r"^factory integrated$", re.IGNORECASE)
 _LINE = re.compile(r"(?:(\d{1,9})(?: ?[x×*] |\t| ?×))? *(.*?)(?: *\[([^\[\]]{1,100})\])?")
 """The quantity, description and part number in “2 x 32GB RDIMM [370-AGZP]”; only the description is needed."""
-_WARRANTY = re.compile(QUOTE_WORDS["warranty"][0], re.IGNORECASE)
 
 
 class _Block(NamedTuple):
@@ -104,7 +103,7 @@ def read_quote_table(table: PriceTable) -> tuple[ServerQuote, ...]:
         return (_server_in_text(table, read.terms),)
     if len(blocks) > _MAX_BLOCKS:
         raise FileFault(table.file, [too_long])
-    terms = replace(read.terms, notes=(*read.terms.notes, *_notes_on_rows(blocks, servers, read.rows)))
+    terms = replace(read.terms, notes=(*table.notes, *read.terms.notes, *_notes_on_rows(blocks, servers, read.rows)))
     places = {row: place for place, row in enumerate(read.rows)}
     return tuple(_build_quote(block, replace(terms, row=places[block.head])) for block in blocks)
 
@@ -318,14 +317,11 @@ def _build_quote(block: _Block, terms: ServerQuote) -> ServerQuote:
 
 def with_contents(quote: ServerQuote, contents: Sequence[ServerContent]) -> ServerQuote:
     """Return a block as a server with these contents, and with the warranty that they or its name state."""
-    texts = [content.text for content in contents]
-    warranties = filter(None, map(_WARRANTY.search, (quote.name, *texts)))
-    services = filter(is_warranty, texts)
     return replace(
         quote,
-        name=" ".join(_WARRANTY.sub("", quote.name).rpartition(" : ")[2].split()).strip(" -–,") or quote.number,
+        name=" ".join(WARRANTY.sub("", quote.name).rpartition(" : ")[2].split()).strip(" -–,") or quote.number,
         contents=tuple(map(with_counted_ports, contents)),
-        warranty=next((match[1].strip() for match in warranties), "") or next(services, ""),
+        warranty=listed_warranty(quote.name, [content.text for content in contents]),
     )
 
 
@@ -368,13 +364,3 @@ def parse_contents(text: str) -> tuple[ServerContent, ...]:
 def format_contents(contents: Sequence[ServerContent]) -> str:
     """Return contents in the form that :func:`parse_contents` reads."""
     return "\n".join(f"{row.count} × {row.text}" + (f" [{row.number}]" if row.number else "") for row in contents)
-
-
-def listed_accessories(contents: Sequence[ServerContent]) -> tuple[Accessory, ...]:
-    """Return the accessories that the contents name."""
-    texts = [row.text.casefold() for row in contents if not re.match(r"(?:no|without|ohne|keine?) ", row.text.lower())]
-    return tuple(
-        accessory
-        for accessory in ACCESSORIES
-        if any(re.search(rf"\b(?:{word})\b", text) for word in QUOTE_WORDS.get(accessory, ()) for text in texts)
-    )

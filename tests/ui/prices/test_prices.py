@@ -541,3 +541,19 @@ def test_a_long_part_name_is_not_elided(open_window: OpenWindow) -> None:
     name = "RI SATA 3.84TB (PM893/5400 PRO class)"
     (index,) = model.match(model.index(0, 1), Qt.ItemDataRole.DisplayRole, name, 1, Qt.MatchFlag.MatchContains)
     assert painter.shaped_text(index.data(), view.columnWidth(1), numeric=False).text() == index.data()
+
+
+@pytest.mark.slow
+def test_the_window_names_the_estimate_that_remains_after_an_import(open_window: OpenWindow, tmp_path: Path) -> None:
+    path = tmp_path / "servers.csv"
+    row = "EX-1;1U server, one EPYC 8004/8005, 10x 2.5in, incl. 2x PSU, iDRAC9, without rails;2790"
+    path.write_text(f"SKU;Description;Selling price\n{row}\n", encoding="utf-8")
+    person = open_window(app.build_services())
+    person.session.open(read_project(Path("tests/data/deals/branch-shop.json")), None)
+    person.wait()
+    person.window.tools.open_price_list(path, for_one_list=True)
+    person.settle(person.window.tools.current)
+    person.click(person.found(QPushButton, "use-prices"))
+    person.wait()
+    note = "Up to 600.00 EUR per server is still estimated for rails and warranty (1 server model)."
+    person.qtbot.waitUntil(lambda: note in person.words(person.window))

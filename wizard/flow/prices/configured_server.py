@@ -19,8 +19,8 @@ from wizard.flow.prices.products import part_id_from
 from wizard.importers.part_attributes import read_accessory
 from wizard.importers.part_descriptions import describe_part
 from wizard.importers.part_vocabulary import normalise_description
+from wizard.importers.quotes.accessories import listed_accessories
 from wizard.importers.quotes.contents import is_warranty
-from wizard.importers.server_quote import listed_accessories
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import (
     MAX_CONTENT_COUNT,
@@ -142,12 +142,12 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
         families = tuple(dict.fromkeys((*draft.values.get("cpu_families", ()), family)))
         draft = with_cpu_families(draft.with_values({"cpu_families": None}), families, catalogue)
         draft = replace(draft, doubtful=tuple(name for name in draft.doubtful if name != "cpu_families"))
-    supplies = (row.text for row in quote.contents if "supplies" in listed_accessories([row]))
+    supplies = (row.text for row in quote.contents if "supplies" in listed_accessories([row.text]))
     watts = (read_accessory("supplies", normalise_description(text)).get("watts") for text in supplies)
     values = {
         "memory_type": installed.get("memory", {}).get("type"),
         "supply_watts": tuple(filter(None, watts)),
-        "includes": listed_accessories((ServerContent(text=quote.name[:300] or "-"), *quote.contents)),
+        "includes": listed_accessories([quote.name, *(row.text for row in quote.contents)]),
     }
     stated_values = {name: value for name, value in values.items() if value}
     draft = draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})

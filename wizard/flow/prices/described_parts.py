@@ -13,6 +13,7 @@ from wizard.flow.prices.products import ClassMatcher
 from wizard.importers.part_attributes import split_bay_groups
 from wizard.importers.part_descriptions import describe_part, model_words
 from wizard.importers.part_vocabulary import MAX_LENGTH, attribute_value
+from wizard.importers.quotes.accessories import split_clauses
 from wizard.model.parts.catalogue import OPTION_LISTS, Catalogue, DriveForm, Part
 from wizard.model.parts.part_description import PartDescription
 from wizard.model.parts.servers import Server
@@ -293,7 +294,7 @@ def _stated_of_server(described: PartDescription, text: str) -> dict[str, Any]:
     values["pcie_slots"] = sum(map(int, _PCIE_SLOTS.findall(text.casefold())))
     values["server_maker"] = described.server_maker
     values["needs_drive_cage"] = described.is_built_to_order
-    if watts := _whole(_SUPPLY_WATTS, text):
+    if watts := _whole(_SUPPLY_WATTS, ", ".join(split_clauses(text).included)):
         values |= {"supply_watts": (watts,), "includes": ("supplies",)}
     if described.bays:
         values["bays"] = _stated_bays(described, text.casefold())

@@ -13,6 +13,7 @@ from wizard.checkpoint import with_checkpoints
 from wizard.flow.prices.articles import normalise_name, row_key, with_part_fields
 from wizard.flow.prices.currencies import in_currency_of_first_list
 from wizard.flow.prices.import_state import ImportState
+from wizard.flow.prices.included import describe_remaining_estimates
 from wizard.flow.prices.row_matching import import_row, known_names, match_rows, propose_matches
 from wizard.flow.prices.row_prices import (
     price_amounts,
@@ -172,7 +173,8 @@ def apply_price_list(catalogue: Catalogue, prices: PriceList, on: date) -> tuple
     )
     if not state.new_prices:
         return catalogue, report
-    return with_listed_parts(_updated_catalogue(state), mapping, list(state.new_prices), missing), report
+    updated = with_listed_parts(_updated_catalogue(state), mapping, list(state.new_prices), missing)
+    return updated, replace(report, estimates=describe_remaining_estimates(updated, state.new_prices))
 
 
 def _notes_on_terms(prices: PriceList) -> Iterator[Text]:

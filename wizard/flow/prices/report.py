@@ -30,7 +30,7 @@ def price_report_lines(report: PriceReport, language: Language) -> Iterator[str]
         changed=report.changed,
         untouched=report.untouched,
     ).render(language)
-    for note in (*report.currency_notes, report.lacks, *report.notes):
+    for note in (*report.currency_notes, report.lacks, report.estimates, *report.notes):
         if note is not None:
             yield note.render(language)
     if report.missing is not None:

@@ -15,6 +15,7 @@ from wizard.flow.prices.articles import article_fields, is_different_product, no
 from wizard.flow.prices.currencies import comparison_factor, is_known_currency
 from wizard.flow.prices.field_labels import field_label
 from wizard.flow.prices.import_state import ImportState
+from wizard.flow.prices.included import read_included
 from wizard.flow.prices.new_parts import NEW_PART, NewParts
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.products import (
@@ -30,7 +31,7 @@ from wizard.flow.prices.selection import query_price, unusual_price
 from wizard.importers.part_descriptions import describe_part
 from wizard.model.imported.price_list import PartQuestion, PriceRow, ProposedMatch, TakenPrice
 from wizard.model.labels.names import join_texts
-from wizard.model.parts.catalogue import Catalogue, Drive, Part, Price, Subscription
+from wizard.model.parts.catalogue import Catalogue, Drive, Part, Platform, Price, Subscription
 from wizard.model.parts.price_mapping import PriceMapping
 from wizard.model.values.money import ZERO, to_cents
 from wizard.model.values.text import Text
@@ -265,7 +266,22 @@ def _take_price(state: ImportState, row: PriceRow, part: Part, price: Price) -> 
     if is_different:
         message = Text("replaces product {number}: re-enter what is included with it", number=part.number or part.ean)
         state.add_problem(row, "contradiction", message, taken=True)
+    if isinstance(part, Platform):
+        _take_included(state, row, part)
     return True
+
+
+def _take_included(state: ImportState, row: PriceRow, server: Platform) -> None:
+    """Give a server the accessories and the warranty that its row names, so that they are not charged again."""
+    fields = state.articles[server.id]
+    included = read_included(cast("Platform", with_part_fields(server, **fields)), row.text)
+    stated = {"includes": included.accessories, "warranty": included.warranty}
+    if server.id in state.products:
+        state.products[server.id] = with_part_fields(server, **stated)
+    else:
+        fields.update(stated)
+    if included.remarks:
+        state.add_problem(row, "contradiction", join_texts(included.remarks, "; "), taken=True)
 
 
 def _price_cables_of_same_name(state: ImportState, row: PriceRow, part: Part, price: Price) -> None:

@@ -26,8 +26,9 @@ from wizard.flow.prices.products import part_id_from
 from wizard.flow.project.quoted_nodes import offer_quoted_nodes
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
 from wizard.flow.sizing import Sizer
+from wizard.importers.quotes.accessories import listed_accessories
 from wizard.importers.quotes.contents import is_server_service
-from wizard.importers.server_quote import listed_accessories, with_contents
+from wizard.importers.server_quote import with_contents
 from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart
 from wizard.model.inputs.offer_terms import OfferTerms, OwnPosition, SizedEdit
 from wizard.model.inputs.project import Project
@@ -102,7 +103,7 @@ def recognise_block(quote: ServerQuote, catalogue: Catalogue) -> ConfiguredServe
     draft = draft_part(quote.name, catalogue)
     if draft is None or draft.group not in _NETWORK_ROLES:
         return ConfiguredServer(quote, PartDraft("accessories"), {})
-    includes = listed_accessories([ServerContent(text=quote.name[:300])]) if draft.group == "switches" else ()
+    includes = listed_accessories([quote.name]) if draft.group == "switches" else ()
     return ConfiguredServer(quote, draft.with_values({"includes": includes or None}), {})
 
 

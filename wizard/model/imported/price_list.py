@@ -204,3 +204,5 @@ class PriceReport:
     """The new parts that a design could use, and that the user has to complete."""
     missing: Text | None = None
     """The parts that earlier lists of this layout had, and this one lacks."""
+    estimates: Text | None = None
+    """What an offer still adds to the imported servers for accessories and warranty."""
