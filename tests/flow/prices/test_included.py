@@ -37,6 +37,8 @@ def import_server(words, catalogue=None, number="EX-1"):
         (", with PSU, rails not included, iDRAC9 (optional)", "supplies", "", "850"),
         (", mit Netzteil, Schienen nicht inklusive, 5 Jahre Garantie optional", "supplies", "", "850"),
         (" (without rails), with PSU", "supplies", "", "850"),
+        (", with PSU, IPMI licence", "supplies management", "", "600"),
+        (", mit Netzteil, IPMI", "supplies", "", "850"),
         (", excl. 3 years warranty", "", "", "1,250"),
     ],
 )
