@@ -11,9 +11,9 @@ from tests.support.estates import vm
 from tests.support.importers.imported_projects import project_with_standby
 from tests.support.importers.inventories import build_inventory
 from tests.support.ui.waiting import wait_while
-from wizard.flow.inventory.standby_vms import standby_coverage
+from wizard.flow.inventory.vm_choice import standby_coverage
 from wizard.persistence.projects import project_text
-from wizard.ui.sites.standby_dialog import StandbyVmsDialog
+from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 
 pytestmark = needs_peak_memory
 
@@ -58,8 +58,8 @@ def test_choosing_among_10000_vms(hand):
     guests = [vm(f"vm{n:05}", 1 + n % 2, 2 + n % 3, 10 + n % 20, used=5) for n in range(scaled(10_000, 12))]
     window = hand.window
     window.session.open(project_with_standby(build_inventory(*guests)), None)
-    hand.do("open the dialog", lambda: StandbyVmsDialog(window.session, window).open())
-    dialog = window.findChild(StandbyVmsDialog)
+    hand.do("open the dialog", lambda: VmChoiceDialog(window.session, window).open())
+    dialog = window.findChild(VmChoiceDialog)
     hand.do("filter: the first key", lambda: dialog.filter_edit.setText("v"))
     hand.do("untick all", dialog.untick_all.click)
     hand.do("tick all", dialog.tick_all.click)
@@ -69,7 +69,7 @@ def test_choosing_among_10000_vms(hand):
     assert wait_while(lambda: dialog.pricer.busy)
     hand.do("apply", dialog.apply_button.click)
     assert standby_coverage(window.session.project).left_out == sum("9" in guest.name for guest in guests)
-    dialog = StandbyVmsDialog(window.session, window)
+    dialog = VmChoiceDialog(window.session, window)
     dialog.tick_all.click()
     hand.do("apply before the price is known", dialog.apply_button.click)
     hand.print()

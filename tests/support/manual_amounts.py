@@ -25,7 +25,7 @@ from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.failure_levels import price_level
 from wizard.flow.scenarios.price_gaps import find_price_gap
 from wizard.flow.scenarios.site_choices import row_change
-from wizard.flow.scenarios.standby_price import price_standby_vms
+from wizard.flow.scenarios.vm_choice_price import price_vm_choice
 from wizard.flow.self_assessment.result import assess_choices
 from wizard.flow.today.choices import with_basis
 from wizard.flow.today.hardware_ways import with_way
@@ -82,7 +82,7 @@ def sites():
     web_and_applications = frozenset({0, 1})
     for key in ("hourly", "mirror"):
         standby = Deal(rows[key].project)
-        amounts.append(price_standby_vms(standby.pricer, web_and_applications, ENGLISH).change.total_net)
+        amounts.append(price_vm_choice(standby.pricer, web_and_applications, ENGLISH).change.total_net)
     branches = Deal(tutorial.with_branches(deal.project, ENGLISH))
     restart = price_restart(("Branch",), branches.pricer, wanted=True)
     return [*amounts, branches.total, price_per_branch(branches.offer, "Branch"), restart.difference_net]

@@ -26,11 +26,11 @@ from wizard.ui.files.autosave import OrphanedAutosave
 from wizard.ui.files.dialogs import Dialogs
 from wizard.ui.files.list_dialog import ImportReviewDialog
 from wizard.ui.help.bug_report import BugReportDialog
+from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 from wizard.ui.offer.items.side_cards import SidePanel
 from wizard.ui.pages.design import RecommendationPage
 from wizard.ui.pages.offer import OfferPage
 from wizard.ui.shell.window import MainWindow
-from wizard.ui.sites.standby_dialog import StandbyVmsDialog
 from wizard.ui.state.services import error_lines
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import tr
@@ -152,7 +152,7 @@ def show_standby_dialog(window: MainWindow) -> Iterator[tuple[str, QWidget]]:
     session = window.session
     before = session.project
     session.apply_change(with_site_layout(before, "standby", i18n.current_language()), Text("Sites"))
-    dialog = StandbyVmsDialog(session, window)
+    dialog = VmChoiceDialog(session, window)
     dialog.open()
     wait_while(lambda: session.busy or dialog.pricer.busy)
     QApplication.processEvents()

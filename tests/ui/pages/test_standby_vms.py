@@ -10,18 +10,18 @@ from tests.support.ui.fakes import Answers
 from tests.support.ui.person import displayed_text
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
-from wizard.ui.sites.standby_dialog import StandbyVmsDialog
-from wizard.ui.sites.standby_line import StandbyVmsLine
+from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
+from wizard.ui.inventory.vm_choice_line import VmChoiceLine
 
 pytestmark = pytest.mark.slow
 
 
 def open_dialog(person):
-    line = StandbyVmsLine(person.session)
+    line = VmChoiceLine(person.session)
     line.setParent(person.window)
     line.refresh()
     line.button.click()
-    dialog = person.window.findChild(StandbyVmsDialog)
+    dialog = person.window.findChild(VmChoiceDialog)
     dialog.activateWindow()
     assert wait_while(lambda: not dialog.isActiveWindow())
     return line, dialog

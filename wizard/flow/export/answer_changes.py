@@ -71,7 +71,7 @@ def describe_customer_changes(
     With ``has_site_rows``, the offer says elsewhere which sites were added or removed.
     """
     # This loads the importers, which a first offer does not need.
-    from wizard.flow.export.standby_changes import describe_coverage_change, differ_only_in_coverage
+    from wizard.flow.export.coverage_changes import describe_coverage_change, differ_only_in_coverage
 
     coverage = tuple(describe_coverage_change(before, after))
     if differ_only_in_coverage(before, after):

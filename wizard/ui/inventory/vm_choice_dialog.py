@@ -9,14 +9,14 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.standby_vms import StandbyList, VmKey, count_vms, with_vms_left_out
-from wizard.flow.scenarios.standby_price import STANDBY_VMS_TITLE, StandbyPrice, price_standby_vms
+from wizard.flow.inventory.vm_choice import VmKey, VmList, count_vms, with_vms_left_out
+from wizard.flow.scenarios.vm_choice_price import STANDBY_VMS_TITLE, VmChoicePrice, price_vm_choice
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer
 from wizard.model.values.text import Language
 from wizard.ui.inventory.regroup import apply_regrouping
+from wizard.ui.inventory.vm_choice_table import VmChoiceTable
 from wizard.ui.runtime.exception_guard import guard_exceptions
-from wizard.ui.sites.standby_table import StandbyTable
 from wizard.ui.state.pricer import BackgroundPricer
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n, screen_reader
@@ -30,11 +30,11 @@ _FILTER_WIDTH: Final = 240
 _KEYS_TO_TABLE: Final = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Down)
 
 
-def _price(pricer: ChangePricer, left_out: frozenset[VmKey], language: Language) -> Iterator[StandbyPrice]:
-    yield price_standby_vms(pricer, left_out, language)
+def _price(pricer: ChangePricer, left_out: frozenset[VmKey], language: Language) -> Iterator[VmChoicePrice]:
+    yield price_vm_choice(pricer, left_out, language)
 
 
-class StandbyVmsDialog(QDialog):
+class VmChoiceDialog(QDialog):
     """Leaves the project unchanged until Apply, which is one undo step."""
 
     def __init__(self, session: Session, parent: QWidget) -> None:
@@ -43,10 +43,10 @@ class StandbyVmsDialog(QDialog):
         self.setWindowTitle(localise(STANDBY_VMS_TITLE))
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self._session = session
-        self._vms = StandbyList(session.project)
-        self.table = StandbyTable(self._vms)
+        self._vms = VmList(session.project)
+        self.table = VmChoiceTable(self._vms)
         self.table.ticks.checks_changed.connect(self._on_ticked)
-        self.pricer: BackgroundPricer[StandbyPrice | None] = BackgroundPricer(session, self._calculation, None, self)
+        self.pricer: BackgroundPricer[VmChoicePrice | None] = BackgroundPricer(session, self._calculation, None, self)
         self.pricer.priced.connect(self._on_priced)
         session.project_changed.connect(self._on_project_changed)
         session.assessed.connect(self._show_result)
@@ -125,12 +125,12 @@ class StandbyVmsDialog(QDialog):
     def _has_ticks(self) -> bool:
         return len(self.table.ticks.left_out) < len(self._vms.entries)
 
-    def _calculation(self, pricer: ChangePricer) -> Iterator[StandbyPrice]:
+    def _calculation(self, pricer: ChangePricer) -> Iterator[VmChoicePrice]:
         if not self._has_ticks():
             return iter(())
         return _price(pricer, self.table.ticks.left_out, i18n.current_language())
 
-    def _current_price(self) -> StandbyPrice | None:
+    def _current_price(self) -> VmChoicePrice | None:
         price = self.pricer.prices
         return price if price is not None and price.left_out == self.table.ticks.left_out else None
 
@@ -164,7 +164,7 @@ class StandbyVmsDialog(QDialog):
         show_text(self.warnings, "")
         show_text(self.other_changes, "")
 
-    def _show_price(self, price: StandbyPrice) -> None:
+    def _show_price(self, price: VmChoicePrice) -> None:
         if price.recovery is not None:
             self.summary.setText(f"{self.summary.text()} {localise(price.recovery)}")
         self.total.setText(localise(price.total))

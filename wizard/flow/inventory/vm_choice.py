@@ -39,7 +39,7 @@ def standby_coverage(project: Project) -> VmCoverage | None:
     return VmCoverage(covered, left_out)
 
 
-class StandbyEntry(NamedTuple):
+class VmEntry(NamedTuple):
     """The VMs behind one tick."""
 
     key: VmKey
@@ -51,12 +51,12 @@ class StandbyEntry(NamedTuple):
     group: GuestGroup
 
 
-def count_vms(entries: Iterable[StandbyEntry]) -> int:
+def count_vms(entries: Iterable[VmEntry]) -> int:
     """Return the number of VMs in some entries, counting every branch."""
     return sum(entry.branches * entry.vms_each for entry in entries)
 
 
-class StandbyList:
+class VmList:
     """The VMs that a project's standby site could take over. Those that already run there are not listed."""
 
     def __init__(self, project: Project) -> None:
@@ -65,9 +65,9 @@ class StandbyList:
         self.left_out = frozenset(entry.key for entry in self.entries if not entry.group.standby)
         self._search = VmSearch()
 
-    def find(self, text: str) -> Sequence[StandbyEntry]:
+    def find(self, text: str) -> Sequence[VmEntry]:
         """Return the entries that have every word in their name or site, or else in the details of their import."""
-        found: Sequence[StandbyEntry] = self.entries
+        found: Sequence[VmEntry] = self.entries
         for word in text.casefold().split():
             # The details are not shown, so “erp” must not also find every VM with an Enterprise Linux.
             keys = {entry.key for entry in self.entries if word in f"{entry.name} {entry.site}".casefold()}
@@ -105,12 +105,12 @@ class StandbyList:
             yield Text("VMs that already run at the standby site are not listed.")
 
 
-def _sort_key(entry: StandbyEntry) -> str:
+def _sort_key(entry: VmEntry) -> str:
     """Put whole rows first, in their own order. Single VMs follow by name, so that a split does not move them."""
     return entry.key.casefold() if isinstance(entry.key, str) else ""
 
 
-def _list_entries(project: Project) -> Iterator[StandbyEntry]:
+def _list_entries(project: Project) -> Iterator[VmEntry]:
     inventory = project.inventory or StoredInventory()
     vms = inventory.vms_by_name()
     standby_sites = site_names(project, "standby")
@@ -127,9 +127,9 @@ def _list_entries(project: Project) -> Iterator[StandbyEntry]:
             if is_averaged:
                 own_disk, _ = disk_size(vms[name], inventory.choices.storage)
                 disk = own_disk or disk
-            yield StandbyEntry(name, name, site, branches, 1, disk, group)
+            yield VmEntry(name, name, site, branches, 1, disk, group)
         if group.count > len(names):
-            yield StandbyEntry(row, group.name, site, branches, group.count - len(names), group.disk, group)
+            yield VmEntry(row, group.name, site, branches, group.count - len(names), group.disk, group)
 
 
 def _single_vms(group: GuestGroup, vms: Mapping[str, SourceVm]) -> list[str]:

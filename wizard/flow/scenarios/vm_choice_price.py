@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final, NamedTuple
 
-from wizard.flow.inventory.standby_vms import VmKey, with_vms_left_out
+from wizard.flow.inventory.vm_choice import VmKey, with_vms_left_out
 from wizard.flow.project.site_layout import SITE_RTO_PATH
 from wizard.flow.results.sites import layout_obstacle
 from wizard.flow.scenarios.redesign import describe_lost_price, meets_budget
@@ -24,7 +24,7 @@ from wizard.model.values.text import Language, Text
 STANDBY_VMS_TITLE: Final = Text("VMs for the standby site")
 
 
-class StandbyPrice(NamedTuple):
+class VmChoicePrice(NamedTuple):
     """A priced choice in words. With an obstacle, it has no other text."""
 
     left_out: frozenset[VmKey]
@@ -36,7 +36,7 @@ class StandbyPrice(NamedTuple):
     other_changes: Text | None = None
 
 
-def price_standby_vms(pricer: ChangePricer, left_out: frozenset[VmKey], language: Language) -> StandbyPrice:
+def price_vm_choice(pricer: ChangePricer, left_out: frozenset[VmKey], language: Language) -> VmChoicePrice:
     """Price the project whose standby site takes over all VMs but these."""
     apply = partial(with_vms_left_out, left_out=left_out, language=language)
     change = pricer.price(Change("standby-vms", STANDBY_VMS_TITLE, apply))
@@ -44,8 +44,8 @@ def price_standby_vms(pricer: ChangePricer, left_out: frozenset[VmKey], language
     row = selected_rows(change.project, design)[-1]
     obstacle = layout_obstacle(change, is_mirror=row == "mirror")
     if design is None or obstacle is not None:
-        return StandbyPrice(left_out, change, obstacle)
-    return StandbyPrice(
+        return VmChoicePrice(left_out, change, obstacle)
+    return VmChoicePrice(
         left_out,
         change,
         total=_describe_total(change, pricer),

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterator
 
 from wizard.flow.inventory.regrouping import DERIVED_FIELDS
-from wizard.flow.inventory.standby_vms import StandbyList, standby_coverage
+from wizard.flow.inventory.vm_choice import VmList, standby_coverage
 from wizard.flow.project.site_layout import site_names
 from wizard.model.inputs.project import Project
 from wizard.model.values.text import Text
@@ -54,6 +54,6 @@ def _vms_without_choice(project: Project) -> Counter[Hashable]:
         # The choice can split or merge imported rows, which gives them other names and averages.
         ignored = {"standby", *DERIVED_FIELDS} if group.members else {"standby"}
         figures[id(group)] = group.model_dump_json(exclude=ignored)
-    for entry in StandbyList(project).entries:
+    for entry in VmList(project).entries:
         vms[entry.name, entry.disk, figures[id(entry.group)]] += entry.vms_each
     return vms

@@ -8,8 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QStyledItemDelegate
 
-from wizard.flow.inventory.standby_vms import StandbyEntry, StandbyList
-from wizard.flow.scenarios.standby_price import STANDBY_VMS_TITLE
+from wizard.flow.inventory.vm_choice import VmEntry, VmList
+from wizard.flow.scenarios.vm_choice_price import STANDBY_VMS_TITLE
 from wizard.model.labels.names import site_label
 from wizard.model.values.text import Text
 from wizard.ui.models.records import CHECK_COLUMN, CheckableRecordsModel, RecordColumn
@@ -18,13 +18,13 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.tables.records import RecordsTable
 
 
-def _format_count(entry: StandbyEntry) -> str:
+def _format_count(entry: VmEntry) -> str:
     return site_label(tr("{n:number}", n=entry.vms_each), entry.branches)
 
 
-def _columns(entries: Sequence[StandbyEntry]) -> list[RecordColumn[StandbyEntry]]:
+def _columns(entries: Sequence[VmEntry]) -> list[RecordColumn[VmEntry]]:
     language = i18n.current_language()
-    columns: list[RecordColumn[StandbyEntry]] = [
+    columns: list[RecordColumn[VmEntry]] = [
         RecordColumn(Text("Name"), lambda entry: entry.name or tr("unnamed VMs")),
         RecordColumn(Text("VMs"), _format_count, 80, numeric=True),
         RecordColumn(Text("vCPU"), lambda entry: str(entry.group.vcpus), 62, numeric=True),
@@ -36,22 +36,22 @@ def _columns(entries: Sequence[StandbyEntry]) -> list[RecordColumn[StandbyEntry]
     return columns
 
 
-class StandbyModel(CheckableRecordsModel[StandbyEntry]):
+class VmChoiceModel(CheckableRecordsModel[VmEntry]):
     """Holds the ticks of all entries, including those that the filter hides."""
 
-    def __init__(self, vms: StandbyList) -> None:
+    def __init__(self, vms: VmList) -> None:
         super().__init__(_columns(vms.entries))
         self.left_out = vms.left_out
 
-    def is_checked(self, row: StandbyEntry) -> bool:
+    def is_checked(self, row: VmEntry) -> bool:
         """Return whether the standby site takes over an entry's VMs."""
         return row.key not in self.left_out
 
-    def toggle(self, row: StandbyEntry) -> None:
+    def toggle(self, row: VmEntry) -> None:
         """Tick or untick one entry."""
         self.set_checked([row], is_checked=not self.is_checked(row))
 
-    def set_checked(self, entries: Iterable[StandbyEntry], *, is_checked: bool) -> None:
+    def set_checked(self, entries: Iterable[VmEntry], *, is_checked: bool) -> None:
         """Tick or untick several entries at once."""
         keys = {entry.key for entry in entries}
         if is_checked:
@@ -61,11 +61,11 @@ class StandbyModel(CheckableRecordsModel[StandbyEntry]):
         self._on_checks_changed()
 
 
-class StandbyTable(RecordsTable[StandbyEntry]):
+class VmChoiceTable(RecordsTable[VmEntry]):
     """Shows each check box in the cell of its name, so that screen readers announce them together."""
 
-    def __init__(self, vms: StandbyList) -> None:
-        ticks = StandbyModel(vms)
+    def __init__(self, vms: VmList) -> None:
+        ticks = VmChoiceModel(vms)
         super().__init__(localise(STANDBY_VMS_TITLE), ticks.columns, model=ticks)
         self.setObjectName("standby-vms")
         self.ticks = ticks

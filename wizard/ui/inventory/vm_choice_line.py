@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
-from wizard.flow.inventory.standby_vms import standby_coverage
-from wizard.ui.sites.standby_dialog import StandbyVmsDialog
+from wizard.flow.inventory.vm_choice import standby_coverage
+from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button, create_label
 
 
-class StandbyVmsLine(QWidget):
+class VmChoiceLine(QWidget):
     """Counts the VMs, and opens the dialog that chooses them. It is hidden without a standby site."""
 
     def __init__(self, session: Session) -> None:
@@ -36,6 +36,6 @@ class StandbyVmsLine(QWidget):
         self.setVisible(coverage is not None)
 
     def _open_dialog(self) -> None:
-        dialog = StandbyVmsDialog(self._session, self.window())
+        dialog = VmChoiceDialog(self._session, self.window())
         dialog.accepted.connect(self.refresh)
         dialog.open()
