@@ -161,6 +161,10 @@ def _gpus(data):
     groups.append(servers(1, name="lab", gpu={"cards": 1}, ha=False))
 
 
+def _without_backup(data):
+    data["workload"]["groups"].append(servers(2, name="Recorder", backup=False))
+
+
 def _dmz(data):
     data["workload"]["groups"].append(servers(4, name="Web", vcpus=2, memory="4 GiB", cluster="DMZ"))
 
@@ -185,6 +189,7 @@ FEATURES = {
     "vmware": lambda data: _keep(data, _hosts(data), hypervisor="vmware"),
     "delivered": _delivered,
     "GPUs": _gpus,
+    "without backup": _without_backup,
     "pin": _pin(vm_gbps=25),
     "site pins": _site_pins,
     "topology pin": _topology_pin,

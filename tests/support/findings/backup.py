@@ -280,7 +280,7 @@ BACKUP_PAIRS = [
     ),
     (
         ADVICE,
-        "Even at 10 Gbit/s, restoring all VMs takes *: decide which to restore first.",
+        "Even at 10 Gbit/s, a full restore takes *: decide which VMs to restore first.",
         ("cluster-shared", static_data_project(10, own_network=True)),
         ("cluster-shared", static_data_project(0.5, own_network=True)),
     ),
@@ -301,7 +301,7 @@ BACKUP_PAIRS = [
     # 200 guests of 100 GiB at 88 % of 1 Gbit/s take 54.2 h, 20 of them 5.4 h
     (
         WARNING,
-        "At 1 Gbit/s on the existing network, restoring all VMs takes more than a day. The backup server has 10 "
+        "At 1 Gbit/s on the existing network, a full restore takes more than a day. The backup server has 10 "
         "Gbit/s ports: switches of that speed would shorten the restore. A separate backup network includes them.",
         ("hci-ceph", {**SLOW_NETWORK, "workload": {"groups": [group(count=200, vcpus=1, memory="1 GiB")], "years": 0}}),
         ("hci-ceph", {**SLOW_NETWORK, "workload": {"groups": [group(count=20, vcpus=1, memory="1 GiB")], "years": 0}}),

@@ -17,6 +17,7 @@ from wizard.engine.topologies.restart_time import (
     restart_minutes,
 )
 from wizard.engine.topologies.zfs_replication import replication_interval_minutes, replication_transfer
+from wizard.model.results.backup_coverage import full_restore_title
 from wizard.model.results.design import Recovery, RecoveryPart
 from wizard.model.results.findings import Reason
 from wizard.model.values.text import Text
@@ -288,7 +289,9 @@ def _restore_parts(loss: Fraction, minutes: int, context: Context) -> tuple[Reco
     return (
         RecoveryPart("rpo", Text("Maximum time since the last backup"), loss * SECONDS_PER_MINUTE),
         RecoveryPart("rto", Text("Server repair"), repair * SECONDS_PER_MINUTE),
-        RecoveryPart("rto", Text("Restore of all VMs"), (minutes - repair) * SECONDS_PER_MINUTE),
+        RecoveryPart(
+            "rto", full_restore_title(context.demand.backed_up is not None), (minutes - repair) * SECONDS_PER_MINUTE
+        ),
     )
 
 
@@ -299,6 +302,8 @@ def _restore_minutes(source: RestoreSource, context: Context, ledger: Ledger) ->
         "minute": (SECONDS_PER_MINUTE, "s"),
     }
     title = Text("Server repair and restore of all VMs")
+    if context.demand.backed_up is not None:
+        title = Text("Server repair and restore of all backed-up VMs")
     if source.remote:
         return ledger.record_figure(
             "recovery.rto_minutes",

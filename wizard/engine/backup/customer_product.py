@@ -20,7 +20,7 @@ def check_backup_product(context: Context) -> Iterator[Finding]:
         product=backup.product,
         size=context.demand.backup_bytes,
     )
-    if context.demand.disk_bytes:
+    if context.demand.backup_bytes:
         yield context.finding(Level.ADVICE, "backup.product", text)
     if backup.tape or backup.removable or backup.s3 or backup.offsite != "none":
         text = Text("The requested backup copies are not included: {product} must make them.", product=backup.product)

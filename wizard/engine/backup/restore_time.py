@@ -12,14 +12,14 @@ from wizard.model.values.units import MINUTES_PER_HOUR, SECONDS_PER_MINUTE, ceil
 
 def flash_restore_hours(backup: BackupDesign, context: Context) -> Fraction:
     """Return the share of a full restore that the guests on flash take [h]."""
-    return _flash_share(context) * int(backup.restore_all_minutes) / MINUTES_PER_HOUR
+    return context.demand.backup_flash_share * int(backup.restore_all_minutes) / MINUTES_PER_HOUR
 
 
 def required_restore_rate(hours: Fraction | None, context: Context) -> int:
     """Return the rate of all backup servers together that keeps :func:`flash_restore_hours` in time [bytes/s]."""
     if hours is None:
         return 0
-    share = _flash_share(context)
+    share = context.demand.backup_flash_share
     if not share:
         return 0
     minutes = max(1, floor_exact(hours * MINUTES_PER_HOUR / share))
@@ -29,10 +29,3 @@ def required_restore_rate(hours: Fraction | None, context: Context) -> int:
 def restore_rate_rule(drive: Drive) -> str:
     """Return the id of the rule for the highest rate at which a server with these drives restores."""
     return "backup.rate_restore_hdd" if drive.kind == "hdd" else "backup.rate_restore_flash"
-
-
-def _flash_share(context: Context) -> Fraction:
-    demand = context.demand
-    if not demand.flash or not demand.disk_bytes:
-        return Fraction(0)
-    return Fraction(demand.flash.disk_bytes, demand.disk_bytes)

@@ -280,7 +280,7 @@ class _PoolsOfDrive:
 
 def _needs_second_pair(drive: Drive, max_groups: int, context: Context) -> bool:
     """Return whether one pair of these drives is too slow for the guests, and another one fits."""
-    many_guests = context.demand.guests > context.rules("backup.guests_per_disk_pair")
+    many_guests = context.demand.guests_with_backup > context.rules("backup.guests_per_disk_pair")
     return drive.kind == "hdd" and many_guests and max_groups > 1
 
 

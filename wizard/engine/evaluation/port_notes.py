@@ -50,6 +50,8 @@ def restore_note(
     slower_gbps = _slower_speed(network, gbps, cluster, context)
     if slower_gbps is None or _restore_minutes_at(slower_gbps, cluster, context) <= backup.restore_all_minutes:
         return None
+    if context.demand.backed_up is not None:
+        return Text("A full restore takes about {time:minutes}.", time=backup.restore_all_minutes)
     return Text("Restoring all VMs takes about {time:minutes}.", time=backup.restore_all_minutes)
 
 

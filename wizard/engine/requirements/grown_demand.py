@@ -109,6 +109,16 @@ class StorageDemand:
     coded: CodedShare = NOTHING_CODED
 
 
+class BackedUpGuests(NamedTuple):
+    """What the backup has to hold if some guests are left out of it."""
+
+    guests: int
+    data_bytes: int
+    """At the horizon, and only the used space with its reserve where that is known."""
+    largest_bytes: int
+    flash_share: Fraction
+
+
 @dataclass(frozen=True, slots=True)
 class Demand:
     """Totals at the planning horizon. ``surviving_…`` covers the guests that must restart after a failure.
@@ -162,11 +172,34 @@ class Demand:
     coded: CodedShare = NOTHING_CODED
     used_bytes: int | None = None
     """The used space with its reserve, if that is known to be less than ``disk_bytes``."""
+    backed_up: BackedUpGuests | None = None
+    """The guests with a backup, if some have none."""
 
     @property
     def backup_bytes(self) -> int:
         """The data that a backup reads and a restore writes."""
+        if self.backed_up is not None:
+            return self.backed_up.data_bytes
         return self.disk_bytes if self.used_bytes is None else self.used_bytes
+
+    @property
+    def largest_backup_bytes(self) -> int:
+        """The disks of the largest guest that has a backup."""
+        return self.largest_disk_bytes if self.backed_up is None else self.backed_up.largest_bytes
+
+    @property
+    def guests_with_backup(self) -> int:
+        """Today's running guests that have a backup."""
+        return self.guests if self.backed_up is None else self.backed_up.guests
+
+    @property
+    def backup_flash_share(self) -> Fraction:
+        """The share of the backed-up disks that needs flash."""
+        if self.backed_up is not None:
+            return self.backed_up.flash_share
+        if not self.flash or not self.disk_bytes:
+            return Fraction(0)
+        return Fraction(self.flash.disk_bytes, self.disk_bytes)
 
     @property
     def expected_iops(self) -> int:
@@ -299,6 +332,7 @@ def project_demand(answers: Answers, ledger: Ledger) -> Demand:
         assumed_iops=_record_assumed_iops(answers, ledger),
         network_mbps=network_mbps,
         used_bytes=_record_used_bytes(answers, ledger),
+        backed_up=_record_backed_up_guests(answers, ledger),
     )
 
 
@@ -306,18 +340,37 @@ def _record_used_bytes(answers: Answers, ledger: Ledger) -> int | None:
     """Return the used space with its reserve at the horizon; None if the disks are planned no larger than that."""
     if not answers.guests.has_used_space:
         return None
+    today = _used_today(answers.groups, answers, ledger.rules)
+    if today >= answers.guests.disk_bytes:
+        return None
+    return _record_grown_total("used_bytes", today, answers, ledger)
+
+
+def _used_today(groups: Iterable[GuestGroup], answers: Answers, rules: Rulebook) -> int:
     stated = answers.reserve_stated
-    reserve_percent = ledger.rules("default.reserve_percent") if stated is None else stated
+    reserve_percent = rules("default.reserve_percent") if stated is None else stated
     factor = 1 + percent_to_share(reserve_percent)
     today = 0
-    for group in answers.groups:
+    for group in groups:
         per_guest = group.disk
         if group.disk_used is not None:
             per_guest = min(group.disk, ceil_exact(group.disk_used * factor))
         today += group.count * per_guest
-    if today >= answers.guests.disk_bytes:
+    return today
+
+
+def _record_backed_up_guests(answers: Answers, ledger: Ledger) -> BackedUpGuests | None:
+    if not answers.guests.without_backup:
         return None
-    return _record_grown_total("used_bytes", today, answers, ledger)
+    groups = [group for group in answers.groups if group.backup]
+    disk_bytes = sum(group.count * group.disk for group in groups)
+    flash_bytes = sum(group.count * group.disk for group in answers.by_medium.flash.groups if group.backup)
+    return BackedUpGuests(
+        guests=sum(group.count for group in groups if not group.disks_only),
+        data_bytes=_record_grown_total("backed_up_bytes", _used_today(groups, answers, ledger.rules), answers, ledger),
+        largest_bytes=max((group.disk for group in groups), default=0),
+        flash_share=Fraction(flash_bytes, disk_bytes) if disk_bytes else Fraction(0),
+    )
 
 
 def _coded_share(guests: GuestSummary, answers: Answers, rules: Rulebook) -> CodedShare:
@@ -402,6 +455,7 @@ _TITLES = {
     "memory_bytes": (Text("VM memory at the end of the planning period"), "bytes"),
     "disk_bytes": (Text("VM disks at the end of the planning period"), "bytes"),
     "used_bytes": (Text("Used space with its headroom at the end of the planning period"), "bytes"),
+    "backed_up_bytes": (Text("Data of the backed-up VMs at the end of the planning period"), "bytes"),
     "iops": (Text("IOPS at the end of the planning period"), "iops"),
     "network_mbps": (Text("VM traffic at the end of the planning period"), "mbps"),
 }
@@ -416,7 +470,7 @@ _MEDIUM_TITLES = {
 def _record_grown_total(name: str, today: int, answers: Answers, ledger: Ledger, medium: str | None = None) -> int:
     title, unit = _TITLES[name]
     growth = traced_input(answers.growth, "share", "growth")
-    if name in ("disk_bytes", "used_bytes") and answers.own_data_growth is not None:
+    if name in ("disk_bytes", "used_bytes", "backed_up_bytes") and answers.own_data_growth is not None:
         growth = traced_input(answers.own_data_growth, "share", "data_growth")
     years = traced_input(answers.years, "years", "years")
     inputs = {"today": (today, unit), "growth": growth, "years": years}

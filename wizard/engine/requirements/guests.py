@@ -83,6 +83,8 @@ class GuestSummary:
     """The groups that need a GPU. Those that stay off are among them, since a backup starts them."""
     has_used_space: bool
     """Whether any group states the space that it uses."""
+    without_backup: int
+    """The guests that are left out of the backup, including those that stay off."""
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, GuestSummary) and hash(self) == hash(other) and self.groups == other.groups
@@ -151,6 +153,7 @@ def _summarise(groups: tuple[GuestGroup, ...]) -> GuestSummary:
         asks_for_erasure="erasure" in map(attrgetter("protection"), groups),
         with_gpu=tuple(filter(attrgetter("gpu"), groups)),
         has_used_space=any(group.disk_used is not None for group in groups),
+        without_backup=sum(map(_GET_COUNT, filterfalse(attrgetter("backup"), groups))),
     )
 
 

@@ -8,6 +8,7 @@ from fractions import Fraction
 from typing import Any
 
 from wizard.engine.requirements.answers import Answers, first_data_site
+from wizard.engine.requirements.guests import summarise_guests
 from wizard.model.inputs.project import Availability, Project, Site
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.parts.topology import ROOM_COUNTS, Topology
@@ -146,3 +147,11 @@ def replicated_guests(answers: Answers) -> dict[str, tuple[GuestGroup, ...]]:
         if replicated and site != standby:
             by_site[site] = replicated
     return by_site
+
+
+def with_restorable_guests(answers: Answers) -> Answers:
+    """Return the answers for a site that takes over by restoring, which it cannot do for guests without a backup."""
+    if not answers.guests.without_backup or all(group.backup or not group.standby for group in answers.groups):
+        return answers
+    groups = tuple(group if group.backup else group.model_copy(update={"standby": False}) for group in answers.groups)
+    return replace(answers, guests=summarise_guests(groups))

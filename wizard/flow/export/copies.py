@@ -62,6 +62,7 @@ _VM_FIELDS: Final = (
     "site",
     "cluster",
     "standby",
+    "backup",
     "apart",
     "migratable",
     "software",

@@ -24,9 +24,9 @@ from wizard.model.parts.renaming import rename_configuration
 from wizard.model.parts.topology import cluster_key
 from wizard.model.values.equality_cache import EqualityCache
 
-_NOT_SIZED = ("name", "members", "site", "cluster", "count")
+_NOT_SIZED = ("name", "members", "site", "cluster", "count", "backup")
 _VM_FIELDS = tuple(name for name in GuestGroup.model_fields if name not in _NOT_SIZED)
-_BACKED_UP_FIELDS = ("disk", "disk_used", "storage", "standby", "disks_only")
+_BACKED_UP_FIELDS = ("disk", "disk_used", "storage", "standby", "backup", "disks_only")
 _SITE_TARGETS = {"site_rpo_minutes", "site_rto_minutes"}
 _BESIDE_SERVERS = {*BACKUP_PINS, "switch", "new_switches", "subscription", "ups"}
 """The preferences that do not size the servers again. A new one does, unless it is listed here."""
@@ -105,6 +105,8 @@ def _site_vms(groups: list[GuestGroup]) -> _SiteVms:
     by_cluster = dict.fromkeys(groups_by_cluster, sized)
     if len(groups_by_cluster) > 1:
         by_cluster = {name: _counted(members, _VM_FIELDS) for name, members in groups_by_cluster.items()}
+    if not all(group.backup for group in groups):  # A standby site may be unable to take those over.
+        sized = _counted(groups, (*_VM_FIELDS, "backup"))
     return _SiteVms(sized, _counted(groups, _BACKED_UP_FIELDS), by_cluster)
 
 

@@ -115,6 +115,8 @@ class GuestGroup(InputModel):
     """
     standby: bool = True
     """False if the VMs are not replicated to the standby site and do not run there after the loss of their own."""
+    backup: bool = Field(default=True, exclude_if=bool)
+    """False if the VMs are left out of the backup. A standby site that restores from backups cannot take them over."""
     apart: Annotated[Name, Field(min_length=1)] | None = None
     """Anti-affinity label: VMs with the same label never share a node."""
     migratable: bool = True

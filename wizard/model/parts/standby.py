@@ -72,6 +72,11 @@ class Standby:
         return self.method in ("rbd-snapshot", "rbd-journal")
 
     @property
+    def needs_backups(self) -> bool:
+        """Whether only VMs with a backup can be taken over."""
+        return self.method == "backup-sync"
+
+    @property
     def total_mbps_needed(self) -> int:
         """The bandwidth that all links need together."""
         return sum(link.mbps_needed * link.count for link in self.links)
