@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from wizard.documents.offer.site_names import describe_any_cluster
-from wizard.model.labels.names import lost_time
+from wizard.model.labels.names import join_texts, lost_time
+from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.design import Design
 from wizard.model.values.durations import approximate_duration, approximate_period
 from wizard.model.values.text import Text
@@ -40,6 +41,8 @@ class ServerFailure:
     outage_minutes: int | None
     lost_minutes: Fraction | int | None
     has_backup: bool
+    unprotected_vms: int = 0
+    """The VMs without a backup, on servers whose failure needs a restore."""
 
     @classmethod
     def of(cls, design: Design, clusters: Sequence[Design] = ()) -> ServerFailure:
@@ -48,6 +51,9 @@ class ServerFailure:
         recoveries = [cluster.recovery for cluster in clusters]
         outages = [recovery.rto_minutes for recovery in recoveries]
         losses = [recovery.rpo_minutes for recovery in recoveries]
+        restored = [
+            cluster for cluster in clusters if not cluster.compute.plans_failure and cluster.recovery.rpo_minutes != 0
+        ]
         return cls(
             has_reserve=all(cluster.compute.plans_failure for cluster in clusters),
             is_manual=any(recovery.manual_restart for recovery in recoveries),
@@ -55,6 +61,7 @@ class ServerFailure:
             outage_minutes=None if None in outages else max(minutes or 0 for minutes in outages),
             lost_minutes=None if None in losses else max(minutes or 0 for minutes in losses),
             has_backup=design.includes_backup or design.relies_on_existing_backup,
+            unprotected_vms=sum(cluster.vms_without_backup for cluster in restored),
         )
 
     @property
@@ -90,7 +97,14 @@ class ServerFailure:
 
     @property
     def data_loss(self) -> Text:
-        """What is lost, as a sentence."""
+        """What is lost, in sentences."""
+        without_backup = describe_vms_without_backup(self.unprotected_vms)
+        if without_backup is None:
+            return self._loss_with_backup
+        return join_texts((self._loss_with_backup, without_backup), " ")
+
+    @property
+    def _loss_with_backup(self) -> Text:
         if self.lost_minutes is not None:
             return describe_lost_work(self.lost_minutes)
         if self.has_backup:
@@ -100,6 +114,8 @@ class ServerFailure:
     @property
     def lost_work(self) -> Text:
         """What is lost, in a few words."""
+        if self.unprotected_vms:
+            return Text("possibly all")
         if self.lost_minutes is None:
             return Text("all since the last backup") if self.has_backup else Text("possibly all")
         if self.lost_minutes:

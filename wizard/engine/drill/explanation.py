@@ -14,6 +14,7 @@ from wizard.engine.drill.outcome import FailureOutcome
 from wizard.engine.drill.pool_state import placeable_copies, pool_states
 from wizard.model.labels.names import abbreviate_vm_names, join_texts, lost_time, unchecked_backup_notice
 from wizard.model.parts.erasure import chunks_of
+from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.failures import Answer, Device, DeviceKind, Failure, GuestCounts
 from wizard.model.values.text import Text
 from wizard.model.values.units import SECONDS_PER_MINUTE, ceil_exact, percent_to_share
@@ -228,6 +229,11 @@ class FailureExplainer:
                 return Answer(Text("Until restored"), unchecked_backup_notice(self.backup_product))
             if not self.backups_survive:
                 return Answer(Text("Until everything is reinstalled"), Text("There is no backup to restore from."))
+            if self._describe_vms_without_backup() is not None:
+                text = Text(
+                    "The hardware is replaced, then the VMs are restored. Those without a backup are reinstalled."
+                )
+                return Answer(Text("Until restored"), text)
             return Answer(Text("Until restored"), Text("The hardware is replaced, then the VMs are restored."))
         if self._only_unplaced_are_down:
             return Answer(Text("Until capacity is added"), Text("Some VMs have no room even without a failure."))
@@ -302,6 +308,12 @@ class FailureExplainer:
                 yield text.filled(left=chunks_left, n=chunks.total, data=chunks.data)
                 return
 
+    def _describe_vms_without_backup(self) -> Text | None:
+        """Return how many of the cluster's VMs have no backup, if the others can be restored."""
+        if not (self.backups_survive or self.backup_product):
+            return None
+        return describe_vms_without_backup(sum(group.count for group in self.model.groups if not group.backup))
+
     def _data_loss_answer(self) -> Answer:
         evidence = Text("There is no backup to restore from.")
         if self.backup_product:
@@ -314,8 +326,14 @@ class FailureExplainer:
             evidence = Text(
                 "A restore loses the changes since the last backup; backups run every {age:minutes}.", age=age
             )
+        without_backup = self._describe_vms_without_backup()
+        if without_backup is not None:
+            evidence = join_sentences([evidence, without_backup])
         if not self.data_lost:
             return Answer(Text("Only if the drives are intact"), evidence)
+        if without_backup is not None:
+            has_backed_up_vms = any(group.backup for group in self.model.groups)
+            return Answer(Text("Only partly") if has_backed_up_vms else Text("No"), evidence)
         if self.backups_survive:
             return Answer(Text("Only up to the last backup"), evidence)
         if self.backup_product:

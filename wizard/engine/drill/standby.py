@@ -18,6 +18,7 @@ from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.sites import takeover_sites
 from wizard.model.labels.names import abbreviate_vm_names, lost_time
 from wizard.model.parts.standby import MANUAL_FAILOVER_NOTICE, Standby
+from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.design import Design
 from wizard.model.results.failures import Answer, Failure, GuestCounts, NodeGuests
 from wizard.model.results.missing_copy import describe_missing_copy
@@ -90,9 +91,11 @@ class StandbyFailover:
         moves = list(zip(replicas, hosts, strict=False))
         others_stop = any(outcome.state == "stops" for prefix, outcome in outcomes.items() if prefix not in lost)
         loses_backup_site = any(self.answers.headquarters.name in self.models[prefix].sites for prefix in lost)
-        missing_copy = describe_missing_copy(self.design) if loses_backup_site else None
+        lost_groups = (group for prefix in lost for group in self.models[prefix].groups)
+        unsaved = sum(group.count for group in lost_groups if not (group.backup or group.standby))
+        gaps = [describe_missing_copy(self.design) if loses_backup_site else None, describe_vms_without_backup(unsaved)]
         restated = self._after_failover(
-            _with_moved_guests(failure, moves), self.models[working[0]], len(moves), missing_copy
+            _with_moved_guests(failure, moves), self.models[working[0]], len(moves), list(filter(None, gaps))
         )
         if len(moves) < len(replicas) or others_stop:
             return replace(restated, state="stops", seconds=None, seconds_at_most=None, pause=failure.pause)
@@ -124,9 +127,7 @@ class StandbyFailover:
         pushed_out = sum(len(batch.names) for batch in placement.unplaced if batch.site != _DISPLACED)
         return nodes[pushed_out:]
 
-    def _after_failover(
-        self, failure: Failure, target: ClusterModel, started: int, missing_copy: Text | None
-    ) -> Failure:
+    def _after_failover(self, failure: Failure, target: ClusterModel, started: int, gaps: list[Text]) -> Failure:
         recovery = self.design.recovery
         site = target.sites[0]
         ledger = Ledger(target.rules)
@@ -142,8 +143,8 @@ class StandbyFailover:
         if self.standby.method == "backup-sync":
             loss = Text("The VMs are restored from the copy of the backup, and lose all later changes.")
         data = Answer(Text("All but the last {time}", time=lost_time(recovery.site_rpo_minutes or 0)), loss)
-        if missing_copy is not None:
-            data = Answer(Text("Only partly"), join_sentences([loss, missing_copy]))
+        if gaps:
+            data = Answer(Text("Only partly"), join_sentences([loss, *gaps]))
         notice = MANUAL_FAILOVER_NOTICE
         if down:
             notice = join_sentences([Text("This applies only to the VMs that are taken over."), notice])
