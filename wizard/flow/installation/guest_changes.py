@@ -19,6 +19,7 @@ _SETTINGS: Final = {
     "storage": Text("Storage"),
     "ha": Text("HA"),
     "standby": Text("Standby"),
+    "backup": Text("Backup"),
     "apart": Text("Anti-affinity"),
     "migratable": Text("Migratable"),
     "gpu": Text("GPU"),

@@ -156,7 +156,7 @@ class _StorageAssigner:
         cluster = self._cluster
         node = nodes[0]
         target = min(
-            cluster.targets,
+            cluster.targets if guest.group.backup else (),
             key=lambda target: (target.server.site != node.site, self._stored[target.server.name]),
             default=None,
         )

@@ -272,7 +272,8 @@ def api_token_commands(user: str, path: str, role: str) -> Iterator[str]:
 
 def uses_backup_pools(cluster: Installation) -> bool:
     """Return whether each backup job covers a resource pool instead of all guests."""
-    return len(cluster.targets) > 1
+    omits_guests = bool(cluster.targets) and not all(guest.group.backup for guest in cluster.guests)
+    return len(cluster.targets) > 1 or omits_guests
 
 
 def _backup_jobs_step(cluster: Installation, design: BackupDesign, plan: HandoverPlan) -> RunbookStep:
@@ -355,6 +356,9 @@ def _after_job_creation_actions(
             "Each job backs up the resource pool of the same name. guests.sh populates the pools; edit it if a VM "
             "belongs in another datastore. Every VM created later must be added to a pool."
         )
+    if left_out := sum(not guest.group.backup for guest in cluster.guests):
+        text = Text("{n:VM is|VMs are} left out of the backup as agreed, and in no job’s pool.", n=left_out)
+        yield StepWarning(text)
     if design.encrypted:
         yield Text("No backup can be read without its key. Store the key in the safe and print it:")
         yield run_on(

@@ -194,19 +194,26 @@ def acceptance_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
         check = run_on(
             (cluster.first_node for cluster in plan.installations), "pvesh get /cluster/backup-info/not-backed-up"
         )
-        yield RunbookStep(
-            Text("Test a restore"),
-            [instructions],
-            Text("The VM starts, and the list of VMs without a backup is empty."),
-            [check],
-        )
+        expected = Text("The VM starts, and the list of VMs without a backup is empty.")
+        if any(not guest.group.backup for cluster in plan.installations for guest in cluster.guests):
+            expected = Text("The VM starts, and only the VMs whose “Backup” is empty in guests.csv are listed.")
+        yield RunbookStep(Text("Test a restore"), [instructions], expected, [check])
     if product := plan.offer.design.backup_product:
         instructions = Text(
             "With the customer, make sure that {product} knows all nodes, and back up all VMs. Restore one VM to a "
             "free ID, start it with no network connection, then delete it.",
             product=product,
         )
-        yield RunbookStep(Text("Test a restore"), [instructions], Text("The VM starts, and every VM has a backup."))
+        expected = Text("The VM starts, and every VM has a backup.")
+        if left_out := plan.offer.design.vms_without_backup:
+            instructions = Text(
+                "With the customer, make sure that {product} knows all nodes, and back up all VMs but the {n} that the "
+                "offer leaves out. Restore one VM to a free ID, start it with no network connection, then delete it.",
+                product=product,
+                n=left_out,
+            )
+            expected = Text("The VM starts, and every other VM has a backup.")
+        yield RunbookStep(Text("Test a restore"), [instructions], expected)
     yield from host_backup_steps(plan)
     if plan.offer.design.has_nodes:
         yield _as_built_step(plan)

@@ -34,6 +34,9 @@ def readiness_steps(plan: HandoverPlan) -> Iterator[RunbookStep]:
                     "Have its garbage collection run daily. Create an hourly backup job for all VMs, and back up each "
                     "test VM."
                 )
+            if left_out := design.vms_without_backup:
+                text = Text("{text} Exclude the {n:VM|VMs} that the offer leaves out of the backup.")
+                backup = text.filled(text=backup, n=left_out)
         elif design.backup is None:
             backup = Text(
                 "The offer has no backup server. With the customer, add the nodes to the existing backup and back up "
