@@ -15,7 +15,7 @@ from tests.support.importers.inventories import build_inventory
 from wizard.flow.export.answer_changes import describe_customer_changes
 from wizard.flow.inventory.regrouping import with_own_rows, with_vm_choices
 from wizard.flow.inventory.updating import update_from_import
-from wizard.flow.inventory.vm_choice import VmList, standby_coverage, with_vms_left_out
+from wizard.flow.inventory.vm_choice import TickList, standby_coverage, with_vms_left_out
 from wizard.flow.offers import make_offer
 from wizard.flow.project.branch_standby import with_branch_defaults
 from wizard.flow.project.site_layout import with_link_value
@@ -38,11 +38,11 @@ def choose(project, left_out):
 
 def test_any_choice_can_follow_any_other_and_the_rows_merge_again(project):
     branch = {"line0", "line1", "line2"}
-    assert VmList(project).left_out == branch
+    assert TickList(project).left_out == branch
     choices = [set(), {"app0"}, {"line1"}, {"app5", "line0"}, {"app1", *branch}]
     for first, second in permutations(choices, 2):
         chosen = choose(choose(project, first), second)
-        assert VmList(chosen).left_out == second
+        assert TickList(chosen).left_out == second
         assert standby_coverage(chosen) == (9 - len(second), len(second))
         assert choose(chosen, branch) == project
 
@@ -57,18 +57,18 @@ def test_the_choice_survives_saving_regrouping_and_an_update(project):
         (update_from_import(chosen, newer, chosen.inventory.choices, ENGLISH), {"till"}),
     ]
     for edited, new in edits:
-        assert VmList(with_branch_defaults(chosen, edited)).left_out == {"app1", "line0", *new}
+        assert TickList(with_branch_defaults(chosen, edited)).left_out == {"app1", "line0", *new}
 
 
 def test_vms_added_to_an_imported_row_share_one_tick(project):
     raised = with_answer(project, "workload.groups.1.count", 7)
-    assert [entry.vms_each for entry in VmList(raised).find("PLANT")] == [4, 1, 1, 1]
+    assert [entry.vms_each for entry in TickList(raised).find("PLANT")] == [4, 1, 1, 1]
     assert standby_coverage(choose(raised, {"line0"})) == (12, 1)
     assert standby_coverage(choose(raised, {1})) == (9, 4)
 
 
 def test_the_filter_reads_hidden_details_only_if_no_name_matches():
-    vms = VmList(project_with_standby(build_inventory(vm("ERP1"), vm("web", os="Red Hat Enterprise Linux"))))
+    vms = TickList(project_with_standby(build_inventory(vm("ERP1"), vm("web", os="Red Hat Enterprise Linux"))))
     assert [entry.name for entry in vms.find("erp")] == ["ERP1"]
     assert [entry.name for entry in vms.find("linux")] == ["web"]
 
@@ -87,7 +87,7 @@ def test_a_missing_copy_and_an_obstacle_are_stated():
 def test_the_row_of_a_hand_kept_list_has_one_tick():
     guests = [vm("web1", list_row="web"), vm("web2", list_row="web"), vm("db", list_row="db")]
     project = project_with_standby(build_inventory(*guests))
-    assert [entry.vms_each for entry in VmList(project).entries] == [2, 1]
+    assert [entry.vms_each for entry in TickList(project).entries] == [2, 1]
     assert standby_coverage(choose(project, {0})) == (1, 2)
 
 
@@ -95,7 +95,7 @@ def test_the_row_of_a_hand_kept_list_has_one_tick():
 def test_averaged_rows_list_each_disk_and_keep_their_totals():
     guests = [vm(f"vm{n}", disk=200 + n, iops=100 + n) for n in range(210)]
     project = project_with_standby(build_inventory(*guests))
-    assert [entry.disk for entry in VmList(project).find("vm209")] == [409 * GIB]
+    assert [entry.disk for entry in TickList(project).find("vm209")] == [409 * GIB]
     chosen = choose(project, {"vm209"})
     groups = chosen.workload.groups
     assert [(group.disk, group.iops) for group in groups if not group.standby] == [(409 * GIB, 309)]

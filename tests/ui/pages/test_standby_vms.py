@@ -4,14 +4,17 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
 
+from tests.support.engine.sites import project_with_sites, servers
 from tests.support.estates import estate_with_branch
 from tests.support.importers.imported_projects import draft_project, project_with_standby
 from tests.support.ui.fakes import Answers
 from tests.support.ui.person import displayed_text
 from tests.support.ui.waiting import wait_while
 from wizard.app import build_services
+from wizard.flow.guided.steps import StepId
 from wizard.ui.inventory.vm_choice_dialog import VmChoiceDialog
 from wizard.ui.inventory.vm_choice_line import VmChoiceLine
+from wizard.ui.protection.backup_rows import BackupRows
 
 pytestmark = pytest.mark.slow
 
@@ -70,3 +73,25 @@ def test_a_choice_is_applied_before_its_price_is_known(person):
     person.session.open(draft_project(estate_with_branch()), None)
     line.refresh()
     assert line.isHidden()
+
+
+def test_vms_are_left_out_of_the_backup_at_the_price_that_the_dialog_shows(open_window):
+    groups = [servers(2, name="Recorders", disk="20 TiB"), servers(6, name="Servers")]
+    person = open_window(build_services(), Answers())
+    person.session.open(project_with_sites({"Main": "data"}, groups, {}), None)
+    person.wait()
+    person.go(StepId.AVAILABILITY)
+    line = person.window.findChild(BackupRows).vms
+    assert displayed_text(line.label) == "The backup covers all 8 VMs."
+    before = person.session.offer_total()
+    line.button.click()
+    dialog = person.window.findChild(VmChoiceDialog)
+    dialog.table.ticks.toggle(dialog.table.ticks.all_records()[0])
+    assert wait_while(lambda: dialog.total.text() == "…")
+    total = dialog.total.text()
+    assert displayed_text(dialog.warnings).startswith("2 VMs have no backup")
+    dialog.apply_button.click()
+    person.wait()
+    assert person.session.offer_total() < before
+    assert f"{round(person.session.offer_total()):,}" in total
+    assert displayed_text(line.label) == "The backup covers 6 of 8 VMs."

@@ -60,7 +60,8 @@ def _capacity(state: BackupState, design: Design) -> BackupFigure:
 
 def _restore_time(design: Design) -> BackupFigure:
     time = Text("unknown") if design.backup is None else approximate_duration(design.backup.restore_all_minutes)
-    return BackupFigure(Text("Time to restore all VMs"), time)
+    label = Text("Time for a full restore") if design.vms_without_backup else Text("Time to restore all VMs")
+    return BackupFigure(label, time)
 
 
 def _fire_loss(state: BackupState, design: Design) -> BackupFigure:
@@ -68,6 +69,8 @@ def _fire_loss(state: BackupState, design: Design) -> BackupFigure:
     lost, _ = recovery_cells(row, design, state.project)
     is_partial = state.has_partial_standby and not design.failover_rooms
     label = Text("Data loss in a fire (standby VMs)") if is_partial else Text("Data loss in a fire")
+    if design.vms_without_backup and not (is_partial or design.failover_rooms):
+        label = Text("Data loss in a fire (backed-up VMs)")
     return BackupFigure(label, lost.text, lost.level)
 
 

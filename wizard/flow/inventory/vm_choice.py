@@ -1,9 +1,9 @@
-"""List, count and change the VMs that a standby site takes over."""
+"""List, count and change the VMs that a standby site takes over, or that are backed up."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from wizard.flow.inventory.planned_vms import disk_size
 from wizard.flow.inventory.regrouping import with_inventory, with_own_rates
@@ -15,14 +15,17 @@ from wizard.model.inputs.project import Project
 from wizard.model.inputs.site_settings import branch_count, default_site_name
 from wizard.model.inputs.stored_inventory import SourceVm, StoredInventory
 from wizard.model.inputs.workload import GuestGroup
-from wizard.model.parts.standby import VmCoverage
+from wizard.model.parts.standby import Standby, VmCoverage
+from wizard.model.results.backup_coverage import can_take_over
 from wizard.model.values.text import Language, Text
 
+TickField = Literal["standby", "backup"]
+"""The switch of a VM group that a tick sets."""
 VmKey = str | int
 """The name of an imported VM, or the index of a workload row whose VMs share one tick."""
 
 
-def standby_coverage(project: Project) -> VmCoverage | None:
+def standby_coverage(project: Project, standby: Standby | None = None) -> VmCoverage | None:
     """Return the counts that the offer states, even without a design; None if there is nothing to take over."""
     standby_sites = site_names(project, "standby")
     groups = project.workload.groups
@@ -32,11 +35,32 @@ def standby_coverage(project: Project) -> VmCoverage | None:
     left_out = 0
     for group in groups:
         count = group.count * branch_count(project, group.site)
-        if not group.standby:
+        if not can_take_over(group, standby):
             left_out += count
         elif group.site not in standby_sites:
             covered += count
     return VmCoverage(covered, left_out)
+
+
+def backup_coverage(project: Project) -> VmCoverage:
+    """Return how many VMs have a backup and how many are left out of it, counting every branch."""
+    covered = mail_gateway_vms(project)
+    left_out = 0
+    for group in project.workload.groups:
+        count = group.count * branch_count(project, group.site)
+        if group.backup:
+            covered += count
+        else:
+            left_out += count
+    return VmCoverage(covered, left_out)
+
+
+def describe_backup_coverage(coverage: VmCoverage) -> Text:
+    """Return how many of the VMs are backed up."""
+    total = coverage.covered + coverage.left_out
+    if coverage.left_out or total == 1:
+        return Text("The backup covers {n:number} of {total:VM|VMs}.", n=coverage.covered, total=total)
+    return Text("The backup covers all {n:VM|VMs}.", n=total)
 
 
 class VmEntry(NamedTuple):
@@ -56,13 +80,14 @@ def count_vms(entries: Iterable[VmEntry]) -> int:
     return sum(entry.branches * entry.vms_each for entry in entries)
 
 
-class VmList:
-    """The VMs that a project's standby site could take over. Those that already run there are not listed."""
+class TickList:
+    """The VMs that can be ticked. Those that already run at the standby site are not listed for that site."""
 
-    def __init__(self, project: Project) -> None:
+    def __init__(self, project: Project, field: TickField = "standby") -> None:
         self.project = project
-        self.entries = sorted(_list_entries(project), key=_sort_key)
-        self.left_out = frozenset(entry.key for entry in self.entries if not entry.group.standby)
+        self.field = field
+        self.entries = sorted(_list_entries(project, field), key=_sort_key)
+        self.left_out = frozenset(entry.key for entry in self.entries if not getattr(entry.group, field))
         self._search = VmSearch()
 
     def find(self, text: str) -> Sequence[VmEntry]:
@@ -95,9 +120,16 @@ class VmList:
 
     def notes(self) -> Iterator[Text]:
         """Yield a sentence for each kind of VM that has no tick of its own."""
-        if any(entry.vms_each > 1 for entry in self.entries):
-            yield Text("To take over only some VMs of a row, split the row under Workload.")
+        has_rows = any(entry.vms_each > 1 for entry in self.entries)
         gateways = mail_gateway_vms(self.project)
+        if self.field == "backup":
+            if has_rows:
+                yield Text("To back up only some VMs of a row, split the row under Workload.")
+            if gateways:
+                yield Text("The backup also covers {n:VM|VMs} for Mail Gateway.", n=gateways)
+            return
+        if has_rows:
+            yield Text("To take over only some VMs of a row, split the row under Workload.")
         if gateways:
             yield Text("The standby site also takes over {n:VM|VMs} for Mail Gateway.", n=gateways)
         standby_sites = site_names(self.project, "standby")
@@ -110,13 +142,13 @@ def _sort_key(entry: VmEntry) -> str:
     return entry.key.casefold() if isinstance(entry.key, str) else ""
 
 
-def _list_entries(project: Project) -> Iterator[VmEntry]:
+def _list_entries(project: Project, field: TickField) -> Iterator[VmEntry]:
     inventory = project.inventory or StoredInventory()
     vms = inventory.vms_by_name()
     standby_sites = site_names(project, "standby")
     default_site = default_site_name(project) or ""
     for row, group in enumerate(project.workload.groups):
-        if group.site in standby_sites:
+        if field == "standby" and group.site in standby_sites:
             continue
         site = group.site or default_site
         branches = branch_count(project, site)
@@ -137,8 +169,10 @@ def _single_vms(group: GuestGroup, vms: Mapping[str, SourceVm]) -> list[str]:
     return [name for name in group.members[: group.count] if name in vms and not vms[name].list_row]
 
 
-def with_vms_left_out(project: Project, left_out: Collection[VmKey], language: Language) -> Project:
-    """Return the project whose standby site takes over all VMs but these.
+def with_vms_left_out(
+    project: Project, left_out: Collection[VmKey], language: Language, field: TickField = "standby"
+) -> Project:
+    """Return the project whose standby site or backup covers all VMs but these.
 
     An imported row is split if its VMs differ, and merges again once they agree.
     """
@@ -148,8 +182,8 @@ def with_vms_left_out(project: Project, left_out: Collection[VmKey], language: L
     needs_regrouping = False
     for row, group in enumerate(project.workload.groups):
         names = _single_vms(group, vms)
-        parts = list(_split_by_tick(group, row, names, left_out))
-        if all(part.standby == group.standby for part in parts):
+        parts = list(_split_by_tick(group, row, names, left_out, field))
+        if all(getattr(part, field) == getattr(group, field) for part in parts):
             groups.append(group)
         elif names:
             groups += with_own_rates(parts, group, vms)
@@ -163,16 +197,16 @@ def with_vms_left_out(project: Project, left_out: Collection[VmKey], language: L
 
 
 def _split_by_tick(
-    group: GuestGroup, row: int, names: Sequence[str], left_out: Collection[VmKey]
+    group: GuestGroup, row: int, names: Sequence[str], left_out: Collection[VmKey], field: TickField
 ) -> Iterator[GuestGroup]:
     if not names:
-        yield group.model_copy(update={"standby": row not in left_out})
+        yield group.model_copy(update={field: row not in left_out})
         return
     ticked = tuple(name for name in names if name not in left_out)
     unticked = tuple(name for name in names if name in left_out)
     for members, is_covered in ((ticked, True), (unticked, False)):
         if members:
-            yield group.model_copy(update={"count": len(members), "members": members, "standby": is_covered})
+            yield group.model_copy(update={"count": len(members), "members": members, field: is_covered})
     added = group.count - len(names)
     if added:  # The user has raised the count of an imported row.
-        yield group.model_copy(update={"count": added, "members": (), "standby": row not in left_out})
+        yield group.model_copy(update={"count": added, "members": (), field: row not in left_out})

@@ -1,4 +1,4 @@
-"""What a choice of VMs for the standby site costs, and what else follows from it."""
+"""What a choice of VMs for the standby site or the backup costs, and what else follows from it."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Final, NamedTuple
 
-from wizard.flow.inventory.vm_choice import VmKey, with_vms_left_out
+from wizard.flow.inventory.vm_choice import TickField, VmKey, with_vms_left_out
 from wizard.flow.project.site_layout import SITE_RTO_PATH
 from wizard.flow.results.sites import layout_obstacle
 from wizard.flow.scenarios.redesign import describe_lost_price, meets_budget
@@ -14,6 +14,7 @@ from wizard.flow.scenarios.site_choices import selected_rows
 from wizard.model.inputs.answers import get_answer
 from wizard.model.inputs.project import Project
 from wizard.model.labels.names import join_texts
+from wizard.model.results.backup_coverage import describe_vms_without_backup, full_restore_title
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.results.missing_copy import describe_missing_copy
@@ -21,7 +22,7 @@ from wizard.model.results.site_loss import site_failovers
 from wizard.model.values.durations import approximate_duration
 from wizard.model.values.text import Language, Text
 
-STANDBY_VMS_TITLE: Final = Text("VMs for the standby site")
+VM_CHOICE_TITLES: Final = {"standby": Text("VMs for the standby site"), "backup": Text("VMs for the backup")}
 
 
 class VmChoicePrice(NamedTuple):
@@ -36,10 +37,12 @@ class VmChoicePrice(NamedTuple):
     other_changes: Text | None = None
 
 
-def price_vm_choice(pricer: ChangePricer, left_out: frozenset[VmKey], language: Language) -> VmChoicePrice:
-    """Price the project whose standby site takes over all VMs but these."""
-    apply = partial(with_vms_left_out, left_out=left_out, language=language)
-    change = pricer.price(Change("standby-vms", STANDBY_VMS_TITLE, apply))
+def price_vm_choice(
+    pricer: ChangePricer, left_out: frozenset[VmKey], language: Language, field: TickField = "standby"
+) -> VmChoicePrice:
+    """Price the project whose standby site or backup covers all VMs but these."""
+    apply = partial(with_vms_left_out, left_out=left_out, language=language, field=field)
+    change = pricer.price(Change(f"{field}-vms", VM_CHOICE_TITLES[field], apply))
     design = change.design
     row = selected_rows(change.project, design)[-1]
     obstacle = layout_obstacle(change, is_mirror=row == "mirror")
@@ -49,7 +52,7 @@ def price_vm_choice(pricer: ChangePricer, left_out: frozenset[VmKey], language: 
         left_out,
         change,
         total=_describe_total(change, pricer),
-        recovery=_describe_recovery(design, change.project),
+        recovery=_describe_restore(design) if field == "backup" else _describe_recovery(design, change.project),
         warnings=tuple(_list_warnings(change, design)),
         other_changes=_describe_other_changes(change, pricer.assessment.chosen),
     )
@@ -66,6 +69,13 @@ def _describe_total(change: PricedChange, pricer: ChangePricer) -> Text:
     return Text("New total: {total} ({difference:+number})", total=total, difference=round(change.difference_net))
 
 
+def _describe_restore(design: Design) -> Text | None:
+    if design.backup is None:
+        return None
+    time = approximate_duration(design.backup.restore_all_minutes)
+    return Text("{place}: {message}.", place=full_restore_title(bool(design.vms_without_backup)), message=time)
+
+
 def _describe_recovery(design: Design, project: Project) -> Text | None:
     failovers = site_failovers(design)
     if not failovers:
@@ -78,9 +88,8 @@ def _describe_recovery(design: Design, project: Project) -> Text | None:
 
 
 def _list_warnings(change: PricedChange, design: Design) -> Iterator[Text]:
-    missing_copy = describe_missing_copy(design)
-    if missing_copy is not None:
-        yield missing_copy
+    yield from filter(None, (describe_missing_copy(design), describe_vms_without_backup(design.vms_without_backup)))
+    yield from (finding.text for finding in design.findings if finding.key == "fleet.failover/no-backup")
     if not meets_budget(change):
         yield Text("This total is over budget.")
 

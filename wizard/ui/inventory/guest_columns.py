@@ -63,6 +63,10 @@ def _has_standby(project: Project) -> bool:
     return bool(site_names(project, "standby"))
 
 
+def _omits_backups(project: Project) -> bool:
+    return not all(group.backup for group in project.workload.groups)
+
+
 def guest_columns() -> tuple[EditableColumn, ...]:
     """Return the columns of the table of VM groups."""
     integer_entry = NumberCodec(whole=True)
@@ -96,6 +100,7 @@ def guest_columns() -> tuple[EditableColumn, ...]:
         EditableColumn("site", Text("Site"), TextCodec(), 120, options=_site_options, is_visible=_has_sites),
         EditableColumn("cluster", Text("Own cluster"), TextCodec(optional=True), 110),
         EditableColumn("standby", Text("Standby"), TextCodec(), 88, options=yes_no_options, is_visible=_has_standby),
+        EditableColumn("backup", Text("Backup"), TextCodec(), 88, options=yes_no_options, is_visible=_omits_backups),
         EditableColumn(
             "disk_used",
             Text("Used / VM"),

@@ -1,4 +1,4 @@
-"""The dialog that chooses the VMs for the standby site, and shows what the choice costs."""
+"""The dialog that chooses the VMs for the standby site or the backup, and shows what the choice costs."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QDialog, QHBoxLayout, QPushButton, QVBoxLayout, QWidget
 
-from wizard.flow.inventory.vm_choice import VmKey, VmList, count_vms, with_vms_left_out
-from wizard.flow.scenarios.vm_choice_price import STANDBY_VMS_TITLE, VmChoicePrice, price_vm_choice
+from wizard.flow.inventory.vm_choice import TickField, TickList, VmKey, count_vms, with_vms_left_out
+from wizard.flow.scenarios.vm_choice_price import VM_CHOICE_TITLES, VmChoicePrice, price_vm_choice
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer
-from wizard.model.values.text import Language
+from wizard.model.values.text import Language, Text
 from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.inventory.vm_choice_table import VmChoiceTable
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -25,25 +25,31 @@ from wizard.ui.theme import apply_style_sheet
 from wizard.ui.widgets.base import create_button, create_label, show_text
 from wizard.ui.widgets.text_edits import LineEdit
 
+_QUESTIONS: Final = {
+    "standby": Text("Which VMs does the standby site take over?"),
+    "backup": Text("Which VMs are backed up?"),
+}
 _WIDTH: Final = 760
 _FILTER_WIDTH: Final = 240
 _KEYS_TO_TABLE: Final = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Down)
 
 
-def _price(pricer: ChangePricer, left_out: frozenset[VmKey], language: Language) -> Iterator[VmChoicePrice]:
-    yield price_vm_choice(pricer, left_out, language)
+def _price(
+    pricer: ChangePricer, left_out: frozenset[VmKey], language: Language, field: TickField
+) -> Iterator[VmChoicePrice]:
+    yield price_vm_choice(pricer, left_out, language, field)
 
 
 class VmChoiceDialog(QDialog):
     """Leaves the project unchanged until Apply, which is one undo step."""
 
-    def __init__(self, session: Session, parent: QWidget) -> None:
+    def __init__(self, session: Session, parent: QWidget, field: TickField = "standby") -> None:
         super().__init__(parent)
         apply_style_sheet(self)
-        self.setWindowTitle(localise(STANDBY_VMS_TITLE))
+        self.setWindowTitle(localise(VM_CHOICE_TITLES[field]))
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self._session = session
-        self._vms = VmList(session.project)
+        self._vms = TickList(session.project, field)
         self.table = VmChoiceTable(self._vms)
         self.table.ticks.checks_changed.connect(self._on_ticked)
         self.pricer: BackgroundPricer[VmChoicePrice | None] = BackgroundPricer(session, self._calculation, None, self)
@@ -53,7 +59,7 @@ class VmChoiceDialog(QDialog):
         self._column = QVBoxLayout(self)
         self._column.setContentsMargins(24, 20, 24, 20)
         self._column.setSpacing(8)
-        self._column.addWidget(create_label(tr("Which VMs does the standby site take over?"), "heading"))
+        self._column.addWidget(create_label(localise(_QUESTIONS[field]), "heading"))
         self._add_filter()
         self._column.addWidget(self.table)
         for note in self._vms.notes():
@@ -74,8 +80,8 @@ class VmChoiceDialog(QDialog):
         self.filter_edit.setFixedWidth(_FILTER_WIDTH)
         self.filter_edit.textChanged.connect(self._apply_filter)
         self.shown_label = create_label("", "caption")
-        self.tick_all = create_button(tr("Tick all"), "link", name="standby-tick-all")
-        self.untick_all = create_button(tr("Untick all"), "link", name="standby-untick-all")
+        self.tick_all = create_button(tr("Tick all"), "link", name="vms-tick-all")
+        self.untick_all = create_button(tr("Untick all"), "link", name="vms-untick-all")
         row = QHBoxLayout()
         row.addWidget(self.filter_edit)
         row.addWidget(self.shown_label, 1)
@@ -91,9 +97,9 @@ class VmChoiceDialog(QDialog):
         figures.setSpacing(2)
         figures.addWidget(self.summary)
         figures.addWidget(self.total)
-        cancel = create_button(tr("Cancel"), name="standby-cancel")
+        cancel = create_button(tr("Cancel"), name="vms-cancel")
         cancel.clicked.connect(self.reject)
-        self.apply_button = create_button(tr("Apply"), "primary", name="standby-apply")
+        self.apply_button = create_button(tr("Apply"), "primary", name="vms-apply")
         self.apply_button.clicked.connect(self._apply)
         row = QHBoxLayout()
         row.addLayout(figures, 1)
@@ -116,7 +122,7 @@ class VmChoiceDialog(QDialog):
         self.table.show_records(entries)
         shown = tr("Showing {n:number} of {total:VM|VMs}.", n=count_vms(entries), total=count_vms(self._vms.entries))
         self.shown_label.setText(shown if text else "")
-        screen_reader.announce(self.shown_label.text(), "standby-filter")
+        screen_reader.announce(self.shown_label.text(), "vms-filter")
 
     def _on_all_clicked(self) -> None:
         ticks = self.table.ticks
@@ -128,7 +134,7 @@ class VmChoiceDialog(QDialog):
     def _calculation(self, pricer: ChangePricer) -> Iterator[VmChoicePrice]:
         if not self._has_ticks():
             return iter(())
-        return _price(pricer, self.table.ticks.left_out, i18n.current_language())
+        return _price(pricer, self.table.ticks.left_out, i18n.current_language(), self._vms.field)
 
     def _current_price(self) -> VmChoicePrice | None:
         price = self.pricer.prices
@@ -138,12 +144,12 @@ class VmChoiceDialog(QDialog):
         self.pricer.discard()
         self.pricer.update()
         self._show_result()
-        screen_reader.announce(self.summary.text(), "standby-price")
+        screen_reader.announce(self.summary.text(), "vms-price")
 
     def _on_priced(self) -> None:
         self._show_result()
         labels = (self.summary, self.total, self.obstacle, self.warnings, self.other_changes)
-        screen_reader.announce(" ".join(label.text() for label in labels if label.text()), "standby-price")
+        screen_reader.announce(" ".join(label.text() for label in labels if label.text()), "vms-price")
 
     def _show_result(self) -> None:
         self.apply_button.setEnabled(self._has_ticks())
@@ -182,7 +188,7 @@ class VmChoiceDialog(QDialog):
     def _apply(self) -> None:
         self._session.project_changed.disconnect(self._on_project_changed)
         self._session.end_edit()
-        apply_regrouping(self._session, self._with_choice, STANDBY_VMS_TITLE)
+        apply_regrouping(self._session, self._with_choice, VM_CHOICE_TITLES[self._vms.field])
         self.accept()
 
     def _with_choice(self, project: Project, *, language: Language) -> Project:
@@ -190,7 +196,7 @@ class VmChoiceDialog(QDialog):
         price = self._current_price()
         # The priced project also stores the budget's trade-offs, which would turn an unchanged choice into an edit.
         if price is None or left_out == self._vms.left_out:
-            return with_vms_left_out(project, left_out, language)
+            return with_vms_left_out(project, left_out, language, self._vms.field)
         return price.change.project
 
     @guard_exceptions

@@ -1,4 +1,4 @@
-"""The table in which VMs are ticked for the standby site."""
+"""The table in which VMs are ticked for the standby site or the backup."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QStyledItemDelegate
 
-from wizard.flow.inventory.vm_choice import VmEntry, VmList
-from wizard.flow.scenarios.vm_choice_price import STANDBY_VMS_TITLE
+from wizard.flow.inventory.vm_choice import TickList, VmEntry
+from wizard.flow.scenarios.vm_choice_price import VM_CHOICE_TITLES
 from wizard.model.labels.names import site_label
 from wizard.model.values.text import Text
 from wizard.ui.models.records import CHECK_COLUMN, CheckableRecordsModel, RecordColumn
@@ -39,12 +39,12 @@ def _columns(entries: Sequence[VmEntry]) -> list[RecordColumn[VmEntry]]:
 class VmChoiceModel(CheckableRecordsModel[VmEntry]):
     """Holds the ticks of all entries, including those that the filter hides."""
 
-    def __init__(self, vms: VmList) -> None:
+    def __init__(self, vms: TickList) -> None:
         super().__init__(_columns(vms.entries))
         self.left_out = vms.left_out
 
     def is_checked(self, row: VmEntry) -> bool:
-        """Return whether the standby site takes over an entry's VMs."""
+        """Return whether an entry's VMs are covered."""
         return row.key not in self.left_out
 
     def toggle(self, row: VmEntry) -> None:
@@ -64,10 +64,10 @@ class VmChoiceModel(CheckableRecordsModel[VmEntry]):
 class VmChoiceTable(RecordsTable[VmEntry]):
     """Shows each check box in the cell of its name, so that screen readers announce them together."""
 
-    def __init__(self, vms: VmList) -> None:
+    def __init__(self, vms: TickList) -> None:
         ticks = VmChoiceModel(vms)
-        super().__init__(localise(STANDBY_VMS_TITLE), ticks.columns, model=ticks)
-        self.setObjectName("standby-vms")
+        super().__init__(localise(VM_CHOICE_TITLES[vms.field]), ticks.columns, model=ticks)
+        self.setObjectName(f"{vms.field}-vms")
         self.ticks = ticks
         self.setItemDelegateForColumn(CHECK_COLUMN, QStyledItemDelegate(self))
 

@@ -25,6 +25,7 @@ from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.inputs.project import Project
 from wizard.model.results.change_pricing import ChangePricer, PricedChange
 from wizard.model.values.text import Text
+from wizard.ui.inventory.vm_choice_line import VmChoiceLine
 from wizard.ui.protection.fields import create_capacity_field, create_details, create_product_field
 from wizard.ui.protection.row import Figures, Prices, Row, show_entries, show_segments
 from wizard.ui.state.pricer import BackgroundPricer
@@ -91,6 +92,8 @@ class BackupRows(QWidget):
         )
         self.list_pricer.priced.connect(self._show_choices)
         self._add_row("backup", Text("Backup"), self.targets, *fields.TARGET_PATHS, *fields.LINK_PATHS)
+        self.vms = VmChoiceLine(self._session, "backup")
+        self.rows["backup"].add_below(self.vms)
         self.product = create_product_field(self._session)
         self.product.edit.textEdited.connect(self._remove_stored_backup)
         self._add_row("product", Text("Product"), self.product)
@@ -174,6 +177,7 @@ class BackupRows(QWidget):
     def _show_fields(self, state: BackupState) -> None:
         self.rows["product"].setVisible(state.target is OWN_PRODUCT)
         self.product.refresh()
+        self.vms.refresh()
         asks_for_capacity = state.wants_backup or self.capacity.hasFocus()
         self.rows["capacity"].setVisible(state.lacks_vms and asks_for_capacity)
         self.capacity.refresh()
