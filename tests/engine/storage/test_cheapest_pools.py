@@ -179,8 +179,7 @@ def multi_pool_host_reserve(shape, pools, rules):
         return HostReserve(int(rules("host.threads")), int(rules("host.memory")), int(min_arc), max_arc, share)
     threads_per_osd = {"nvme": 4, "sata-ssd": 2, "hdd": 1}
     threads = 2 + 1 + 1 + sum(osds * threads_per_osd[parts[0][0].kind] for parts, osds, _ in pools)
-    raw = sum(osds * parts[0][0].bytes for parts, osds, _ in pools)
-    memory = max(sum(osds for _, osds, _ in pools) * rules("host.osd_memory"), ceil(Fraction(raw, TB)) * 2**30)
+    memory = sum(osds for _, osds, _ in pools) * rules("host.osd_memory")
     return HostReserve(
         threads, int(rules("host.memory") + memory + rules("host.monitor_memory") + rules("host.manager_memory"))
     )

@@ -10,7 +10,7 @@ from math import ceil, floor
 
 from wizard.engine.capacity.crush import placement_group_count
 from wizard.engine.cluster.shape import StorageKind
-from wizard.model.values.units import GIB, MIB, TB, TIB
+from wizard.model.values.units import GIB, MIB, TIB
 
 
 def card_slots(platform, sockets):
@@ -62,8 +62,7 @@ def expected_host_reserve(shape, drive, drive_count, pool_bytes, rules):
     if shape.storage is StorageKind.CEPH:
         threads += drive_count * rules("host.osd_threads_nvme" if drive.kind == "nvme" else "host.osd_threads_sata")
         threads += rules("host.monitor_threads") + rules("host.manager_threads")
-        by_size = ceil(Fraction(drive_count * drive.bytes, TB)) * rules("host.osd_memory_per_tb")
-        memory += max(drive_count * rules("host.osd_memory"), by_size)
+        memory += drive_count * rules("host.osd_memory")
         memory += rules("host.monitor_memory") + rules("host.manager_memory")
     if not pool_bytes:
         return HostReserve(int(threads), int(memory))

@@ -17,7 +17,7 @@ from wizard.model.parts.catalogue import Catalogue, MemoryModule, Platform
 from wizard.model.parts.node_group import NodeGroup, total_count
 from wizard.model.parts.server_options import options_for
 from wizard.model.values.rulebook import Rulebook
-from wizard.model.values.units import TB, TIB, ceil_exact
+from wizard.model.values.units import TIB, ceil_exact
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +30,7 @@ class MemorySet:
     cents: int
 
 
-RESERVED_CEPH_FORMULA = Formula("host + max(osds * osd_memory, ceil(raw / tb) * per_tb) + monitor + manager")
+RESERVED_CEPH_FORMULA = Formula("host + osds * osd_memory + monitor + manager")
 RESERVED_ZFS_FORMULA = Formula(
     "host + max(arc_base + ceil(arc_per_tib * pool / tib), min(ceil(arc_share * memory), arc_maximum))"
 )
@@ -60,7 +60,7 @@ def installed_memory_for(available: int, rules: Rulebook) -> int:
     return ceil_exact((available + rules("built.memory_fixed")) / (1 - share))
 
 
-def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, memory: int) -> BoundFormula:
+def reserved_memory(storage: StorageKind, drives: int, pool_bytes: int, memory: int) -> BoundFormula:
     """Return the memory of a node that is reserved for the host [bytes].
 
     Parameters
@@ -69,8 +69,6 @@ def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_byte
         Storage kind of the guests' disks.
     drives
         Number of guest drives in the node.
-    raw_bytes
-        Total size of these drives [bytes].
     pool_bytes
         Size of the node's ZFS pools [bytes]; 0 without one.
     memory
@@ -84,10 +82,9 @@ def reserved_memory(storage: StorageKind, drives: int, raw_bytes: int, pool_byte
     if storage is StorageKind.CEPH:
         return BoundFormula(
             RESERVED_CEPH_FORMULA,
-            {"osds": (drives, "drives"), "raw": (raw_bytes, "bytes"), "tb": (TB, "")},
+            {"osds": (drives, "drives")},
             host="host.memory",
             osd_memory="host.osd_memory",
-            per_tb="host.osd_memory_per_tb",
             monitor="host.monitor_memory",
             manager="host.manager_memory",
         )
@@ -120,17 +117,15 @@ class HostMemoryReserve:
 
 
 @lru_cache(maxsize=4096)
-def host_memory_reserve(
-    storage: StorageKind, drives: int, raw_bytes: int, pool_bytes: int, rules: Rulebook
-) -> HostMemoryReserve:
+def host_memory_reserve(storage: StorageKind, drives: int, pool_bytes: int, rules: Rulebook) -> HostMemoryReserve:
     """Return :func:`reserved_memory` as a function of the node's memory size alone."""
-    min_bytes = reserved_memory(storage, drives, raw_bytes, pool_bytes, memory=0).value(rules)
+    min_bytes = reserved_memory(storage, drives, pool_bytes, memory=0).value(rules)
     return HostMemoryReserve(min_bytes, pool_bytes, rules)
 
 
 @lru_cache(maxsize=65536)
 def _reserved_with_pool(pool_bytes: int, memory: int, rules: Rulebook) -> int:
-    reserve = reserved_memory(StorageKind.ZFS, drives=0, raw_bytes=0, pool_bytes=pool_bytes, memory=memory)
+    reserve = reserved_memory(StorageKind.ZFS, drives=0, pool_bytes=pool_bytes, memory=memory)
     return int(reserve.value(rules))
 
 

@@ -35,10 +35,9 @@ def host_reservation(
     osds = [(_most_demanding_drive(pool), pool.drive_count) for pool in group.pools]
     zfs_bytes = sum(local_pool_size(storage, pool, rules).pool_bytes for pool in group.pools)
     drives = sum(pool.drive_count for pool in group.pools)
-    raw = sum(pool.raw_bytes for pool in group.pools)
     return HostReservation(
         reserved_threads(shape, osds),
-        reserved_memory(storage, drives, raw, zfs_bytes, memory_bytes or group.memory_bytes),
+        reserved_memory(storage, drives, zfs_bytes, memory_bytes or group.memory_bytes),
     )
 
 

@@ -40,4 +40,4 @@ def _min_drive_prices(all_drives: tuple[Drive, ...], *, allow_hdd: bool) -> tupl
 def min_host_memory(shape: Shape, context: Context) -> int:
     """Return a lower bound on the host's memory reserve, assuming the fewest and smallest drives [bytes]."""
     drives = min_guest_drives(shape, context)
-    return host_memory_reserve(shape.storage, drives, 0, 0, context.rules).min_bytes
+    return host_memory_reserve(shape.storage, drives, 0, context.rules).min_bytes

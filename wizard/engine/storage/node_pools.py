@@ -35,7 +35,6 @@ class DriveTotals(NamedTuple):
     """A node's guest drive count, their raw size and the size of its ZFS pools."""
 
     drives: int
-    raw_bytes: int
     zfs_bytes: int
 
 
@@ -94,7 +93,6 @@ def sum_pool_drives(node_pools: Sequence[DrivePool]) -> DriveTotals:
     """Return the totals of a node's pools."""
     return DriveTotals(
         drives=sum(pool.drives for pool in node_pools),
-        raw_bytes=sum(pool.drives * pool.drive.bytes for pool in node_pools),
         zfs_bytes=sum(pool.zfs_bytes for pool in node_pools),
     )
 

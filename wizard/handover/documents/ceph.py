@@ -138,19 +138,17 @@ def device_class_of(pool: Pool, cluster: Installation) -> str:
 def _osds_step(cluster: Installation, plan: HandoverPlan) -> RunbookStep:
     scripts: dict[str, list[str]] = {node.name: [] for node in cluster.nodes}
     counts: Counter[str] = Counter()
-    raw_bytes: Counter[str] = Counter()
     for pool in (pool for pool in cluster.pools if not pool.held.shares_drives):
         for node, layout in pool.on(cluster.nodes):
             scripts[node.name] += osd_commands(layout, device_class_of(pool, cluster))
             counts[node.name] += layout.drive_count
-            raw_bytes[node.name] += sum(layout.sizes)
     actions: list[StepAction] = [*run_on_each((node, scripts[node.name]) for node in cluster.nodes)]
     first = cluster.nodes[0]
     if buckets := list(_bucket_commands(cluster)):
         actions.append(run_on(first, *buckets))
-    if targets := [osd_memory_target(osds, raw_bytes[name], plan.rules) for name, osds in counts.items() if osds]:
+    if counts.total():
         actions.append(Text("Let the OSDs use the memory that was bought for them. They exceed this target a little."))
-        actions.append(run_on(first, f"ceph config set osd osd_memory_target {min(targets)}"))
+        actions.append(run_on(first, f"ceph config set osd osd_memory_target {osd_memory_target(plan.rules)}"))
     expected = Text("The tree shows {n:OSD|OSDs} as up, the same number on each node.", n=counts.total())
     if len({counts[name] for name in scripts}) > 1:
         per_node = ", ".join(f"{name}: {counts[name]}" for name in scripts)

@@ -36,6 +36,7 @@ REPLACED_RULES = (
     "standard.preview_snapshots.economy",
     "standard.preview_snapshots.standard",
     "standard.preview_snapshots.performance",
+    "host.osd_memory_per_tb",
 )
 """Thresholds that older projects may override, and that other rules have replaced."""
 
