@@ -145,5 +145,5 @@ def growth_series(source: DocumentSource) -> list[GrowthSeries]:
             rate, _ = growth_parameters(source.offer.assessment, resource)
             share_at_horizon = Fraction(load.needed, load.there)
             shares = (share_at_horizon * (1 + rate) ** (year - horizon) for year in range(last_year + 1))
-            lines.append(GrowthSeries(render(name), tuple(shares), resource))
+            lines.append(GrowthSeries(render(load.with_cluster(name)), tuple(shares), resource))
     return lines

@@ -32,7 +32,7 @@ from wizard.model.values.units import ceil_div, ceil_exact
 
 
 class DriveTotals(NamedTuple):
-    """A node's guest drive count, their raw size and the size of its ZFS pools."""
+    """A node's guest drive count and the size of its ZFS pools."""
 
     drives: int
     zfs_bytes: int

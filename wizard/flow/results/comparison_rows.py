@@ -213,14 +213,14 @@ def _describe_load(offer: Offer) -> Text | None:
     if not design.has_nodes:
         return None
     shares = [
-        _LOAD_TEXTS[resource].filled(share=Fraction(round(share * 100), 100))
+        load.with_cluster(_LOAD_TEXTS[resource].filled(share=Fraction(round(share * 100), 100)))
         for resource, load in resource_loads(design).items()
         if (share := used_share(load.needed, load.there))
     ]
     if not shares:
         return None
     if design.main_cluster.per_site:
-        return Text("Busiest site: {load}", load=join_texts(shares))
+        return Text("In the fullest cluster: {load}", load=join_texts(shares))
     if not design.compute.plans_failure:
         return Text("No failover; in normal operation: {load}", load=join_texts(shares))
     return join_texts(shares)

@@ -95,8 +95,9 @@ def explain_runway(assessment: Assessment, servers: ExistingAssessment, runway: 
 def _explain_fullest_site(assessment: Assessment, design: Design, figure: str, load: Load) -> FigureExplanation:
     if figure in ("cores", "memory"):
         steps = _explanation_steps(assessment, design.calculations, (load.needed, load.there))
-        return FigureExplanation(Text("Utilisation of the busiest active cluster"), steps)
-    sentence = Text("In the fullest active cluster, {usable:size} is usable.", usable=load.there)
+        return FigureExplanation(load.with_cluster(Text("Utilisation of the busiest active cluster")), steps)
+    sentence = Text("In the fullest active cluster, {cluster}, {usable:size} is usable.")
+    sentence = sentence.filled(cluster=load.cluster, usable=load.there)
     return FigureExplanation(sentence, _capacity_steps(assessment, design, (load.there,), load.needed))
 
 

@@ -28,6 +28,10 @@ class Load:
     cluster: str = ""
     """In a fleet, the name of the cluster that has this load."""
 
+    def with_cluster(self, label: Text) -> Text:
+        """Add the cluster to a label. In a fleet, each resource may be fullest in another one."""
+        return Text("{name} ({cluster})", name=label, cluster=self.cluster) if self.cluster else label
+
 
 def resource_loads(design: Design) -> dict[Resource, Load]:
     """Return the load on cores, memory and storage, after the planned failure if that load is higher.
