@@ -18,6 +18,8 @@ def limits_of(project):
     ("standard", "threshold", "name", "up_to", "above"),
     [
         ("economy", 15, "vm_gbps", 1, 10),
+        ("economy", 30, "single_node", True, False),
+        ("performance", 30, "single_node", True, False),
         ("economy", 40, "two_nodes", True, False),
         ("economy", 300, "entry_array", True, False),
         ("standard", 15, "vm_gbps", 1, 10),

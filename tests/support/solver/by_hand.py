@@ -97,6 +97,7 @@ def keeps_node_limits(shape, context):
     return (
         (shape.topology != "hci-ceph-mesh" or limits.max_mesh_nodes is None or shape.nodes <= limits.max_mesh_nodes)
         and (shape.storage is not StorageKind.CEPH or shape.nodes >= limits.min_ceph_nodes)
+        and (shape.nodes != 1 or limits.single_node)
         and (shape.nodes != 2 or limits.two_nodes)
         and (limits.vms_per_node is None or Fraction(vms, shape.nodes - shape.failures) <= limits.vms_per_node)
     )
