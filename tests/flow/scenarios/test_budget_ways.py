@@ -70,7 +70,9 @@ def test_giving_up_the_takeover_leaves_one_site():
     deal = deal_of(25, availability__rpo_minutes=0)
     deal.apply(with_main_layout(deal.project, "rooms", ENGLISH)).answer({"budget.net": 1})
     deal.answer({"budget.net": deal.assessment.budget_relaxation.lowest_total_net - 1})
-    way = next(way for way, _ in _fitting_changes(deal.pricer) if way.key == "availability.survive_site_loss")
+    way = next(
+        way for way, _ in _fitting_changes(deal.pricer, deal.design) if way.key == "availability.survive_site_loss"
+    )
     assert len(way.project.sites) <= 1
 
 
