@@ -3,22 +3,23 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
+from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.placement import NodeSize
 from wizard.engine.requirements.answers import Answers
-from wizard.engine.requirements.cluster_requests import as_taken_over
-from wizard.engine.requirements.grown_demand import Demand
+from wizard.engine.requirements.cluster_requests import ClusterRequest, as_taken_over
+from wizard.engine.requirements.grown_demand import Demand, project_demand
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import ENDPOINT_LABELS, NETWORK_LABELS, ROLE_LABELS, join_labels
 from wizard.model.parts.erasure import Chunks, chunks_of
 from wizard.model.parts.topology import Topology
 from wizard.model.results.bill import NodeSet
 from wizard.model.results.cabling import CableRun, PortEnd
-from wizard.model.results.design import Design
+from wizard.model.results.design import Design, SiteDesign
 from wizard.model.results.failures import Device, DriveGroups
 from wizard.model.results.pools import Storage
 from wizard.model.results.switch_numbers import switch_numbers
@@ -426,3 +427,14 @@ class ClusterModel:
         lost_sites = [site for site, key in enumerate(self.site_keys) if key in failed]
         storage = [self.external_storage] if self.external_storage and len(lost_sites) == len(self.sites) else []
         return failed.union(storage, *map(self._devices_at_site, lost_sites))
+
+
+def build_site_models(
+    per_site: Sequence[SiteDesign], requests: Sequence[ClusterRequest], answers: Answers, rules: Rulebook
+) -> Iterator[ClusterModel]:
+    """Yield the model of each cluster of a fleet."""
+    for site, request in zip(per_site, requests, strict=True):
+        # The drill names the site, which a request leaves out if it is a single one.
+        local = replace(request.answers, sites=request.rooms, quorum_host=answers.quorum_host)
+        demand = project_demand(local, Ledger(rules))
+        yield ClusterModel(site.design, local, demand, request.own_groups, rules, site.count)

@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from wizard.engine.calculation.ledger import Ledger
-from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, cable_device, pair_keys
+from wizard.engine.drill.cluster_model import ClusterModel, DeviceKeys, build_site_models, cable_device, pair_keys
 from wizard.engine.drill.downtime import estimate_downtime, fleet_downtime
 from wizard.engine.drill.explanation import FailureExplainer, explain_backup_failure, failure_title, join_sentences
 from wizard.engine.drill.figures import compute_failure_figures, remaining_compute
@@ -57,11 +57,8 @@ def build_cluster_models(design: Design, answers: Answers, rules: Rulebook) -> I
         yield "", ClusterModel(design, answers, project_demand(answers, Ledger(rules)), answers.groups, rules)
         return
     requests = requests_of(design.configuration, answers, rules)
-    for number, (site, request) in enumerate(zip(design.per_site, requests, strict=True), start=1):
-        # The drill names the site, which a request leaves out if it is a single one.
-        local = replace(request.answers, sites=request.rooms, quorum_host=answers.quorum_host)
-        demand = project_demand(local, Ledger(rules))
-        yield f"{number}:", ClusterModel(site.design, local, demand, request.own_groups, rules, site.count)
+    for number, model in enumerate(build_site_models(design.per_site, requests, answers, rules), start=1):
+        yield f"{number}:", model
 
 
 class _SiteLocation(NamedTuple):

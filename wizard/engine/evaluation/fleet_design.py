@@ -70,7 +70,7 @@ def build_fleet_design(
         # A long backup run can call for a shorter interval than the one that was just planned.
         if takeover.replication(window, context) != takeover.replication(0, context):
             return build_fleet_design(configuration, backup, unsynced, window)
-    failover = evaluate_site_failover(takeover, figures.recovery, (backup, backup_design), context, ledger)
+    failover = evaluate_site_failover(takeover, per_site, figures.recovery, (backup, backup_design), context, ledger)
     findings = (*failover.findings, *switch_faults, *fleet_findings, *figures.findings)
     figures = figures._replace(recovery=failover.recovery, findings=findings, standby=failover.standby)
     design = complete_design(configuration, figures, backup, backup_design, context, ledger)

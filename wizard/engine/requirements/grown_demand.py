@@ -347,16 +347,16 @@ def _record_used_bytes(answers: Answers, ledger: Ledger) -> int | None:
 
 
 def _used_today(groups: Iterable[GuestGroup], answers: Answers, rules: Rulebook) -> int:
+    return sum(group.count * used_bytes_today(group, answers, rules) for group in groups)
+
+
+def used_bytes_today(group: GuestGroup, answers: Answers, rules: Rulebook) -> int:
+    """Return the used space of one guest with its reserve, or the size of its disks if that is unknown [bytes]."""
+    if group.disk_used is None:
+        return group.disk
     stated = answers.reserve_stated
     reserve_percent = rules("default.reserve_percent") if stated is None else stated
-    factor = 1 + percent_to_share(reserve_percent)
-    today = 0
-    for group in groups:
-        per_guest = group.disk
-        if group.disk_used is not None:
-            per_guest = min(group.disk, ceil_exact(group.disk_used * factor))
-        today += group.count * per_guest
-    return today
+    return min(group.disk, ceil_exact(group.disk_used * (1 + percent_to_share(reserve_percent))))
 
 
 def _record_backed_up_guests(answers: Answers, ledger: Ledger) -> BackedUpGuests | None:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from wizard.engine.drill.cluster_model import ClusterModel
+from wizard.engine.drill.restore_order import Restore, backup_bytes_of, order_restores
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import as_taken_over
 from wizard.engine.requirements.sites import replicated_guests, takeover_sites
@@ -65,7 +66,25 @@ def plan_failovers(
             if guest.group.standby
         )
         is_partial = not all(group.standby for group in model_at[source.location].groups)
-        yield Failover(source, target, tuple(guests), is_partial)
+        failover = Failover(source, target, tuple(guests), is_partial)
+        if design.standby and design.standby.needs_backups and len(failover.restore_servers) > 1:
+            failover = _in_restore_order(failover, model_at[source.location])
+        yield failover
+
+
+def _in_restore_order(failover: Failover, model: ClusterModel) -> Failover:
+    """Return a failover with its guests in the order from which the recovery time is calculated."""
+    source = failover.source
+    servers = failover.restore_servers
+    by_target = {backups.name: servers.index(failover.restore_server(backups).name) for backups in source.targets}
+    server_of = {guest.id: by_target[guest.target] for guest in source.guests if guest.target}
+    restores = (
+        Restore(guest.id, guest.nodes[0].device, server_of[guest.id], backup_bytes_of(guest.group, model))
+        for guest in failover.guests
+    )
+    by_id = {guest.id: guest for guest in failover.guests}
+    ordered = (by_id[restore.guest_id] for restore in order_restores(restores).restores)
+    return replace(failover, guests=tuple(ordered))
 
 
 def plan_mirror_routes(failovers: Sequence[Failover], allocator: AddressAllocator) -> Iterator[Route]:

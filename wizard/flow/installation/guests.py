@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import partial
 from itertools import chain
 
 from wizard.engine.calculation.ledger import Ledger
 from wizard.engine.compute.restart.planning import find_failed_restart
 from wizard.engine.drill.cluster_model import ClusterModel
-from wizard.engine.drill.guests import GuestPlacement, pool_index_lookup
+from wizard.engine.drill.guest_hosts import emptiest_nodes, find_hosts
+from wizard.engine.drill.restore_order import copy_server, divide_among_servers
 from wizard.engine.requirements.erasure import is_coded
 from wizard.engine.storage.ceph_settings import with_ceph_settings
 from wizard.model.delivery.handover import ERASURE_SUFFIX, Guest, Installation, Machine, Pool, Target
@@ -75,7 +75,7 @@ def plan_backup_targets(
         namespace = cluster.name if direction == 0 else f"{cluster.name}_2"
         for number, server in enumerate(local):
             exists = server.running and cluster.running is not None
-            copy = remote[number % len(remote)] if remote else None
+            copy = remote[copy_server(number, len(remote))] if remote else None
             for domain in range(1, backup.domains + 1):
                 name = f"pbs{servers.index(server) + 1}"
                 if backup.domains > 1:
@@ -85,33 +85,32 @@ def plan_backup_targets(
 
 def place_guests(cluster: Installation, model: ClusterModel, guests: Sequence[Guest]) -> Installation:
     """Return the cluster with these guests, placed as in the failure drill."""
-    singles = [guest.group.model_copy(update={"name": guest.name, "count": 1, "members": ()}) for guest in guests]
-    model = replace(model, groups=tuple(singles))
-    running = [(guest, group) for guest, group in zip(guests, singles, strict=True) if not group.disks_only]
-    plan = GuestPlacement(model, [guest.id for guest, _ in running]).plan
+    singles = {
+        guest.id: guest.group.model_copy(update={"name": guest.name, "count": 1, "members": ()}) for guest in guests
+    }
+    hosts = find_hosts(model, singles)
+    plan = hosts.plan
     by_device = {node.device: node for node in cluster.nodes}
     machines = [by_device[device] for device in model.nodes]
-    pool_index = pool_index_lookup(model)
-    assigner = _StorageAssigner(cluster, model)
+    plan_indices = {guest_id: index for index, guest_id in enumerate(hosts.running)}
     placed = list[Guest]()
-    for home, indices in enumerate(plan.by_node):
-        for index in indices:
-            guest, group = running[index]
-            nodes = [machines[node] for node in (home, *plan.replicas.get(index, ()))]
-            guest = assigner.assign(
-                guest, nodes, pool_index(group), ha=plan.cluster.vms[index].restarts and model.has_ha
-            )
-            tiers = (tuple(machines[node] for node in tier) for tier in plan.priorities.get(index, ()))
-            placed.append(replace(guest, priorities=tuple(tiers)))
-    stopped = ((guest, group) for guest, group in zip(guests, singles, strict=True) if group.disks_only)
-    for guest, group in sorted(stopped, key=lambda pair: -pair[1].disk):
-        pool = pool_index(group)
-        placed.append(assigner.assign(guest, assigner.emptiest_nodes(guest, pool), pool, ha=False))
+    for guest in sorted(guests, key=lambda guest: guest.id):
+        if guest.id not in hosts.nodes:
+            continue
+        nodes = tuple(by_device[device] for device in hosts.nodes[guest.id])
+        pool = _storage_name(cluster, model, guest.group, hosts.pools[guest.id])
+        ha = False
+        priorities: tuple[tuple[Machine, ...], ...] = ()
+        if (index := plan_indices.get(guest.id)) is not None:
+            ha = plan.cluster.vms[index].restarts and model.has_ha and not guest.stays_off
+            priorities = tuple(tuple(machines[node] for node in tier) for tier in plan.priorities.get(index, ()))
+        placed.append(replace(guest, nodes=nodes, pool=pool, ha=ha, priorities=priorities))
+    by_id = {guest.id: guest for guest in guests}
     failure = None if plan.unplaced or plan.cluster.has_only_small_vms else find_failed_restart(plan)
     return replace(
         cluster,
-        guests=tuple(sorted(placed, key=lambda guest: guest.id)),
-        unplaced=tuple(replace(running[index][0], wave=0) for index in plan.unplaced),
+        guests=_with_backup_targets(cluster, model, placed),
+        unplaced=tuple(replace(by_id[hosts.running[index]], wave=0) for index in plan.unplaced),
         relies_on_placement=bool(plan.priorities) or not plan.is_even,
         restart_warning=failure and failure.text,
     )
@@ -125,57 +124,37 @@ def place_manager(cluster: Installation, model: ClusterModel, name: str, guest_i
         memory=rules.whole("fleet.manager_memory"),
         disk=rules.whole("fleet.manager_disk"),
     )
-    manager = Guest(guest_id, name, group, (), "", False, "", proxmox_name=name)
-    assigner = _StorageAssigner(cluster, model)
-    nodes = assigner.emptiest_nodes(manager, 0)  # nothing is counted yet, so these are the first
-    placed = assigner.assign(manager, nodes, 0, ha=model.has_ha)
-    return replace(cluster, manager=placed)
+    by_device = {node.device: node for node in cluster.nodes}
+    nodes = tuple(by_device[device] for device in emptiest_nodes(model, group, 0, stored=Counter()))
+    pool = _storage_name(cluster, model, group, 0)
+    manager = Guest(guest_id, name, group, nodes, pool, model.has_ha, "", proxmox_name=name)
+    (manager,) = _with_backup_targets(cluster, model, [manager])
+    return replace(cluster, manager=manager)
 
 
-class _StorageAssigner:
-    """Gives guests their pool, replicas and backup target, and spreads the data evenly."""
+def _with_backup_targets(cluster: Installation, model: ClusterModel, guests: Sequence[Guest]) -> tuple[Guest, ...]:
+    """Return placed guests divided among the backup servers in their node's room, or else among all."""
+    first_targets: dict[str, Target] = {}
+    for target in cluster.targets:
+        first_targets.setdefault(target.server.name, target)
+    groups_by_targets: dict[tuple[str, ...], dict[int, GuestGroup]] = {}
+    for guest in guests:
+        nearby = [target for target in first_targets.values() if target.server.site == guest.nodes[0].site]
+        if names := tuple(target.name for target in nearby or first_targets.values()):
+            groups_by_targets.setdefault(names, {})[guest.id] = guest.group
+    chosen = {}
+    for names, groups in groups_by_targets.items():
+        for guest_id, server in divide_among_servers(groups, len(names), model).items():
+            chosen[guest_id] = names[server]
+    return tuple(replace(guest, target=chosen.get(guest.id, "")) for guest in guests)
 
-    def __init__(self, cluster: Installation, model: ClusterModel) -> None:
-        self._cluster = cluster
-        self._hosts = [[node for node in cluster.nodes if node.device in devices] for devices in model.pool_nodes]
-        self._is_coded = partial(is_coded, model.answers.guests, rules=model.rules)
-        self._stored = Counter[str]()
-        """The bytes of guest disks, replicas and backups, by machine name."""
 
-    def emptiest_nodes(self, guest: Guest, pool: int) -> list[Machine]:
-        """Return the nodes with the least data for a guest and any replicas, the first at its site if possible."""
-        site = guest.group.site
-        by_data = sorted(self._hosts[pool], key=lambda node: self._stored[node.name])
-        home = min(by_data, key=lambda node: site not in (None, node.site))
-        storage = self._cluster.design.storage
-        replicas = storage.copies - 1 if storage.kind == "zfs" and storage.specified else 0
-        return [home, *[node for node in by_data if node is not home][:replicas]]
-
-    def assign(self, guest: Guest, nodes: Sequence[Machine], pool: int, *, ha: bool) -> Guest:
-        """Return the guest on the first of some nodes, with replicas on the others."""
-        cluster = self._cluster
-        node = nodes[0]
-        target = min(
-            cluster.targets if guest.group.backup else (),
-            key=lambda target: (target.server.site != node.site, self._stored[target.server.name]),
-            default=None,
-        )
-        for holder in (*nodes, *([target.server] if target else ())):
-            self._stored[holder.name] += guest.group.disk
-        return replace(
-            guest,
-            nodes=tuple(nodes),
-            pool=self._storage_name(guest, pool),
-            ha=ha and not guest.stays_off,
-            target=target.name if target else "",
-        )
-
-    def _storage_name(self, guest: Guest, pool: int) -> str:
-        pools = self._cluster.pools
-        if not pools:
-            return ""
-        chosen = pools[pool]
-        if not self._is_coded(guest.group):
-            return chosen.name
-        shared = (other for other in pools if other.held.shares_drives and other.held.medium == chosen.held.medium)
-        return next(shared, chosen).name
+def _storage_name(cluster: Installation, model: ClusterModel, group: GuestGroup, pool: int) -> str:
+    pools = cluster.pools
+    if not pools:
+        return ""
+    chosen = pools[pool]
+    if not is_coded(model.answers.guests, group, rules=model.rules):
+        return chosen.name
+    shared = (other for other in pools if other.held.shares_drives and other.held.medium == chosen.held.medium)
+    return next(shared, chosen).name

@@ -42,6 +42,11 @@ def failover_steps(failover: Failover, standby: Standby) -> Iterator[RunbookStep
     yield _failback_step(failover, standby)
 
 
+def _restore_notes(failover: Failover, standby: Standby) -> Iterator[Text]:
+    if standby.needs_backups and len(failover.restore_servers) > 1 and len(failover.target.nodes) > 1:
+        yield Text("Start the next command on all nodes at the same time, so that all backup servers are in use.")
+
+
 def _planned_step(failover: Failover, standby: Standby) -> RunbookStep:
     actions: list[StepAction] = [
         StepWarning(EMERGENCY_ONLY),
@@ -56,6 +61,7 @@ def _planned_step(failover: Failover, standby: Standby) -> RunbookStep:
         sync = Text("When “stop” has finished on all nodes, run the sync jobs under “Copy to the other server”.")
         actions.append(sync)
     actions += [
+        *_restore_notes(failover, standby),
         run_script(failover, "start"),
         _REDIRECT_CLIENTS,
         Text(
@@ -86,6 +92,7 @@ def _unplanned_step(failover: Failover, standby: Standby) -> RunbookStep:
         actions.append(rooms.filled(name=failover.source.name))
     actions += [
         StepWarning(warning),
+        *_restore_notes(failover, standby),
         *take_over,
         _REDIRECT_CLIENTS,
         Text(

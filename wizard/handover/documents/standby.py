@@ -235,8 +235,7 @@ def _backup_access_step(failover: Failover, plan: HandoverPlan) -> RunbookStep:
         Text("Each cluster gets read-only access to the other’s backups: for failover, and for failback.")
     ]
     for entry in source.targets:
-        server = entry.copy if entry.copy and entry.server.site == source.site else entry.server
-        server = entry.copy if entry.copy and entry.copy.site == target.site else server
+        server = failover.restore_server(entry)
         actions += read_only_storage_actions(f"from-{source.name}", target, entry, server, plan)
     for entry in target.targets[:1]:
         actions += read_only_storage_actions(f"back-{target.name}", source, entry, entry.server, plan)
@@ -303,6 +302,20 @@ def _replication_step(failover: Failover, standby: Standby, plan: HandoverPlan) 
     return RunbookStep(title, actions, expected, [run_script(failover, "status")])
 
 
+def _restore_order_note(failover: Failover) -> Text:
+    if failover.source.running:
+        text = Text(
+            "The recovery time assumes that the nodes read from {servers} at once. Divide the VMs evenly among the "
+            "backup jobs, and order the rows of standby.txt so that the nodes begin with different backup servers."
+        )
+    else:
+        text = Text(
+            "The rows of standby.txt are ordered so that the nodes read from {servers} at once. The recovery time "
+            "depends on this order and on each VM’s backup job, so keep both. Add later VMs at the end."
+        )
+    return text.filled(servers=", ".join(failover.restore_servers))
+
+
 def _replication_notes(failover: Failover, standby: Standby, plan: HandoverPlan) -> Iterator[Text]:
     source = failover.source
     target = failover.target
@@ -315,6 +328,8 @@ def _replication_notes(failover: Failover, standby: Standby, plan: HandoverPlan)
         )
     if target.running:
         yield Text("In standby.txt, use the real names of the nodes and storage of {name}.", name=target.name)
+    if standby.needs_backups and len(failover.restore_servers) > 1:
+        yield _restore_order_note(failover)
     if standby.mirrors_rbd:
         yield Text("Linked clones and disks outside Ceph are not mirrored: make full clones on a mirrored pool.")
     if standby.method == "rbd-snapshot":

@@ -382,6 +382,17 @@ class Failover:
     is_partial: bool = False
     """Whether the source has guests that are not replicated."""
 
+    def restore_server(self, backups: Target) -> Machine:
+        """Return the server from which the other site reads the backups of one of the source's targets."""
+        if backups.copy and (backups.server.site == self.source.site or backups.copy.site == self.target.site):
+            return backups.copy
+        return backups.server
+
+    @property
+    def restore_servers(self) -> list[str]:
+        """The names of all servers from which the other site reads the source's backups."""
+        return list(dict.fromkeys(self.restore_server(backups).name for backups in self.source.targets))
+
 
 @dataclass(frozen=True, slots=True)
 class Route:
