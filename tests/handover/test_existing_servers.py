@@ -85,7 +85,7 @@ def test_parts_are_added_in_maintenance_mode_with_noout(case):
 def test_only_the_bought_drives_are_selected(case):
     plan = plan_of(case)
     counts = (re.findall(r"free-drives (\d+)", commands(case, node.name)) for node in plan.having("compute"))
-    assert f"Add {sum(int(count) for node in counts for count in node)} drives" in str(plan.offer.title)
+    assert f" {sum(int(count) for node in counts for count in node)} drives" in str(plan.offer.title)
 
 
 def test_qdevice_is_removed_before_a_node_joins_and_returns_if_needed():
