@@ -217,7 +217,10 @@ def _items(
         title = Text("Licence packs with Software Assurance for {edition}", edition=edition.name)
         packs = ledger.record_amount(f"{key}.assurance", title, purchase.assured_packs, "")
     text = Text("{edition}, Software Assurance for {n:core|cores}", edition=edition.name, n=pack_cores)
-    purpose = Text("Lets the licences move with the VMs")
+    if edition in calculator.sql_host_editions:
+        purpose = Text("Allows any number of SQL Server VMs on the licensed nodes")
+    else:
+        purpose = Text("Lets the licences move with the VMs")
     yield BillItem(
         group=LICENCE_HEADING,
         part=part(ASSURANCE_SUFFIX, yearly),

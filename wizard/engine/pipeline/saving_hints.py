@@ -7,6 +7,7 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
+from wizard.engine.pipeline.sql_saving import SQL_KEY, describe_sql_saving, sql_assumption, sql_changes
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import plan_clusters
 from wizard.engine.requirements.defaults import resolve_answers
@@ -17,6 +18,7 @@ from wizard.engine.requirements.storage_media import groups_with_open_medium
 from wizard.engine.search.ranking import unexplained_deviations
 from wizard.engine.topologies import erasure
 from wizard.model.inputs.project import Project
+from wizard.model.inputs.standard import NOTHING_LOWERED, LoweredRules
 from wizard.model.inputs.workload import GuestGroup
 from wizard.model.labels.names import abbreviate_vm_groups
 from wizard.model.results.assessment import Assessment, Assumption
@@ -28,25 +30,31 @@ from wizard.model.values.text import Text
 ERASURE_KEY: Final = "workload.groups.protection"
 STANDBY_KEY: Final = "workload.groups.standby"
 
-_IMPLIED_ASSUMPTIONS: Final = (
-    Assumption(ERASURE_KEY, "replicas", Text("All VM data is replicated; none is erasure-coded.")),
-    Assumption(STANDBY_KEY, "true", Text("The standby site also takes over the VMs of the branches.")),
-)
-"""The assumptions that are listed only together with their saving."""
-
 
 def with_saving_hints(pricer: ChangePricer, rules: Rulebook) -> Assessment:
     """Return the assessment in which each assumption that drives the price says what another answer saves."""
     assessment = pricer.assessment
     savings = {hint.key: hint.title for hint in saving_hints(pricer, rules)}
-    implied = [assumption for assumption in _IMPLIED_ASSUMPTIONS if assumption.key in savings]
+    implied = [assumption for assumption in _implied_assumptions(pricer.project) if assumption.key in savings]
     listed = (*assessment.assumptions, *implied)
     assumptions = [replace(assumption, saves=savings.get(assumption.key)) for assumption in listed]
     return replace(assessment, assumptions=tuple(assumptions))
 
 
+def _implied_assumptions(project: Project) -> tuple[Assumption, ...]:
+    """Return the assumptions that are listed only together with their saving. A summary names the last one."""
+    return (
+        Assumption(ERASURE_KEY, "replicas", Text("All VM data is replicated; none is erasure-coded.")),
+        Assumption(STANDBY_KEY, "true", Text("The standby site also takes over the VMs of the branches.")),
+        sql_assumption(project),
+    )
+
+
 def saving_hints(pricer: ChangePricer, rules: Rulebook) -> Iterator[PricedChange]:
-    """Yield the answers that clearly lower the offer's total. Each title states the saving."""
+    """Yield the answers that clearly lower the cost. Each title states the saving.
+
+    A hint with ``details`` can be taken with one click; they name that action.
+    """
     project = pricer.project
     design = pricer.assessment.chosen
     if design is None or not project.workload.groups or project.has_fixed_servers:
@@ -54,12 +62,9 @@ def saving_hints(pricer: ChangePricer, rules: Rulebook) -> Iterator[PricedChange
     if any(line.at_cost for line in design.bill):  # the saving would reveal a purchase price
         return
     for changes in _open_questions(project, design, rules):
-        priced = [pricer.price(change) for change in changes]
-        saving = [change for change in priced if _saves_enough(change, design, rules)]
-        if saving:
-            best = min(saving, key=lambda change: change.total_net or 0)
-            amount = -(best.difference_net or 0)
-            yield replace(best, title=best.title.filled(less=amount, currency=pricer.assessment.currency))
+        hint = _best_hint(changes, pricer, design, rules)
+        if hint is not None:
+            yield hint
 
 
 def hinted_project(key: str, pricer: ChangePricer, rules: Rulebook) -> Project | None:
@@ -68,26 +73,76 @@ def hinted_project(key: str, pricer: ChangePricer, rules: Rulebook) -> Project |
     if design is None:
         return None
     for changes in _open_questions(pricer.project, design, rules):
-        if [change.key for change in changes] == [key]:
+        if changes[0].key != key:
+            continue
+        if len(changes) == 1:
             return changes[0].apply(pricer.project)
-    return next((hint.project for hint in saving_hints(pricer, rules) if hint.key == key), None)
+        hint = _best_hint(changes, pricer, design, rules)
+        return None if hint is None else hint.project
+    return None
 
 
-def _open_questions(project: Project, design: Design, rules: Rulebook) -> Iterator[list[Change]]:
-    """Yield the alternative answers to each question, of which only the cheapest becomes a hint."""
+def _open_questions(project: Project, design: Design, rules: Rulebook) -> list[list[Change]]:
+    """Return the alternative answers to each question, of which only the cheapest becomes a hint."""
     answers = resolve_answers(project, rules)
-    yield from ([change] for change in _availability_changes(project, answers, rules))
-    yield list(_erasure_changes(project, answers, design, rules))
+    questions = [[change] for change in _availability_changes(project, answers, rules)]
+    questions.append(list(_erasure_changes(project, answers, design, rules)))
+    questions.append(list(sql_changes(project, answers, design, rules)))
+    return [changes for changes in questions if changes]
 
 
-def _saves_enough(change: PricedChange, before: Design, rules: Rulebook) -> bool:
-    design = change.design
-    if design is None or change.reveals_cost:
+def _best_hint(changes: list[Change], pricer: ChangePricer, design: Design, rules: Rulebook) -> PricedChange | None:
+    """Price the answers to one question, and return the cheapest if it is worth a hint."""
+    priced = [pricer.price(change) for change in changes]
+    sound = [change for change in priced if _is_sound(change, design)]
+    key = changes[0].key
+    if key == SQL_KEY:
+        return _sql_hint(sound, pricer, design, rules)
+    least = rules("ceph.erasure.saving" if key == ERASURE_KEY else "choice.decisive_share")
+    saving = [change for change in sound if change.saves(least)]
+    if not saving:
+        return None
+    best = min(saving, key=lambda change: change.total_net or 0)
+    amount = -(best.difference_net or 0)
+    return replace(best, title=best.title.filled(less=amount, currency=pricer.assessment.currency))
+
+
+def _is_sound(change: PricedChange, before: Design) -> bool:
+    """Return whether a change gives a design that misses no further rule, and whose price may be shown."""
+    if change.design is None or change.reveals_cost:
         return False
-    newly_missed = unexplained_deviations(design) - unexplained_deviations(before)
-    if newly_missed:
-        return False
-    return change.saves(rules("ceph.erasure.saving" if change.key == ERASURE_KEY else "choice.decisive_share"))
+    return unexplained_deviations(change.design) <= unexplained_deviations(before)
+
+
+def _sql_hint(sound: list[PricedChange], pricer: ChangePricer, before: Design, rules: Rulebook) -> PricedChange | None:
+    """Return the cheapest way to license SQL Server. The offer's total usually omits the licences, so it cannot tell."""
+    comparable = list(_without_further_trade_offs(sound, pricer, before))
+    if not comparable:
+        return None
+    best, after = min(comparable, key=lambda pair: pair[1].comparison_net)
+    saving = Fraction(before.comparison_net - after.comparison_net)
+    if saving <= 0 or saving < rules("choice.suggestion_saving") * Fraction(before.comparison_net):
+        return None
+    answers = resolve_answers(pricer.project, rules)
+    return replace(best, title=describe_sql_saving(best, before, after, answers, pricer.assessment.currency))
+
+
+def _without_further_trade_offs(
+    changes: list[PricedChange], pricer: ChangePricer, before: Design
+) -> Iterator[tuple[PricedChange, Design]]:
+    """Yield each change with its design, unless a missed requirement or a budget's trade-off lowers its price."""
+    accepted = (NOTHING_LOWERED, _lowered_for_budget(pricer.assessment))
+    for change in changes:
+        if change.assessment is None or change.design is None:
+            continue
+        misses_more = len(change.design.missed_requirements) > len(before.missed_requirements)
+        if not misses_more and _lowered_for_budget(change.assessment) in accepted:
+            yield change, change.design
+
+
+def _lowered_for_budget(assessment: Assessment) -> LoweredRules:
+    relaxation = assessment.budget_relaxation
+    return NOTHING_LOWERED if relaxation is None else relaxation.lowered
 
 
 def _availability_changes(project: Project, answers: Answers, rules: Rulebook) -> Iterator[Change]:
