@@ -7,6 +7,13 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
+from wizard.engine.pipeline.disk_cluster import (
+    DISK_CLUSTER_ASSUMPTION,
+    DISK_CLUSTER_KEY,
+    describe_disk_cluster,
+    disk_cluster_changes,
+    separates_hard_disks,
+)
 from wizard.engine.pipeline.sql_saving import SQL_KEY, describe_sql_saving, sql_assumption, sql_changes
 from wizard.engine.requirements.answers import Answers
 from wizard.engine.requirements.cluster_requests import plan_clusters
@@ -46,6 +53,7 @@ def _implied_assumptions(project: Project) -> tuple[Assumption, ...]:
     return (
         Assumption(ERASURE_KEY, "replicas", Text("All VM data is replicated; none is erasure-coded.")),
         Assumption(STANDBY_KEY, "true", Text("The standby site also takes over the VMs of the branches.")),
+        DISK_CLUSTER_ASSUMPTION,
         sql_assumption(project),
     )
 
@@ -53,6 +61,7 @@ def _implied_assumptions(project: Project) -> tuple[Assumption, ...]:
 def saving_hints(pricer: ChangePricer, rules: Rulebook) -> Iterator[PricedChange]:
     """Yield the answers that clearly lower the cost. Each title states the saving.
 
+    A separate cluster for hard disks is also offered if it costs a little more.
     A hint with ``details`` can be taken with one click; they name that action.
     """
     project = pricer.project
@@ -88,6 +97,7 @@ def _open_questions(project: Project, design: Design, rules: Rulebook) -> list[l
     questions = [[change] for change in _availability_changes(project, answers, rules)]
     questions.append(list(_erasure_changes(project, answers, design, rules)))
     questions.append(list(sql_changes(project, answers, design, rules)))
+    questions.append(list(disk_cluster_changes(project, answers, design, rules)))
     return [changes for changes in questions if changes]
 
 
@@ -98,6 +108,8 @@ def _best_hint(changes: list[Change], pricer: ChangePricer, design: Design, rule
     key = changes[0].key
     if key == SQL_KEY:
         return _sql_hint(sound, pricer, design, rules)
+    if key == DISK_CLUSTER_KEY:
+        return _disk_cluster_hint(sound, pricer, design, rules)
     least = rules("ceph.erasure.saving" if key == ERASURE_KEY else "choice.decisive_share")
     saving = [change for change in sound if change.saves(least)]
     if not saving:
@@ -115,7 +127,7 @@ def _is_sound(change: PricedChange, before: Design) -> bool:
 
 
 def _sql_hint(sound: list[PricedChange], pricer: ChangePricer, before: Design, rules: Rulebook) -> PricedChange | None:
-    """Return the cheapest way to license SQL Server. The offer's total usually omits the licences, so it cannot tell."""
+    """Return the cheapest way to license SQL Server, counting the licences that the offer's total omits."""
     comparable = list(_without_further_trade_offs(sound, pricer, before))
     if not comparable:
         return None
@@ -125,6 +137,17 @@ def _sql_hint(sound: list[PricedChange], pricer: ChangePricer, before: Design, r
         return None
     answers = resolve_answers(pricer.project, rules)
     return replace(best, title=describe_sql_saving(best, before, after, answers, pricer.assessment.currency))
+
+
+def _disk_cluster_hint(
+    sound: list[PricedChange], pricer: ChangePricer, before: Design, rules: Rulebook
+) -> PricedChange | None:
+    """Return the separate cluster for hard disks, if it frees the other nodes of them at about the same cost."""
+    most = Fraction(before.comparison_net) * (1 + rules("choice.disk_cluster_surcharge"))
+    for change, after in _without_further_trade_offs(sound, pricer, before):
+        if separates_hard_disks(after) and Fraction(after.comparison_net) <= most:
+            return replace(change, title=describe_disk_cluster(change, before, after, pricer.assessment.currency))
+    return None
 
 
 def _without_further_trade_offs(

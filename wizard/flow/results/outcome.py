@@ -7,6 +7,7 @@ from decimal import Decimal
 from math import ceil
 from typing import TYPE_CHECKING
 
+from wizard.engine.pipeline.disk_cluster import DISK_CLUSTER_KEY
 from wizard.model.inputs.design_parts import BACKUP_PART
 from wizard.model.labels.names import join_texts
 from wizard.model.parts.catalogue import Switch
@@ -188,8 +189,10 @@ def main_savings(assessment: Assessment) -> list[Text]:
     """Return what less strict answers would save on the recommendation, without that of giving up HA."""
     if not assessment.offers_recommendation:
         return []
+    # A separate cluster for hard disks is an alternative that may also cost more.
+    omitted = ("availability.ha", DISK_CLUSTER_KEY)
     return [
         assumption.saves
         for assumption in reversed(assessment.assumptions)
-        if assumption.saves is not None and assumption.key != "availability.ha"
+        if assumption.saves is not None and assumption.key not in omitted
     ]
