@@ -19,6 +19,8 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.confirmation import confirm_prices, price_question
 from wizard.flow.offer.grid import enter_in_row, server_builds
 from wizard.flow.offer.server_prices import confirm_server_prices
+from wizard.flow.offer.subscription_prices import LIST_VALID_DAYS, list_amount, listed_subscriptions
+from wizard.flow.prices.part_edits import renew_subscription_prices
 from wizard.flow.prices.returned_request import read_answer, with_returned_prices
 from wizard.flow.prices.supplier_quote import propose_roles, with_offer_margin, with_quote
 from wizard.flow.prices.typed_prices import has_prices_to_keep, typed_fields, typed_server_prices, with_typed_fields
@@ -148,6 +150,20 @@ def save_prices(state, folder):
     return Outcome(saved, _NO_CHANGE)
 
 
+def renew_subscriptions(state, folder):
+    """Renew Proxmox's list at the same prices, as the form proposes."""
+    catalogue = state.sizer.catalogue
+    amounts = {part.id: list_amount(part.price) for part in listed_subscriptions(catalogue)}
+    renewed = renew_subscription_prices(catalogue, amounts, DAY + timedelta(days=LIST_VALID_DAYS), DAY, ENGLISH)
+    saved = replace(
+        state,
+        project=keeping_with_catalogue(state.project, state.offer.design),
+        sizer=replace(state.sizer, catalogue=renewed),
+        saved_prices=f"{state.saved_prices} renewed",
+    )
+    return Outcome(saved, _NO_CHANGE)
+
+
 def add_drive(state, folder):
     design = state.assessment.chosen
     editor = HardwareEditor(state.project, design, PinScope.of(design, None), state.sizer, DAY)
@@ -181,6 +197,7 @@ ACTIONS = {
     "keep estimate": partial(answer_question, keeps_estimates=True),
     "all included": partial(answer_question, keeps_estimates=False),
     "save prices": save_prices,
+    "renew subscriptions": renew_subscriptions,
     "add drive": add_drive,
     "add VMs": add_vms,
     "send": send,
