@@ -116,6 +116,12 @@ REMARK_CASES: list[tuple[str, str, Callable[[], Offer], Callable[[], Offer]]] = 
     ),
     (
         "note",
+        "1 price has expired. Ask your supplier again.",
+        case_with_terms(mode="indication", edits=({"key": KEY, "valid_until": sample.DAY - timedelta(days=1)},)),
+        case_with_terms(mode="indication", edits=({"key": KEY, "valid_until": sample.DAY},)),
+    ),
+    (
+        "note",
         f"1 price has expired. {EXTEND}",
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY - timedelta(days=1)), mode="indication"),
         case_with_assessment(assessment_with_line(price_valid_until=sample.DAY), mode="indication"),
