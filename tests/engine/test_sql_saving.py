@@ -6,9 +6,13 @@ import pytest
 
 from tests.support.deals import Deal
 from tests.support.engine.projects import group, make_project
+from wizard.documents.offer.document import offer_source
+from wizard.documents.offer.price import licence_notes
 from wizard.engine.pipeline.saving_hints import hinted_project, saving_hints
 from wizard.engine.pipeline.sql_saving import SQL_KEY
+from wizard.flow.results.design_limits import describe_limits
 from wizard.model.parts.topology import Topology
+from wizard.model.values.text import ENGLISH
 
 APPLICATIONS = group(count=30)
 STATED_AVAILABILITY = {"ha": True, "rpo_minutes": 0}
@@ -90,3 +94,14 @@ def test_nothing_is_sized_without_enterprise_licences_to_buy(vms, licences, rule
 def test_the_purpose_of_software_assurance_follows_the_method(method, purpose):
     design = deal_with(databases(), licences={"sql_enterprise": method}).design
     assert str(design.separate_licences[-1].because) == purpose
+
+
+@pytest.mark.slow
+def test_the_taken_saving_keeps_its_drawback_and_asks_for_no_existing_storage():
+    clusters = [{"name": "SQL", "preferences": {"topology": "cluster-shared"}}]
+    licences = {"sql_enterprise": "per-host"}
+    deal = deal_with(group(count=150), databases(cluster="SQL"), clusters=clusters, licences=licences)
+    assert "Cluster SQL: All VMs depend on one storage system." in map(str, describe_limits(deal.offer))
+    assert not any(location.storage_ports for location in deal.design.locations)
+    notes = " ".join(licence_notes(offer_source(deal.offer, ENGLISH)))
+    assert notes.endswith("SQL Server Enterprise is licensed per host.")

@@ -19,6 +19,7 @@ from wizard.documents.offer.licences import itemised_licences, licence_table
 from wizard.documents.offer.scope import printed_exclusions
 from wizard.documents.offer.source import DocumentSource
 from wizard.documents.offer.tax import tax_notes, vat_rows
+from wizard.model.labels.names import join_texts
 from wizard.model.results.licence_notes import licence_note
 from wizard.model.sales.example_prices import describe_example_prices
 from wizard.model.sales.offer import PACKAGE_HEADING, OfferLine
@@ -156,8 +157,12 @@ def licence_notes(source: DocumentSource, *, with_amount: bool = True) -> Iterat
     )
     if source.is_bid and source.offer.sized.separate_licences:
         return
-    if note is not None:
-        yield source.formatter.render(note)
+    if note is None:
+        return
+    buys_sql = any(line.part.startswith("sql-") for line in source.offer.sized.licences_to_buy)
+    if buys_sql and source.offer.project.licences.sql_enterprise == "per-host" and not source.is_bid:
+        note = join_texts((note, Text("SQL Server Enterprise is licensed per host.")), " ")
+    yield source.formatter.render(note)
 
 
 def totals_scope_notes(source: DocumentSource, *, columns: bool = False) -> Iterable[str]:

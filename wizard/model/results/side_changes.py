@@ -41,7 +41,7 @@ def side_changes(
 
 def _describe_topologies(pairs: Iterable[tuple[ClusterDesign, ClusterDesign]], *, names_site: bool) -> Iterator[Text]:
     """Yield a phrase for each change of topology, with its site if it concerns only one of several."""
-    sites: dict[tuple[Topology, bool], list[str]] = {}
+    sites: dict[tuple[Topology, bool], list[ClusterDesign]] = {}
     branches: dict[Text, list[ClusterDesign]] = {}
     for old, new in pairs:
         if new.topology is old.topology:
@@ -53,13 +53,16 @@ def _describe_topologies(pairs: Iterable[tuple[ClusterDesign, ClusterDesign]], *
             branches.setdefault(Text("{now} instead of {was}", now=now, was=was), []).append(new)
         else:
             is_recabled = (old.topology, new.topology) == (Topology.HCI_CEPH_MESH, Topology.HCI_CEPH)
-            sites.setdefault((new.topology, is_recabled), []).append(new.name)
-    for (topology, is_recabled), names in sites.items():
-        site = names[0] if names_site and len(names) == 1 else ""
+            sites.setdefault((new.topology, is_recabled), []).append(new)
+    for (topology, is_recabled), changed in sites.items():
+        site = changed[0].name if names_site and len(changed) == 1 else ""
         if is_recabled and site:
             yield Text("changes Ceph at {site} from direct cables to switches", site=site)
         elif is_recabled:
             yield Text("changes Ceph from direct cables to switches")
+        elif site and changed[0].role == "further":
+            text = Text("changes the cluster {name} to “{topology}”")
+            yield text.filled(name=site, topology=TOPOLOGY_LABELS[topology])
         elif site:
             yield Text("changes to “{topology}” at {site}", topology=TOPOLOGY_LABELS[topology], site=site)
         else:
