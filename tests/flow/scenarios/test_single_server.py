@@ -52,3 +52,12 @@ def test_a_cluster_that_fits_displaces_the_single_server_unless_ha_is_off():
     *others, last = ways_to_budget(deal_of(150, availability__ha=False, budget__net=170_000).pricer)
     assert others
     assert str(last.title) == LAST_CARD
+
+
+@pytest.mark.slow
+def test_a_chosen_single_server_is_not_called_recommended():
+    deal = deal_of(40, availability__ha=False, preferences__topology="single-zfs", budget__net=50_000)
+    *_, answer = answer_budget(deal.pricer)
+    titles = [str(card.change.title) for card in answer.cards]
+    assert "Without further trade-offs" in titles
+    assert "Recommended" not in titles

@@ -8,7 +8,7 @@ from math import ceil
 from typing import Final, NamedTuple
 
 from wizard.flow.configurator.keeping import searched_again, size_again
-from wizard.flow.results.outcome import lowest_total
+from wizard.flow.results.outcome import lowest_total, main_site_design
 from wizard.flow.scenarios.redesign import meets_budget, needs_new_search
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
@@ -27,6 +27,15 @@ class BudgetRange(NamedTuple):
     recommended_net: Decimal
     cheapest_net: Decimal
     recommended: Design
+
+
+def recommended_title(design: Design | None) -> Text:
+    """Name the design that a budget has not lowered. A single server that misses the standard is not recommended."""
+    if design is None or not design.has_nodes or main_site_design(design).node_count > 1:
+        return RECOMMENDED
+    if any(deviation.rule == "nodes" for deviation in design.deviations):
+        return Text("Without further trade-offs")
+    return RECOMMENDED
 
 
 def find_range(pricer: ChangePricer) -> BudgetRange | None:
