@@ -24,7 +24,7 @@ from wizard.handover.documents.folder import handover_text_files
 from wizard.model.values.text import ENGLISH
 from wizard.persistence.projects import project_text
 
-SENTENCE = "2 VMs have no backup, so data that is lost there cannot be restored."
+SENTENCE = "2 VMs have no backup and cannot be restored after a loss of data."
 OFFICE = sites.servers(8, name="Office")
 
 

@@ -116,7 +116,7 @@ def _removal(item: BackupItem, title: Text, answers: AnswerChanges) -> BackupPur
     return BackupPurchase(f"no-{item}", title, title, lambda *_: answers, with_requested_backup, accepts)
 
 
-_SURVIVES_FIRE: Final = Text("Your data survives a fire or theft.")
+_SURVIVES_FIRE: Final = Text("Your backups survive a fire or theft.")
 _SURVIVES_ATTACK: Final = Text("Neither intruders nor ransomware can reach a copy kept in a safe.")
 
 WITHOUT_BACKUP: Final = {"backup.wanted": False, **_NO_OFFSITE_COPY, **_NO_OFFLINE_COPY, **_without_backup_server()}

@@ -11,7 +11,7 @@ def describe_vms_without_backup(count: int) -> Text | None:
     """Return how many VMs have no backup, and what that means; None if all have one."""
     if not count:
         return None
-    return Text("{n:VM has|VMs have} no backup, so data that is lost there cannot be restored.", n=count)
+    return Text("{n:VM has|VMs have} no backup and cannot be restored after a loss of data.", n=count)
 
 
 def can_take_over(group: GuestGroup, standby: Standby | None) -> bool:
