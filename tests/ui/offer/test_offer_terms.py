@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -13,6 +14,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox, QComboBox, QLabel, QLineEdit, QPushButton, QTableView, QWidget
 
+from tests.support.days import DAY
 from tests.support.documents.certificates import PASSPHRASE, certificate  # noqa: F401 - a fixture
 from tests.support.ui import offer_page
 from tests.support.ui.at_offer import click_tab, current_offer_page, finalise, open_actions, open_documents
@@ -32,6 +34,7 @@ from wizard.flow.offer.grid import all_rows
 from wizard.flow.offer.position_edits import add_position, change_terms
 from wizard.flow.project.answers import validated_copy
 from wizard.model.sales.running_costs import YearlyCosts
+from wizard.model.values.exchange import NO_RATES, ExchangeRate
 from wizard.model.values.text import Text
 from wizard.persistence.projects import read_project
 from wizard.ui.offer.items.grid_model import COLUMN_NUMBERS
@@ -97,6 +100,16 @@ def test_a_foreign_currency_needs_code_rate_and_date(person: Person) -> None:
     document = assert_totals_match_json(person)
     assert "CHF" in json.dumps(document)
     assert person.price().endswith("CHF")
+
+
+def test_the_catalogues_rate_is_named_in_the_direction_of_the_field(person: Person) -> None:
+    sizer = person.session.services.sizer()
+    rates = NO_RATES.with_rate(ExchangeRate(source="CHF", target="EUR", rate=Decimal("1.07"), date=DAY))
+    with_rate = replace(sizer, catalogue=sizer.catalogue.model_copy(update={"rates": rates}))
+    person.session.services = replace(person.session.services, sizer=lambda: with_rate)
+    person.found(QLineEdit, "currency-code").setFocus()
+    person.write("chf")
+    assert "Your catalogue has 1 EUR = 0.93458 CHF." in person.words()
 
 
 def test_entered_amounts_follow_the_currency_and_its_rate(person: Person) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from decimal import Context, Decimal
 from itertools import pairwise
 from typing import Any, Final, NamedTuple
 
@@ -38,6 +39,7 @@ _SUBFIELDS: Final[tuple[tuple[str, Text, FieldCodec, int], ...]] = (
     ("rate", Text("Rate"), DecimalCodec(large=True), 110),
     ("date", Text("Rate date"), DateCodec(), 120),
 )
+_RATE_DIGITS: Final = Context(prec=5)
 
 
 class _Conversion(NamedTuple):
@@ -133,9 +135,23 @@ class CurrencyField(FormField):
         sentences = [localise(text.filled(n=count_amounts(before)))] if is_converted else []
         if self._conversion and self._conversion.drops_rate and self._conversion.after is self.session.project:
             sentences.append(tr("{code} is the catalogue’s currency and needs no rate.", code=new))
+        sentences += self._describe_catalogue_rate()
         self.notice.setText(" ".join(sentences))
         self.notice.setVisible(bool(sentences))
         self.keep_button.setVisible(is_converted and old == new)
+
+    def _describe_catalogue_rate(self) -> list[str]:
+        """Return the catalogue's rate in this field's direction, so that nobody enters its inverse."""
+        code = self.edits["code"].text().strip().upper()
+        if not code:
+            return []
+        catalogue = self.session.services.sizer().catalogue
+        factor = catalogue.rates.factor(catalogue.currency, code)
+        if factor is None or code == catalogue.currency:
+            return []
+        rate = (Decimal(factor.numerator) / factor.denominator).normalize(_RATE_DIGITS)
+        text = Text("Your catalogue has 1 {source} = {rate:exact} {target}. Enter the rate in this direction.")
+        return [localise(text.filled(source=catalogue.currency, rate=rate, target=code))]
 
     def _keep_amounts(self) -> None:
         project = with_currency(self._origin(), self.session.project.offer.currency)
