@@ -103,9 +103,9 @@ class SubscriptionForm(QDialog):
 
     def _describe_effect(self) -> str:
         catalogue = self._catalogue
-        sentences = [tr("The prices for several sockets follow.")]
+        sentences = [tr("The prices for several sockets are calculated from these.")]
         if (discount := reseller_discount(catalogue)) is not None:
-            sentences.append(tr("Your costs follow with your reseller discount of {n:number} %.", n=discount))
+            sentences.append(tr("Your costs are calculated with your reseller discount of {n:number} %.", n=discount))
         separate = [
             Text("{name:part}", name=part.name)
             for part in catalogue.subscriptions
