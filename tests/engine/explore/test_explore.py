@@ -150,9 +150,10 @@ def test_economy_gives_up_exactly_one_requirement_and_names_it(growing):
     assert economy.figures.total_net == min(relaxation.figures.total_net for relaxation in sized)
 
 
-def test_relaxation_lists_its_consequences(growing):
+def test_relaxation_lists_its_consequences(catalogue, rules):
     """Without HA the guests wait for the repair, and may be restored from yesterday's backup."""
-    _, assessment, exploration = growing
+    few_vms = {"groups": [group(count=12)]}  # More would not get a single server.
+    _, assessment, exploration = assess_and_explore(catalogue, rules, **GROWING | {"workload": few_vms})
     given_up = next(relaxation for relaxation in exploration.relaxations if relaxation.requirement == "availability.ha")
     assert assessment.best.design.recovery.rpo_minutes == 0
     data_loss, recovery_time = (str(text) for text in given_up.consequences)
