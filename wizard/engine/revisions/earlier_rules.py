@@ -30,9 +30,11 @@ _RULES_BEFORE_LOCATIONS = {
     "backup.rate_restore_hdd": "400 MB",
     "ceph.heal.osd_three_hosts": Fraction("0.92"),
     "existing.array_full_size": 0,
+    "existing.switch_speed_at_branches": 1,
     "host.smallest_module": 0,
     "offsite.interval_minimum": MINUTES_PER_DAY,
     "standard.entry_array_up_to.standard": sys.maxsize,
+    **{f"standard.single_node_up_to.{standard}": sys.maxsize for standard in ("economy", "standard", "performance")},
     **{
         f"standard.{name}.{standard}": value
         for name, value in _WITHOUT_LATER_LIMITS.items()
