@@ -7,7 +7,9 @@ from tests.support.paths import ROOT
 from wizard.engine.search.topology_reasons import with_assumption_named
 from wizard.flow.project.site_layout import with_main_layout
 from wizard.flow.scenarios.budget_ways import (
-    _fitting_changes,
+    _ordinary_ways,
+    _tiers_of_losses,
+    _WaySearch,
     describe_ways_out,
     find_budget_ways,
     find_ways_out,
@@ -70,9 +72,8 @@ def test_giving_up_the_takeover_leaves_one_site():
     deal = deal_of(25, availability__rpo_minutes=0)
     deal.apply(with_main_layout(deal.project, "rooms", ENGLISH)).answer({"budget.net": 1})
     deal.answer({"budget.net": deal.assessment.budget_relaxation.lowest_total_net - 1})
-    way = next(
-        way for way, _ in _fitting_changes(deal.pricer, deal.design) if way.key == "availability.survive_site_loss"
-    )
+    all_ways = _ordinary_ways(deal.pricer, _WaySearch(deal.pricer), _tiers_of_losses(deal.pricer))
+    way = next(way for way, _ in all_ways if way.key == "availability.survive_site_loss")
     assert len(way.project.sites) <= 1
 
 
@@ -86,8 +87,8 @@ def test_replication_is_never_explained_by_an_assumption_of_no_loss():
 def test_small_losses_are_combined_before_ha_is_given_up():
     deal = deal_of(60, workload__growth_percent_per_year=10)
     deal.answer({"budget.net": round(deal.total * 6 / 10)})
-    (combined, answers), (repair, _) = find_budget_ways(deal.pricer)
-    assert (combined.key, repair.key) == ("several", "availability.ha")
+    ((combined, answers),) = find_budget_ways(deal.pricer)  # Without HA, only a single server would fit.
+    assert combined.key == "several"
     assert combined.design.compute.plans_failure
     paths = ("workload.years", "backup.keep", "backup.target", "preferences.subscription", "availability.rpo_minutes")
     assert len(answers) == sum(get_answer(combined.project, path) != get_answer(deal.project, path) for path in paths)
