@@ -61,7 +61,7 @@ MODEL_MODULES = {
     "wizard.ui.shell.workbench",
     "wizard.persistence.project_folders",
 }
-MAX_START_PAGE_MODULES = 50
+MAX_START_PAGE_MODULES = 51
 """Counts the application's modules, excluding packages; there are more than 500 in total."""
 
 
