@@ -178,6 +178,9 @@ def test_backup_servers_have_large_sata_bays(catalogue: Catalogue) -> None:
         "dl380-g12-12lff",
         "as-2015cs",
         "backup-4u-36lff",
+        "r760xd2",
+        "alletra-4120",
+        "asg-2015s",
     }
     assert all(any(bay.form == "3.5in" and "sata" in bay.interfaces for bay in server.bays) for server in servers)
 
