@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
@@ -133,26 +133,51 @@ def cheapest_backup_server(
     media = media or BackupMedia()
     usable_bytes = max(limits.with_storage_headroom(typical_bytes) + media.cache, min_usable_bytes)
 
-    def search(below_cents: int, fewer_bays_than: int = sys.maxsize) -> BackupServer | None:
+    def cheapest_among(variants: Sequence[PlatformVariant], below_cents: int) -> BackupServer | None:
         best = None
-        for cache in search_cache.by_server(search_cache.backup_variants):
-            server = _cheapest_server(usable_bytes, cache, media, restore_rate, limits, below_cents, fewer_bays_than)
+        ids = {variant.platform.id for variant in variants}
+        for cache in search_cache.by_server(variants):
+            server = _cheapest_server(usable_bytes, cache, media, restore_rate, limits, below_cents, ids)
             if server is not None:
                 best = server
                 below_cents = server.cents
         return best
 
-    cheapest = search(max_cents)
-    if cheapest is None or cheapest.machine.chassis is None:
-        return cheapest
-    platform = cheapest.machine.chassis.part
-    if _suits_its_drives(platform, cheapest.store, limits):
-        return cheapest
-    # A chassis that stays mostly empty is bought only if no smaller one holds the backups.
-    suitable = search(sys.maxsize, platform.bay_count - (limits.max_empty_backup_bays or 0))
-    if suitable is None:
-        return cheapest
-    return suitable if suitable.cents < max_cents else None
+    def best_among(variants: Sequence[PlatformVariant], below_cents: int) -> BackupServer | None:
+        cheapest = cheapest_among(variants, below_cents)
+        if cheapest is None or cheapest.machine.chassis is None:
+            return cheapest
+        platform = cheapest.machine.chassis.part
+        if _suits_its_drives(platform, cheapest.store, limits):
+            return cheapest
+        # A chassis that stays mostly empty is bought only if no smaller one holds the backups.
+        fewer_bays_than = platform.bay_count - (limits.max_empty_backup_bays or 0)
+        smaller = [variant for variant in variants if variant.platform.bay_count < fewer_bays_than]
+        suitable = cheapest_among(smaller, sys.maxsize)
+        if suitable is None:
+            return cheapest
+        return suitable if suitable.cents < below_cents else None
+
+    chosen = best_among(search_cache.backup_variants, max_cents)
+    if chosen is None:
+        return None
+    # The backup is planned before the nodes, so it is not yet known whether the cluster is too large for a tower.
+    racks = _racks_in_place_of(chosen, search_cache)
+    if not racks:
+        return chosen
+    return replace(chosen, rack_alternative=best_among(racks, sys.maxsize))
+
+
+def _racks_in_place_of(server: BackupServer, search_cache: SearchCache) -> list[PlatformVariant]:
+    """Return the chosen manufacturer's rack servers if a server is a tower. An own part gives way only to another."""
+    context = search_cache.context
+    chassis = server.machine.chassis
+    if context.answers.pins.vendor is None or chassis is None or chassis.part.form != "tower":
+        return []
+    racks = [variant for variant in search_cache.backup_variants if variant.platform.form == "rack"]
+    if context.catalogue.parts[chassis.part.id].price.is_in_range:
+        return [variant for variant in racks if variant.platform.price.is_own]
+    return racks
 
 
 def _suits_its_drives(platform: Platform, store: Datastore, limits: Limits) -> bool:
@@ -167,7 +192,7 @@ def _cheapest_server(
     restore_rate: int,
     limits: Limits,
     max_cents: int,
-    fewer_bays_than: int,
+    platform_ids: Set[str],
 ) -> BackupServer | None:
     """Return the cheapest of the servers that take the same options."""
     context = search_cache.context
@@ -189,7 +214,7 @@ def _cheapest_server(
         left = max_cents - variant.min_cents - boot_cents
         bays = variant.bay_counts
         fitting = [pools for pools in candidates if pools.min_cents < left and pools.min_drives <= bays[pools.bay_kind]]
-        if not fitting or variant.platform.bay_count >= fewer_bays_than:
+        if not fitting or variant.platform.id not in platform_ids:
             continue
         processor = next((cpu for cpu in variant.cpus if cpu.cores * variant.sockets >= cores), None)
         memory = next((memory_set for memory_set in variant.memories if memory_set.bytes >= min_memory), None)

@@ -26,6 +26,8 @@ class BackupServer:
     """Price with its subscription, if the search proposed the server."""
     free_slots: tuple[int, int] | None = None
     """The PCIe and OCP slots for network cards, if the search proposed the server."""
+    rack_alternative: BackupServer | None = None
+    """For a proposed tower, the rack server that replaces it beside a large cluster."""
 
     @property
     def gbps(self) -> int:

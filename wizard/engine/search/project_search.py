@@ -6,7 +6,13 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from wizard.engine.backup.planning import backup_configuration, on_existing_switches, with_copy_ports_of, with_ports_of
+from wizard.engine.backup.planning import (
+    backup_configuration,
+    for_cluster_size,
+    on_existing_switches,
+    with_copy_ports_of,
+    with_ports_of,
+)
 from wizard.engine.bill.companion_products import with_offline_mirror
 from wizard.engine.bill_edits.nodes import with_third_vote
 from wizard.engine.cluster.backup_plan import BackupPlan
@@ -104,6 +110,8 @@ def connected_backup(
     backup: BackupPlan, clusters: Sequence[ClusterConfiguration], search: ProjectSearch
 ) -> BackupPlan | None:
     """Return the backup servers with ports for the switches of a new cluster at their site, else the existing."""
+    most_nodes = max((cluster.nodes for cluster in clusters), default=0)
+    backup = for_cluster_size(backup, most_nodes, search.context)
     central = (None, search.context.answers.headquarters.name)
     local = next((cluster for cluster in clusters if cluster.site in central and not cluster.name), None)
     if local is not None and local.rooms > 1 and search.context.answers.standby is None:
