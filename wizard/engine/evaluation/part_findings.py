@@ -14,6 +14,7 @@ from wizard.engine.requirements.context import Context
 from wizard.engine.requirements.design_standard import NO_LIMITS, enforced_limits
 from wizard.model.labels.names import short_part_name
 from wizard.model.parts.catalogue import ConfiguredPlatform, Platform
+from wizard.model.parts.configuration import Configuration, components_of
 from wizard.model.parts.node_group import Cpus, NodeGroup, total_count
 from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
@@ -47,6 +48,21 @@ def _check_catalogue_gaps(chassis: Platform, cpus: Cpus, context: Context) -> It
             platform=platform,
         )
         yield context.seller_warning("choice.parts_checked/slots", text)
+
+
+def check_estimated_servers(configuration: Configuration, context: Context) -> Iterator[Finding]:
+    """Ask for a check of each new server model whose technical data in the catalogue is largely estimated."""
+    for component in components_of(configuration):
+        if component.owned or isinstance(component.part, ConfiguredPlatform):
+            continue
+        listed = context.catalogue.parts.get(component.part.id)
+        if isinstance(listed, Platform) and listed.maker_only:
+            text = Text(
+                "Check the {server:part} in the manufacturer’s configurator before ordering: its drive bays, slots "
+                "and memory limits are partly estimated.",
+                server=short_part_name(listed),
+            )
+            yield context.advice("limit", "choice.parts_checked", text)
 
 
 def check_memory_population(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
