@@ -108,6 +108,7 @@ def _platforms(situation: Situation, min_sockets: int = 1) -> list[Platform]:
         platform
         for platform in situation.sizer.catalogue.platforms
         if platform.available
+        and platform.is_proposed_for(situation.project.preferences.vendor)
         and "compute" in platform.roles
         and platform.sockets >= min_sockets
         and all(form.kinds <= {platform.form} and _accepts(form, platform.rack_units) for form in forms)

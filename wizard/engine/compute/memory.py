@@ -141,7 +141,7 @@ def rated_mts(families: Iterable[str], rules: Rulebook) -> int:
 
 def modules_for(platform: Platform, catalogue: Catalogue, rules: Rulebook) -> list[MemoryModule]:
     """Return the modules that a server takes. Those that would slow it are left out if a faster one is listed."""
-    modules = [module for module in options_for(catalogue, platform).memory if module.type == platform.memory_type]
+    modules = [module for module in options_for(catalogue, platform).memory if platform.takes_module(module)]
     rated = rated_mts(platform.cpu_families, rules)
     has_fast_module = any((module.stated_mts or 0) >= rated for module in modules)
     if not has_fast_module:
@@ -237,15 +237,15 @@ def exact_memory_set(
     """
     limits = chassis_limits(platform, sockets)
     suitable = modules_for(platform, catalogue, rules)
-    other_types = [module for module in options_for(catalogue, platform).memory if module.type != platform.memory_type]
+    unsuitable = [module for module in options_for(catalogue, platform).memory if not platform.takes_module(module)]
     sets = []
-    for module in suitable + other_types:
+    for module in suitable + unsuitable:
         count, remainder = divmod(size, module.size)
         if remainder == 0:
             sets.append(MemorySet(module, count, bytes=size, cents=count * module.cents))
 
-    def has_wrong_type(option: MemorySet) -> bool:
-        return option.module.type != platform.memory_type
+    def has_wrong_module(option: MemorySet) -> bool:
+        return not platform.takes_module(option.module)
 
     within_standard = platform_memory_sets(platform, min(sockets, platform.sockets), catalogue, rules, standard)
 
@@ -256,13 +256,13 @@ def exact_memory_set(
         return not is_balanced, not is_supported, not has_equal_sockets, option not in within_standard, option.cents
 
     fitting = [
-        option for option in sets if not has_wrong_type(option) and sockets <= option.count <= limits.memory_slots
+        option for option in sets if not has_wrong_module(option) and sockets <= option.count <= limits.memory_slots
     ]
     if fitting and (size <= limits.memory_bytes or not must_fit):
         return min(fitting, key=rank)
     if must_fit:
         return None
-    return min(sets, key=lambda option: (has_wrong_type(option), option.count), default=None)
+    return min(sets, key=lambda option: (has_wrong_module(option), option.count), default=None)
 
 
 def larger_memory_sets(group: NodeGroup, rules: Rulebook) -> tuple[MemorySet, ...]:

@@ -50,7 +50,7 @@ def set_platform(edit: ClusterEdit, platform: Platform) -> ClusterEdit:
 
 def set_vendor(edit: ClusterEdit, vendor: str) -> ClusterEdit:
     """Return the nodes in the closest server model of a manufacturer."""
-    platforms = [platform for platform in _node_platforms(edit) if platform.is_made_by(vendor)]
+    platforms = _node_platforms(edit, vendor)
     if (best := _best_build(edit.nodes, platforms, edit, "vendor", _cores(edit.nodes))) is None:
         raise InputFault(Text("No server from {vendor} takes these drives and cards.", vendor=vendor))
     return _with_build(edit, best, edit.nodes, Text("closest model from {vendor}", vendor=vendor))
@@ -59,7 +59,8 @@ def set_vendor(edit: ClusterEdit, vendor: str) -> ClusterEdit:
 def with_larger_memory_limit(edit: ClusterEdit) -> ClusterEdit:
     """Return the nodes in the cheapest server model that takes more memory than they have."""
     installed = edit.nodes.memory_bytes
-    platforms = [platform for platform in _node_platforms(edit) if platform.maximum_memory > installed]
+    models = _node_platforms(edit, edit.context.answers.pins.vendor)
+    platforms = [platform for platform in models if platform.maximum_memory > installed]
     if (best := _best_build(edit.nodes, platforms, edit, "memory_limit", _cores(edit.nodes))) is None:
         raise InputFault(Text("No server that can be chosen here takes more than {size:size}.", size=installed))
     return _with_build(edit, best, edit.nodes, Text("cheapest model that takes more memory"))
@@ -186,16 +187,16 @@ def with_dependent_parts(group: NodeGroup, storage: StorageKind, context: Contex
     return group.changed(controller=needed and Controllers(part=needed))
 
 
-def _node_platforms(edit: ClusterEdit) -> list[Platform]:
+def _node_platforms(edit: ClusterEdit, vendor: str | None) -> list[Platform]:
     has_disks = any(pool.medium == "disk" for pool in edit.nodes.pools)
-    return [platform for platform in edit.context.catalogue.platforms if has_disks or "compute" in platform.roles]
+    proposed = (platform for platform in edit.context.catalogue.platforms if platform.is_proposed_for(vendor))
+    return [platform for platform in proposed if has_disks or "compute" in platform.roles]
 
 
 def _replacements(edit: ClusterEdit) -> list[Platform]:
     """Return the server models that the project's pins allow in place of the nodes' own."""
     pins = edit.context.answers.pins
-    allowed = () if pins.platform else _node_platforms(edit)
-    return [platform for platform in allowed if pins.vendor is None or platform.is_made_by(pins.vendor)]
+    return [] if pins.platform else _node_platforms(edit, pins.vendor)
 
 
 class _Distance(NamedTuple):
@@ -284,7 +285,7 @@ def _memory_for(wanted: NodeGroup, platform: Platform, sockets: int, pin: str, c
 
 
 def _is_evenly_populated(group: NodeGroup, context: Context) -> bool:
-    if not group.memory or group.chassis is None or group.memory[0].part.type != group.chassis.part.memory_type:
+    if not group.memory or group.chassis is None or not group.chassis.part.takes_module(group.memory[0].part):
         return False
     single = group.changed(memory=(group.memory[0].changed(count=1),))
     sets = larger_memory_sets(single, context.rules)

@@ -269,7 +269,7 @@ def _part_fits(part: Part, count: int, platform: Platform, nodes: int, memory_by
     if isinstance(part, MemoryModule):
         is_enough = nodes * count * part.size > memory_bytes
         return (
-            part.type == platform.memory_type
+            platform.takes_module(part)
             and count <= chassis_limits(platform, platform.sockets).memory_slots
             and is_enough
         )

@@ -164,7 +164,7 @@ def _memory_faults(group: NodeGroup, platform: Platform, cpus: Cpus) -> Iterator
     limits = chassis_limits(platform, cpus.count)
     modules = total_count(group.memory)
     for component in group.memory:
-        if component.part.type != platform.memory_type:
+        if not platform.takes_module(component.part):
             yield Text("{part} does not fit", part=part_text(component.part))
     if modules > limits.memory_slots:
         yield _too_many_modules(modules, limits.memory_slots)

@@ -152,7 +152,7 @@ def draft_chassis(quote: ServerQuote, parts: Mapping[str, PartDraft | None], cat
     stated_values = {name: value for name, value in values.items() if value}
     draft = draft.with_values({"vendor": "generic", **draft.values, **stated_values, "name": quote.name or "-"})
     counted = [(part, row.count * describe_part(row.text).pieces) for row, part in recognised]
-    return _with_room_for(draft.with_values({"needs_drive_cage": None}), counted, catalogue)
+    return _with_room_for(draft.with_values({"needs_drive_cage": None, "largest_module": None}), counted, catalogue)
 
 
 def _is_chassis(text: str, part: PartDraft | None) -> bool:

@@ -49,6 +49,7 @@ _IDENTITY_FIELDS: Final = (
     "class_id",
     "assumed",
     "needs_drive_cage",
+    "maker_only",
 )
 _CPU_NAME: Final = re.compile(r"(?:EPYC|Xeon)\b.{0,24}?\b\d\w{2}\d\w{0,2}\b\+?", re.IGNORECASE)
 """A processor's family and model, such as “EPYC 9354P” or “Xeon Gold 6548Y+”."""
@@ -328,7 +329,9 @@ def _shared_by_variants(described: PartDescription, catalogue: Catalogue) -> dic
 
 def with_cpu_families(draft: PartDraft, families: tuple[str, ...], catalogue: Catalogue) -> PartDraft:
     """Return a server's draft with processor families, and the lowest limits of the servers that take them."""
-    similar = [server for server in catalogue.platforms if set(families) & set(server.cpu_families)]
+    # The limits of the servers that only complete a manufacturer's range are estimates, so they are not passed on.
+    references = (server for server in catalogue.platforms if not server.maker_only)
+    similar = [server for server in references if set(families) & set(server.cpu_families)]
     values: dict[str, Any] = {"cpu_families": families or None}
     if similar:
         sockets = draft.values.get("sockets", 1)

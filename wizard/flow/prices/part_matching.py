@@ -398,7 +398,11 @@ class PartMatcher:
         for part in self._catalogue.parts.values():
             if isinstance(part, Platform | Switch | Adapter | Controller) and not part.generic:
                 # Digits alone, such as the “5719” of a chip, may be any supplier's article number.
-                models = (model for model in _model_names(part) if not model.isdigit())
+                models = [model for model in _model_names(part) if not model.isdigit()]
+                if isinstance(part, Platform) and not models:
+                    # The series makes the digits a name, as in “Alletra 4120”.
+                    series = "".join(model_words(part.name)[:1])
+                    models = [series + model for model in _model_names(part)]
                 kinds |= dict.fromkeys(models, specification_of(part).kind)
         return kinds
 
