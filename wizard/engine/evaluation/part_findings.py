@@ -60,7 +60,7 @@ def check_estimated_servers(configuration: Configuration, context: Context) -> I
             text = Text(
                 "Check the {server:part} in the manufacturer’s configurator before ordering: its drive bays, slots "
                 "and memory limits are partly estimated.",
-                server=short_part_name(listed),
+                server=listed.name.partition(",")[0],  # without the variant's bays
             )
             yield context.advice("limit", "choice.parts_checked", text)
 
