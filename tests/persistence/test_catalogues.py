@@ -5,7 +5,13 @@ from typing import Any
 import pytest
 
 from wizard.assets import AssetKind, asset_folder
-from wizard.persistence.catalogues import BUNDLED_CATALOGUE_FILE, bundled_catalogue, catalogue_of, read_catalogue
+from wizard.persistence.catalogues import (
+    BUNDLED_CATALOGUE_FILE,
+    bundled_catalogue,
+    catalogue_of,
+    read_catalogue,
+    write_catalogue,
+)
 from wizard.persistence.faults import FileFault
 
 
@@ -77,3 +83,32 @@ def test_copy_of_a_part_forgets_the_old_price() -> None:
     part = bundled_catalogue().drives[0]
     doubled = part.price.model_copy(update={"net": part.price.net * 2})
     assert part.cents * 2 == part.model_copy(update={"price": doubled}).cents
+
+
+def earlier_catalogue(tmp_path: Path, raw: dict[str, Any]) -> Path:
+    """Write a catalogue from before the manufacturers' servers, which also lacks the processors of the small ones."""
+    small = "LGA1700-6300"
+    servers = (server for server in raw["platforms"] if not server.get("maker_only"))
+    raw["platforms"] = [server for server in servers if small not in server["cpu_families"]]
+    raw["cpus"] = [cpu for cpu in raw["cpus"] if cpu["family"] not in (small, "SP6-8004")]
+    raw["indicative"] = False
+    path = tmp_path / "own.json"
+    path.write_text(json.dumps(raw), encoding="utf-8")
+    return path
+
+
+@pytest.mark.parametrize(("currency", "of_examples"), [("EUR", None), ("CHF", "EUR")])
+def test_an_earlier_catalogue_gets_the_manufacturers_servers_as_examples(
+    tmp_path: Path, raw: dict[str, Any], currency: str, of_examples: str | None
+) -> None:
+    path = earlier_catalogue(tmp_path, raw | {"currency": currency})
+    stored = read_catalogue(path)
+    catalogue = catalogue_of(path)
+    added = [part for part in catalogue.parts.values() if part.id not in stored.parts]
+    servers = {server.id for server in bundled_catalogue().platforms if server.maker_only}
+    # The catalogue's own servers take SP6-8004 too, so these processors could change other designs.
+    cpus = {cpu.id for cpu in bundled_catalogue().cpus if cpu.family == "LGA1700-6300"}
+    assert {part.id for part in added} == servers | cpus
+    assert {(part.price.indicative, part.price.currency) for part in added} == {(True, of_examples)}
+    write_catalogue(catalogue, path)
+    assert catalogue_of(path) == catalogue

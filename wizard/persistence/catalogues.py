@@ -60,9 +60,9 @@ def read_catalogue_for_editing(own: Path | None) -> tuple[Catalogue, StoredVersi
 
 
 def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:
-    """Add the bundled parts' values to a copy of the catalogue that was made before these fields."""
+    """Add the bundled values and manufacturers' servers to a copy of the catalogue that was made before them."""
     bundled = bundled_catalogue().parts
-    changed = dict[str, tuple[Part, ...]]()
+    changed = _lists_with_maker_servers(catalogue)
     fields = (("switches", "grade"), ("platforms", "edge"), ("platforms", "gpu_limits"), ("adapters", "one_speed"))
     for name, field in fields:
         parts = tuple(
@@ -74,6 +74,30 @@ def _with_bundled_classes(catalogue: Catalogue) -> Catalogue:
         if parts != catalogue.groups[name]:
             changed[name] = parts
     return catalogue.replaced(changed) if changed else catalogue
+
+
+def _lists_with_maker_servers(catalogue: Catalogue) -> dict[str, tuple[Part, ...]]:
+    """Return the lists that gain the missing ``maker_only`` servers, and the processors that only these take."""
+    bundled = bundled_catalogue()
+    servers = [server for server in bundled.platforms if server.maker_only and server.id not in catalogue.parts]
+    if not servers:
+        return {}
+    families = {family for server in servers for family in server.cpu_families}
+    # A further processor for one of the catalogue's own servers could change a design that names no manufacturer.
+    families -= {family for server in catalogue.platforms for family in server.cpu_families}
+    families -= {cpu.family for cpu in catalogue.cpus}
+    cpus = [cpu for cpu in bundled.cpus if cpu.family in families and cpu.id not in catalogue.parts]
+
+    def as_example(part: Part) -> Part:
+        # Like the other example prices, it stays in its currency and is converted in an offer.
+        currency = None if catalogue.currency == bundled.currency else bundled.currency
+        price = part.price.model_copy(update={"indicative": True, "currency": currency})
+        return part.model_copy(update={"price": price})
+
+    return {
+        "platforms": (*catalogue.platforms, *map(as_example, servers)),
+        "cpus": (*catalogue.cpus, *map(as_example, cpus)),
+    }
 
 
 def write_catalogue(catalogue: Catalogue, path: Path, instead_of: str | None = None) -> str:
