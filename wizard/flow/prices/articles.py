@@ -2,8 +2,16 @@
 
 from __future__ import annotations
 
+from typing import Final
+
+from wizard.importers.part_descriptions import server_maker_of
 from wizard.model.imported.price_list import PriceRow
 from wizard.model.parts.catalogue import PRODUCT_CLASS_PATTERN, Part
+
+_NO_MAKER: Final = frozenset(
+    {"generic", "generisch", "various", "diverse", "other", "sonstige", "unknown", "unbekannt", "oem", "noname", "ka"}
+)
+"""The letters of what lists put into the manufacturer column in place of a name, such as “No name” or “k. A.”."""
 
 
 def normalise_name(name: str) -> str:
@@ -39,6 +47,17 @@ def repeats_name(part: Part, row: PriceRow) -> bool:
 def product_name(row: PriceRow) -> str:
     """Return a row's description, with its manufacturer."""
     return row.text if normalise_name(row.maker) in normalise_name(row.text) else f"{row.maker} {row.text}"
+
+
+def server_maker_in(cell: str) -> str:
+    """Return the manufacturer that a server's Manufacturer cell names; an unknown one keeps its name."""
+    if (known := server_maker_of(cell)) is not None:
+        return known
+    letters = "".join(filter(str.isalpha, cell.casefold()))
+    # A slash separates the manufacturers of a class, as in “Dell/HPE”, or is part of “n/a”.
+    if not letters or letters in _NO_MAKER or "/" in cell:
+        return ""
+    return " ".join(cell.split())
 
 
 def _manufacturer_number(part: Part, row: PriceRow) -> str:

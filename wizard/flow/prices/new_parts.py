@@ -7,7 +7,7 @@ from collections.abc import Container, Iterable
 from functools import cached_property
 from typing import Final, get_args
 
-from wizard.flow.prices.articles import product_name, row_key
+from wizard.flow.prices.articles import product_name, row_key, server_maker_in
 from wizard.flow.prices.described_parts import draft_as, draft_without_class, most_similar
 from wizard.flow.prices.part_drafts import PartDraft, parse_field
 from wizard.flow.prices.products import part_id_from
@@ -137,6 +137,8 @@ def draft_row(row: PriceRow, catalogue: Catalogue, group: str | None = None) -> 
         draft = draft_without_class(described, row.text, catalogue, row.maker.strip())
     else:
         return None
+    if draft.group == "platforms" and not draft.values.get("server_maker"):
+        draft = draft.with_values({"server_maker": server_maker_in(row.maker) or None})
     suggested = tuple(name for name in draft.doubtful if name in draft.values)
     article = {"number": row.maker_number or None, "ean": row.ean or None, "sold_as": product_name(row)[:300]}
     return draft.with_values({**article, "assumed": (*draft.values.get("assumed", ()), *suggested)})

@@ -11,13 +11,13 @@ from typing import Any, Final
 
 from wizard.engine.search.vendor_parts import superseded_part_ids
 from wizard.flow.offer.subscription_prices import LIST_VALID_DAYS, discounted, following_prices, list_amount
-from wizard.flow.prices.articles import with_part_fields
+from wizard.flow.prices.articles import server_maker_in, with_part_fields
 from wizard.flow.prices.currencies import has_bundled_price
 from wizard.flow.prices.part_drafts import PartDraft
 from wizard.flow.prices.price_list_import import with_part_price
 from wizard.flow.prices.products import part_id_from
 from wizard.model.parts.article import EAN_PATTERN, is_valid_ean
-from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Catalogue, Part, Price, Subscription
+from wizard.model.parts.catalogue import DEFAULT_PRICE_VALID_DAYS, Catalogue, Part, Platform, Price, Subscription
 from wizard.model.values.faults import InputFault
 from wizard.model.values.money import to_cents
 from wizard.model.values.text import Language, Text
@@ -114,7 +114,15 @@ def set_part_field(
         value = str(value or "").strip()
     if field == "ean" and value and not (re.fullmatch(EAN_PATTERN, value) and is_valid_ean(value)):
         raise InputFault(Text("this is not a valid EAN: check the digits"))
-    return _replace_parts(catalogue, {part_id: with_part_fields(part, **{field: value})}, on, language)
+    edited = _with_entered_maker(with_part_fields(part, **{field: value}), part)
+    return _replace_parts(catalogue, {part_id: edited}, on, language)
+
+
+def _with_entered_maker(part: Part, before: Part) -> Part:
+    """Return a server whose edited manufacturer replaces the one from a price list, which would otherwise prevail."""
+    if not isinstance(part, Platform) or part.vendor == before.vendor:
+        return part
+    return with_part_fields(part, server_maker=server_maker_in(part.vendor))
 
 
 def _edit_price(price: Price, field: str, value: Any, on: date, language: Language) -> Price:
@@ -225,7 +233,7 @@ def add_part(
 def change_part(catalogue: Catalogue, part_id: str, draft: PartDraft, on: date, language: Language) -> Catalogue:
     """Return a catalogue in which a part has the values of a draft, and keeps its price."""
     before = with_part_price(catalogue, catalogue.parts[part_id], None)
-    part = draft.with_values({"price": before.price}).build(part_id)
+    part = _with_entered_maker(draft.with_values({"price": before.price}).build(part_id), before)
     assumed = tuple(name for name in before.assumed if getattr(part, name) == getattr(before, name))
     return _replace_parts(catalogue, {part_id: with_part_fields(part, assumed=assumed)}, on, language)
 

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, Final, get_args
 
-from wizard.flow.prices.articles import normalise_name, product_name, repeats_name
+from wizard.flow.prices.articles import normalise_name, product_name, repeats_name, server_maker_in
 from wizard.flow.prices.part_matching import (
     KIND_LABELS,
     PartMatcher,
@@ -116,6 +116,8 @@ def stated_fields(part: Part, row: PriceRow, *, narrows_slots: bool) -> dict[str
     With ``narrows_slots``, a card whose row names no slot counts as a PCIe card instead of keeping the part's slots.
     """
     if not isinstance(part, ServerAccessory) and (repeats_name(part, row) or not row.text):
+        if isinstance(part, Platform):
+            return {"server_maker": stated_server_maker(part, row)}
         own_words = normalise_name(f"{row.maker} {row.text}").removesuffix(normalise_name(part.name))
         is_exported = row.maker == part.vendor or bool(PRODUCT_CLASS_PATTERN.search(row.text))
         maker = None if is_exported or not isinstance(part, OPTION_TYPES) else server_maker_of(own_words)
@@ -128,13 +130,23 @@ def stated_fields(part: Part, row: PriceRow, *, narrows_slots: bool) -> dict[str
         return fields | _accessory_fields(part, described)
     if isinstance(part, Platform):
         fields["needs_drive_cage"] = described.is_built_to_order
-        fields["server_maker"] = (described.server_maker or "") if part.generic else ""
+        fields["server_maker"] = stated_server_maker(part, row)
     stated = _stated_data(part, described)
     if narrows_slots and isinstance(part, Adapter | Controller):
         fields["slots"] = ("pcie",)
     variable = (*_FROM_CLASS.get(type(part), ()), *(_FROM_GENERIC_CLASS.get(type(part), ()) if part.generic else ()))
     assumed = (name for name in variable if name not in stated and getattr(part, name) is not None)
     return fields | stated | {"assumed": tuple(assumed)}
+
+
+def stated_server_maker(server: Platform, row: PriceRow) -> str:
+    """Return the manufacturer that a row states for a class of servers; a specific model has its own."""
+    if not server.generic:
+        return ""
+    if repeats_name(server, row):
+        # The name of a class lists examples, and a list exported from the catalogue repeats the class's vendor.
+        return "" if row.maker == server.vendor else server_maker_in(row.maker)
+    return describe_part(row.text, row.maker).server_maker or server_maker_in(row.maker)
 
 
 def _stated_data(part: Part, described: PartDescription) -> dict[str, Any]:

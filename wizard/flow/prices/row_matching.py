@@ -24,6 +24,7 @@ from wizard.flow.prices.products import (
     part_id_from,
     product_fields,
     stated_fields,
+    stated_server_maker,
 )
 from wizard.flow.prices.report import with_assumed
 from wizard.flow.prices.row_prices import discounted_price, price_amounts, row_price, selling_price
@@ -257,6 +258,9 @@ def _take_price(state: ImportState, row: PriceRow, part: Part, price: Price) -> 
         is_new or part.class_id or part.server_maker or part.assumed
     ):  # else the user may have corrected it
         fields |= stated_fields(part, row, narrows_slots=False)
+    elif isinstance(part, Platform):
+        # A later list may add or change the manufacturer; one that states none leaves it.
+        fields["server_maker"] = stated_server_maker(part, row) or part.server_maker
     state.new_prices[part.id] = price
     state.articles[part.id] = fields
     assumed = part.assumed if is_new else cast("tuple[str, ...]", fields.get("assumed", ()))
