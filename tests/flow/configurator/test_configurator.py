@@ -25,7 +25,6 @@ def test_every_hardware_pin_is_in_exactly_one_row():
 def test_pinning_any_shown_value_keeps_the_price(name):
     project = example(name)
     values = design_values(size(project).chosen)
-    values.pop("vendor", None)  # it would also apply to the backup server
     assert {"topology", "nodes_per_site", "cpu", "memory_per_node"} <= values.keys()
     assert {pin: total(with_pins(project, {pin: value})) for pin, value in values.items()} == dict.fromkeys(
         values, total(project)

@@ -168,7 +168,8 @@ def test_a_pinned_manufacturer_stays_when_the_chassis_changes():
     project = example("branch-office", vendor="Lenovo")
     state = editor(project).step("sockets", 1)
     assert "platform" in state.required
-    assert (state.values["vendor"], state.project.preferences.vendor) == ("Lenovo", "Lenovo")
+    assert state.hardware.clusters[0].groups[0].chassis.part.makers == ("Lenovo",)
+    assert state.project.preferences.vendor == "Lenovo"
 
 
 def test_a_pinned_server_is_a_limit():

@@ -116,8 +116,8 @@ def test_another_server_gets_its_own_options():
     sizer = mixed_sizer()
     hardware = chosen(with_answers(BINDING, {"preferences.vendor": "Dell"})).configuration
     context = change_context(BINDING, sizer.catalogue, sizer.rulebook, DAY)
-    for pin, value, maker in (("platform", "dl380-g12", "HPE"), ("vendor", "Lenovo", "Lenovo")):
-        hardware = set_value(hardware, 0, pin, value, context).configuration
+    for model, maker in (("dl380-g12", "HPE"), ("sr650-v4", "Lenovo")):
+        hardware = set_value(hardware, 0, "platform", model, context).configuration
         assert makers_in(hardware.clusters[0].groups[0]) == {maker}
     hardware = set_value(hardware, 0, "backup_platform", "dl380-g12", context).configuration
     assert makers_in(hardware.backup.servers) == {"HPE"}
@@ -130,7 +130,8 @@ def test_another_makers_drive_brings_that_makers_server():
     hardware = chosen(with_answers(BINDING, {"preferences.vendor": "Dell"})).configuration
     drive = next(one for one in sizer.catalogue.products["ssd-nvme-ri-7.68tb"] if one.server_maker == "Lenovo")
     changed = set_value(hardware, 0, "drive", drive.id, change_context(BINDING, sizer.catalogue, sizer.rulebook, DAY))
-    assert (changed.values["drive"], changed.values["vendor"]) == (drive.id, "Lenovo")
+    assert changed.values["drive"] == drive.id
+    assert changed.configuration.clusters[0].groups[0].chassis.part.is_made_by("Lenovo")
     assert "platform" in changed.required
 
 

@@ -92,7 +92,7 @@ def _changeable_node_pins(cluster: ClusterConfiguration) -> Iterator[str]:
     if not nodes.owned and nodes.chassis is not None and has_one_module_model:
         yield "memory_per_node"
     if machines.is_built_to_order(nodes):
-        yield from ("platform", "vendor", "cpu", "sockets")
+        yield from ("platform", "cpu", "sockets")
         if nodes.pools and not any(_has_owned_components(pool) for pool in nodes.pools):
             yield from ("drive", "drive_kind")
     if all(group.chassis for group in cluster.groups) and not any(cards.owned for cards in cluster.gpus):
@@ -230,7 +230,6 @@ def _dispatch(edit: ClusterEdit, pin: str, value: Any) -> ClusterEdit:
 
 _SETTERS: Mapping[str, Callable[[ClusterEdit, Any], ClusterEdit]] = {
     "nodes_per_site": set_node_count,
-    "vendor": machines.set_vendor,
     "memory_per_node": machines.set_memory,
     "drives_per_node": drives.set_drive_count,
     "drive_kind": drives.set_drive_kind,

@@ -32,8 +32,7 @@ from wizard.model.values.faults import InputFault
 from wizard.model.values.text import Text
 from wizard.model.values.units import floor_exact
 
-_SERVER_PINS = ("platform", "vendor")
-_CHOSEN_PARTS = (*_SERVER_PINS, "cpu", "sockets")
+_CHOSEN_PARTS = ("platform", "cpu", "sockets")
 
 
 def is_built_to_order(group: NodeGroup) -> bool:
@@ -48,18 +47,10 @@ def set_platform(edit: ClusterEdit, platform: Platform) -> ClusterEdit:
     return fit_nodes(edit.with_new_nodes(lambda group: group.changed(chassis=Chassis(part=platform))), edit, "platform")
 
 
-def set_vendor(edit: ClusterEdit, vendor: str) -> ClusterEdit:
-    """Return the nodes in the closest server model of a manufacturer."""
-    platforms = _node_platforms(edit, vendor)
-    if (best := _best_build(edit.nodes, platforms, edit, "vendor", _cores(edit.nodes))) is None:
-        raise InputFault(Text("No server from {vendor} takes these drives and cards.", vendor=vendor))
-    return _with_build(edit, best, edit.nodes, Text("closest model from {vendor}", vendor=vendor))
-
-
 def with_larger_memory_limit(edit: ClusterEdit) -> ClusterEdit:
     """Return the nodes in the cheapest server model that takes more memory than they have."""
     installed = edit.nodes.memory_bytes
-    models = _node_platforms(edit, edit.context.answers.pins.vendor)
+    models = _node_platforms(edit)
     platforms = [platform for platform in models if platform.maximum_memory > installed]
     if (best := _best_build(edit.nodes, platforms, edit, "memory_limit", _cores(edit.nodes))) is None:
         raise InputFault(Text("No server that can be chosen here takes more than {size:size}.", size=installed))
@@ -187,7 +178,8 @@ def with_dependent_parts(group: NodeGroup, storage: StorageKind, context: Contex
     return group.changed(controller=needed and Controllers(part=needed))
 
 
-def _node_platforms(edit: ClusterEdit, vendor: str | None) -> list[Platform]:
+def _node_platforms(edit: ClusterEdit) -> list[Platform]:
+    vendor = edit.context.answers.pins.vendor
     has_disks = any(pool.medium == "disk" for pool in edit.nodes.pools)
     proposed = (platform for platform in edit.context.catalogue.platforms if platform.is_proposed_for(vendor))
     return [platform for platform in proposed if has_disks or "compute" in platform.roles]
@@ -196,7 +188,7 @@ def _node_platforms(edit: ClusterEdit, vendor: str | None) -> list[Platform]:
 def _replacements(edit: ClusterEdit) -> list[Platform]:
     """Return the server models that the project's pins allow in place of the nodes' own."""
     pins = edit.context.answers.pins
-    return [] if pins.platform else _node_platforms(edit, pins.vendor)
+    return [] if pins.platform else _node_platforms(edit)
 
 
 class _Distance(NamedTuple):
@@ -233,7 +225,7 @@ def _best_build(
     # Who asks for a server or a processor wants the rest to stay alike. Anyone else wants to pay the least for it.
     ranked = sorted(measured, key=lambda pair: pair[0] if pin in _CHOSEN_PARTS else pair[0].by_price)
     for distance, build in ranked:
-        if (distance.missing_cores or distance.missing_memory) and pin not in _SERVER_PINS:
+        if (distance.missing_cores or distance.missing_memory) and pin != "platform":
             continue
         fitted = with_fitting_options(build, context)
         if pin == "drive" and fitted.pools != with_fitting_options(build, context, keeps_products=True).pools:
@@ -249,7 +241,7 @@ def _builds(wanted: NodeGroup, platform: Platform, pin: str, context: Context) -
     assert wanted.cpus is not None
     pins = context.answers.pins
     current = wanted.cpus
-    keeps_cpu = pin == "cpu" or (pins.cpu is not None and pin not in _SERVER_PINS)
+    keeps_cpu = pin == "cpu" or (pins.cpu is not None and pin != "platform")
     listed = options_for(context.catalogue, platform).cpus
     others = () if keeps_cpu else (cpu for cpu in listed if pins.cpu_vendor in (None, cpu.vendor))
     is_fixed = pin == "cpu" or pins.cpu == current.part.id
@@ -351,5 +343,5 @@ def _with_build(edit: ClusterEdit, build: NodeGroup, wanted: NodeGroup, reason: 
     required: Reasons = dict.fromkeys(differences := _differences(build, wanted), reason)
     if "platform" in differences:
         follows = Text("to suit the new server")
-        required = {**dict.fromkeys(differences, follows), **dict.fromkeys(_SERVER_PINS, reason)}
+        required = {**dict.fromkeys(differences, follows), "platform": reason}
     return edit.with_new_nodes(lambda group: build.changed(count=group.count, site=group.site), required)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from wizard.engine.part_search.pin_validation import validate_pins
 from wizard.model.inputs.design_parts import DesignPart
-from wizard.model.inputs.pins import HARDWARE_PINS, NODE_PINS
+from wizard.model.inputs.pins import CLUSTER_PINS, HARDWARE_PINS
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.revisions import revision_with_kept_hardware
 from wizard.model.inputs.site_settings import further_clusters
@@ -81,8 +81,8 @@ def with_possible_pins(project: Project, catalogue: Catalogue) -> Project:
 def _without_part_pins(project: Project) -> Project:
     """Return the project in which only the topology, the node count and the replicas stay pinned."""
     kept = ("topology", "nodes_per_site", "copies")
-    released = dict.fromkeys(name for name in HARDWARE_PINS if name not in kept)
-    for_nodes = dict.fromkeys(name for name in released if name in NODE_PINS)
+    released = dict.fromkeys(name for name in (*HARDWARE_PINS, "vendor") if name not in kept)
+    for_nodes = dict.fromkeys(name for name in released if name in CLUSTER_PINS)
     sites = tuple(
         site.model_copy(update={"preferences": site.preferences.changed(**for_nodes)}) for site in project.sites
     )

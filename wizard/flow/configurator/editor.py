@@ -49,7 +49,7 @@ _FOLLOWING_PARTS: Final = {
     Cables: Text("cables"),
     Subscriptions: Text("subscriptions"),
 }
-_SAME_PART: Final = {"platform": "vendor", "vendor": "platform", "drive": "drive_kind", "drive_kind": "drive"}
+_SAME_PART: Final = {"drive": "drive_kind", "drive_kind": "drive"}
 """Pairs of values that describe one part, so that neither is a consequence of the other."""
 
 

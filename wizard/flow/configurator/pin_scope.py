@@ -97,9 +97,9 @@ def with_pins(project: Project, pins: Mapping[str, object], scope: PinScope = WH
 
 
 def chosen_pins(project: Project, kind: DesignPartKind, scope: PinScope) -> tuple[str, ...]:
-    """Return the pins of one part of a cluster. A manufacturer is a preference that outlasts any design."""
+    """Return the pins of one part of a cluster."""
     pins = scope.pins(project).pinned()
-    return tuple(pin for pin in pins if pin != "vendor" and part_of_pin(pin, None).kind == kind)
+    return tuple(pin for pin in pins if part_of_pin(pin, None).kind == kind)
 
 
 def is_users_choice(project: Project, kind: DesignPartKind, scope: PinScope) -> bool:

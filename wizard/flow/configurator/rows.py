@@ -48,7 +48,7 @@ class HardwareRow:
 HARDWARE_ROWS: Final = (
     HardwareRow("topology", Text("Topology"), ("topology", "single_drive")),
     HardwareRow("nodes", Text("Nodes"), ("nodes_per_site",)),
-    HardwareRow("server", Text("Server"), ("vendor", "platform")),
+    HardwareRow("server", Text("Server"), ("platform",)),
     HardwareRow("cpu", Text("Processors"), ("sockets", "cpu")),
     HardwareRow("memory", Text("Memory"), ("memory_per_node",)),
     HardwareRow("gpu", Text("Graphics cards"), ("gpu",)),

@@ -111,7 +111,7 @@ def identify_offered(project: Project, offer: Offer | None) -> ComparedDesign | 
     if (option := selected_option(project, None if offer is None else offer.sized)) is not None:
         return ComparedDesign(option=option.name)
     is_stored = project.configuration is not None and (offer is None or offer.is_configured)
-    if is_stored or project.pinned - {"vendor"}:
+    if is_stored or project.pinned:
         return None
     return ComparedDesign(standard=project.preferences.standard or DEFAULT_STANDARD)
 

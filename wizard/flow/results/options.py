@@ -26,7 +26,7 @@ _OWN_PREFERENCES = ("standard", "waived", "reduced", *CLUSTER_PINS, *BACKUP_PINS
 
 def without_own_hardware(project: Project) -> Project:
     """Return the project without stored hardware and pins; a pinned manufacturer is kept."""
-    return with_answer(clear_pins(release_hardware(project)), "preferences.vendor", project.preferences.vendor)
+    return clear_pins(release_hardware(project))
 
 
 def select_standard(project: Project, standard: DesignStandard) -> Project:

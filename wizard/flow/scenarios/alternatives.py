@@ -259,7 +259,7 @@ def _is_new(design: Alternative, others: Sequence[Alternative]) -> bool:
 def _leaving_offered(pricer: ChangePricer) -> Project:
     """Return the project with the user's hardware kept for later. A mere topology has a column that leads back."""
     project = pricer.project
-    if project.fixed_parts or project.pinned - {"vendor", "topology"}:
+    if project.fixed_parts or project.pinned - {"topology"}:
         with suppress(InputFault):  # with too many earlier designs, undo still leads back
             return keeping_own_design(project, pricer.assessment)
     return project

@@ -60,7 +60,7 @@ def with_first_plan(project: Project, before: Project, language: Language, size:
     if len(before.sites) < 2:
         project = with_proposed_targets(project, language, leaves_replicas_out=False)
     existing = before.existing
-    is_decided = existing.storage or existing.keep_nodes or before.pinned - {"vendor"}
+    is_decided = existing.storage or existing.keep_nodes or before.pinned
     return project if is_decided else with_proposed_ways(project, size, on)
 
 

@@ -17,7 +17,6 @@ NODE_PINS: Final = (
     "topology",
     "nodes_per_site",
     "platform",
-    "vendor",
     "cpu",
     "sockets",
     "memory_per_node",
@@ -32,13 +31,13 @@ NODE_PINS: Final = (
     "switch",
     "single_drive",
 )
-SIZE_PINS: Final = tuple(name for name in NODE_PINS if name not in ("topology", "vendor", "single_drive"))
+SIZE_PINS: Final = tuple(name for name in NODE_PINS if name not in ("topology", "single_drive"))
 """The pins that can make a cluster too small."""
 PORT_PINS: Final = ("vm_gbps", "storage_gbps", "switch")
 BACKUP_PINS: Final = ("backup_platform", "backup_drive")
 HARDWARE_PINS: Final = (*NODE_PINS, *BACKUP_PINS)
 """The fields of a project's preferences that fix hardware."""
-SEARCH_LIMITS: Final = ("cpu_vendor", "max_nodes_per_site", "array")
+SEARCH_LIMITS: Final = ("vendor", "cpu_vendor", "max_nodes_per_site", "array")
 """The pins that only narrow the search and describe no hardware."""
 CLUSTER_PINS: Final = (*NODE_PINS, *SEARCH_LIMITS)
 _STANDBY_PINS: Final = ("vendor", "cpu_vendor", "max_nodes_per_site")
@@ -80,7 +79,7 @@ class Pins(InputModel):
     switch: Name | None = None
     """Catalogue ID of the switches for the storage and VM networks."""
     vendor: Name | None = None
-    """Manufacturer of all new servers, in any letter case."""
+    """Manufacturer of all new servers, in any letter case. It describes no hardware, so it needs VMs or other pins."""
     array: Literal["iscsi", "fc", "sas", "nfs", "none"] | None = None
     """The protocol of a new storage system, or ``none`` to rule out buying one."""
     single_drive: Literal["zfs", "lvm-thin"] | None = None

@@ -74,7 +74,6 @@ _COUNT_NAMES: Final = {
 }
 _STRETCH: Final = {
     "platform": 7,
-    "vendor": 3,
     "drive_kind": 4,
     "backup_platform": 6,
     "backup_drive": 4,
@@ -108,7 +107,6 @@ def _create_fields(editing: RowEditing) -> dict[str, RowField]:
         "topology": (Text("Topology"), topologies, none),
         "single_drive": (Text("Storage on a single drive"), list(SINGLE_DRIVE_LABELS.items()), none),
         "erasure": (Text("Erasure coding"), [(profile, describe_profile(profile)) for profile in profiles], none),
-        "vendor": (Text("Server manufacturer"), parts("vendor"), Text("any make")),
         "gpu": (Text("Graphics card"), parts("gpu"), Text("none")),
         "drive_kind": (Text("Drive type"), list(DRIVE_KIND_LABELS.items()), none),
         "vm_gbps": (Text("VM network"), _speed_options(Text("VMs {gbps} Gbit/s"), ethernet_cards), none),
