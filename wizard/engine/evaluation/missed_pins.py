@@ -16,6 +16,9 @@ from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
+_CHECKED_PINS = tuple(name for name in CLUSTER_PINS if name != "vendor")
+"""The manufacturer also applies to the backup servers, so it is checked for the whole design."""
+
 
 def check_pins(cluster: ResolvedCluster, context: Context) -> Iterator[Finding]:
     """Warn about each pin that a cluster misses. If it has new nodes, pins for nodes concern only these."""
@@ -41,7 +44,7 @@ def _pinned_values(cluster: ResolvedCluster, context: Context) -> list[tuple[str
     room_pins = [site.preferences for site in rooms]
     pinned = []
     for pins in (context.answers.pins, *room_pins):
-        pinned += [(name, getattr(pins, name)) for name in pins.pinned(CLUSTER_PINS)]
+        pinned += [(name, getattr(pins, name)) for name in pins.pinned(_CHECKED_PINS)]
     return list(dict.fromkeys(pinned))
 
 
