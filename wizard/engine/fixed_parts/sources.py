@@ -15,6 +15,7 @@ from wizard.model.inputs.standard import LoweredRules
 from wizard.model.labels.pin_table import main_nodes
 from wizard.model.parts.configuration import ClusterConfiguration, Configuration
 from wizard.model.parts.renaming import rename_configuration
+from wizard.model.sales.lost_prices import whole_server_models
 
 
 class Source(NamedTuple):
@@ -100,7 +101,7 @@ def given_parts(project: Project) -> GivenParts:
 
 def _priced_models(project: Project, earlier: Configuration | None) -> dict[DesignPart, str]:
     """Return the model of each part whose servers have a typed price. The earlier hardware says which part that is."""
-    priced = {(price.group, price.model) for price in project.offer.server_prices if price.rows}
+    priced = whole_server_models(project.offer)
     main = project.main_cluster
     if earlier is None:
         parts = {"backup": BACKUP_PART}
