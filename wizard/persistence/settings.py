@@ -80,6 +80,8 @@ class Settings(BaseModel):
     """The design standard that new projects start with, as JSON."""
     usual_margin: str = ""
     """The margin in percent that new projects start with, for costs without a markup or selling price."""
+    usual_manufacturer: str = ""
+    """The server manufacturer that new projects start with."""
     columns: str = ""
     """The name or file of the layout for exporting offer lines to the partner's ERP."""
     day_rate: Annotated[str, Field(pattern=DAY_RATE_PATTERN)] | None = None

@@ -13,7 +13,8 @@ from wizard.documents.bill_files import csv_content
 from wizard.documents.offer.document import offer_source
 from wizard.documents.request_files import REQUEST_TITLES, RequestRow, request_rows
 from wizard.flow.configurator.editor import HardwareEditor
-from wizard.flow.configurator.keeping import keeping_with_catalogue
+from wizard.flow.configurator.keeping import keeping_with_catalogue, pricer_of
+from wizard.flow.configurator.manufacturer import manufacturer_change
 from wizard.flow.configurator.pin_scope import PinScope
 from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.confirmation import confirm_prices, price_question
@@ -175,6 +176,12 @@ def add_vms(state, folder):
     return Outcome(state.edited(with_answers(state.project, {"workload.groups.0.count": count})))
 
 
+def choose_manufacturer(state, folder):
+    change = manufacturer_change("Dell", state.assessment, state.sizer.catalogue)
+    priced = pricer_of(state.project, state.assessment, state.sizer.size, DAY).price(change)
+    return Outcome(state.edited(priced.project), Promise(change_of_total=priced.difference_net))
+
+
 def send(state, folder):
     """Send the offer in spite of open blockers, as ``Deal.send`` does."""
     if not state.offer.draft:
@@ -200,5 +207,6 @@ ACTIONS = {
     "renew subscriptions": renew_subscriptions,
     "add drive": add_drive,
     "add VMs": add_vms,
+    "manufacturer": choose_manufacturer,
     "send": send,
 }

@@ -7,7 +7,7 @@ from itertools import combinations, product
 from tests.support.prices.price_actions import ACTIONS, TYPED
 
 _COSTS = {"cost", "drive cost", "request by part", "request by server"}
-_HARDWARE = {"add drive", "add VMs", "quote"}
+_HARDWARE = {"add drive", "add VMs", "quote", "manufacturer"}
 _ANSWERS = {"keep estimate", "all included"}
 _ROUNDING = 2
 """Each part's price is rounded to a cent."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from wizard.flow.configurator.manufacturer import ANY_MANUFACTURER
 from wizard.flow.project.answer_values import format_answer
 from wizard.model.inputs.answers import differs_from_default, get_answer
 from wizard.model.inputs.pins import HARDWARE_PINS, SEARCH_LIMITS
@@ -47,12 +48,15 @@ def describe_conflict(conflicts: Sequence[PricedChange]) -> Text:
 
 
 def _single_changes(project: Project) -> Iterator[Change]:
+    if (maker := project.preferences.vendor) is not None:
+        answer = Text("servers from {value}", value=maker)
+        yield Change.of_answers("preferences.vendor", ANY_MANUFACTURER, {"preferences.vendor": None}, answer)
     if get_answer(project, "availability.ha") is False:
         yield Change.of_answers("availability.ha", Text("Use HA"), {"availability.ha": True}, Text("no HA"))
     elif get_answer(project, "availability.ha"):
         yield Change.of_answers("availability.ha", Text("Plan without HA"), {"availability.ha": False}, Text("HA"))
     for path in _LIMITS:
-        if differs_from_default(project, path):
+        if path != "preferences.vendor" and differs_from_default(project, path):
             spec = FIELDS[path]
             value = format_answer(spec, get_answer(project, path), {})
             answer = spec.label if value is None else Text("{name} {detail}", name=spec.label, detail=value)

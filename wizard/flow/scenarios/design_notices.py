@@ -45,6 +45,9 @@ def design_notices(
     fit = redesign if is_over_budget and not missed else None
     if fit is not None:
         yield DesignNotice(Level.ADVICE, fit.details, [fit])
+    # Nor must a warning hide what the chosen manufacturer adds to the price.
+    if prices.any_manufacturer is not None:
+        yield DesignNotice(Level.ADVICE, prices.any_manufacturer.details, [prices.any_manufacturer])
     for finding in sorted(findings, key=lambda finding: finding.text not in missed):
         fixes = [fix for fix in prices.fixes if finding in fix.mends]
         if finding.text in missed:

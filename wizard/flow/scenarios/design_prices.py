@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from itertools import chain
 
 from wizard.engine.pipeline.saving_hints import saving_hints
+from wizard.flow.configurator.manufacturer import manufacturer_fixes, price_any_manufacturer
 from wizard.flow.configurator.pin_scope import WHOLE_PROJECT, PinScope
 from wizard.flow.configurator.suggestions import OwnDesign
 from wizard.flow.configurator.tabs import design_tabs, is_own_design, with_automatic_design
@@ -42,6 +43,8 @@ class FurtherPrices:
     """The cheapest way to meet a missed requirement."""
     hints: tuple[PricedChange, ...] = ()
     """The less strict answers that clearly lower the price."""
+    any_manufacturer: PricedChange | None = None
+    """The saving, if the chosen manufacturer has a high surcharge."""
 
 
 def further_prices(
@@ -56,6 +59,9 @@ def further_prices(
     prices = FurtherPrices()
     if design is None:
         yield (prices := replace(prices, conflicts=tuple(find_conflicts(pricer))))
+    has_manufacturer = project.preferences.vendor is not None
+    if has_manufacturer:
+        yield (prices := replace(prices, fixes=tuple(manufacturer_fixes(pricer, sizer().catalogue))))
     own = None
     with suppress(InputFault):
         own = _own_design(pricer, sizer, scope)
@@ -72,6 +78,8 @@ def further_prices(
     yield (prices := replace(prices, fixes=(*prices.fixes, *remedies), upgrades=_upgrades_among(trials)))
     if design is not None and design.missed_requirements:
         yield (prices := replace(prices, way_out=next(way_to_requirement(pricer, language), None)))
+    if has_manufacturer:
+        yield (prices := replace(prices, any_manufacturer=price_any_manufacturer(pricer, sizer().catalogue)))
     yield (prices := replace(prices, hints=tuple(saving_hints(pricer, project_rules(project)))))
     if own is not None and project.has_fixed_servers:
         with suppress(InputFault):

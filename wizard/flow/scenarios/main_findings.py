@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from wizard.engine.evaluation.manufacturer import OTHER_MANUFACTURER_KEY
 from wizard.engine.requirements.size_doubts import SIZE_DOUBT_RULES
 from wizard.flow.offer.accepted_warnings import unaccepted_findings
 from wizard.flow.results.pins import pin_conflicts
@@ -34,8 +35,10 @@ def open_findings(project: Project, assessment: Assessment) -> list[Finding]:
 
 def _severity(finding: Finding) -> tuple[int, int]:
     rank = min(_SEVERITY.get(cause.rule, len(REMEDY_RULES)) for cause in finding.causes)
-    if finding.rule in SIZE_DOUBT_RULES:  # all other findings rest on these figures
+    if finding.key == OTHER_MANUFACTURER_KEY:  # the list above the notices says otherwise
         rank = -1
+    if finding.rule in SIZE_DOUBT_RULES:  # all other findings rest on these figures
+        rank = -2
     return list(Level).index(finding.level), rank
 
 
