@@ -17,7 +17,7 @@ from wizard.model.values.judgement import Level
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import escape_tooltip, localise, tr
 from wizard.ui.widgets.base import create_button, create_label, set_style_property
-from wizard.ui.widgets.priced_choices import format_difference, format_side_changes
+from wizard.ui.widgets.priced_choices import apply_after_asking, format_difference, format_side_changes
 from wizard.ui.widgets.source_label import format_source_name
 
 _MAX_REMEDIES: Final = 2
@@ -83,7 +83,7 @@ class NoticeRow(QFrame):
     def _on_fix(self) -> None:
         pairs = zip(self.fix_buttons, self._changes, strict=False)
         change = next(change for button, change in pairs if button is self.sender())
-        self._session.apply_priced(change)
+        apply_after_asking(self._session, change, self._sentence)
 
     def _on_open_availability(self) -> None:
         self._session.step_requested.emit(StepId.AVAILABILITY)

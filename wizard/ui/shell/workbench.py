@@ -71,6 +71,7 @@ class Workbench(QObject):
         self._actions = actions
         self.dialogs = dialogs or Dialogs(services.preferences)
         self.session = Session(services, window)
+        self.session.confirm = lambda title, lines, action: self.dialogs.confirm(window, title, lines, action)
         self.files = FileCommands(self.session, self.dialogs, window)
         self.exports = ExportController(self.session, self.dialogs, self.files, window)
         self.autosave = Autosave(self.session, window)

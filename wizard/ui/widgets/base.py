@@ -279,7 +279,11 @@ class ComboBox(QComboBox):
 
     def fit_to_entries(self) -> None:
         """Keep room for the longest of a few short entries, however tight the layout is."""
-        widths = (self.fontMetrics().horizontalAdvance(self.itemText(row)) for row in range(self.count()))
+        self.fit_to_texts([self.itemText(row) for row in range(self.count())])
+
+    def fit_to_texts(self, texts: list[str]) -> None:
+        """Keep room for the longest of the texts that the closed list can show."""
+        widths = map(self.fontMetrics().horizontalAdvance, texts)
         self.setMinimumWidth(max(widths, default=0) + _COMBO_FRAME_WIDTH)
 
     def displayed_text(self) -> str:

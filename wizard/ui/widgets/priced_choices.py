@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QHBoxLayout, QWidget
 from wizard.documents.drawings.scene import Scene
 from wizard.flow.guided.steps import StepId
 from wizard.flow.results.changes import signed_number
+from wizard.flow.scenarios.redesign import describe_given_up_prices
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.values.text import Text
 from wizard.ui.state.session import Session
@@ -51,6 +52,16 @@ def format_side_changes(
         if change.design is not None and (effect := describe(change)) is not None:
             titles.setdefault(effect, []).append(localise(change.title))
     return [f"{' / '.join(names)}: {localise(effect)}" for effect, names in titles.items()]
+
+
+def apply_after_asking(session: Session, change: PricedChange, shown: str = "") -> None:
+    """Apply a change. If it gives up entered prices, ask first, unless the text ``shown`` beside it says so."""
+    lost = localise(describe_given_up_prices(change))
+    if lost not in shown:
+        lines = [lost, tr("The new parts get the catalogue’s prices. Undo brings your prices back.")]
+        if not session.confirm(tr("Replace hardware that you have priced?"), lines, tr("Replace")):
+            return
+    session.apply_priced(change)
 
 
 class PricedTile(TileButton):

@@ -1,0 +1,110 @@
+"""A drop-down list whose entries show their price on the right."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any, Final, NamedTuple
+
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QStandardItemModel
+from PySide6.QtWidgets import QStyledItemDelegate, QStyleOptionViewItem
+
+from wizard.ui import theme
+from wizard.ui.runtime.exception_guard import guard_exceptions
+from wizard.ui.text.i18n import escape_tooltip
+from wizard.ui.widgets.base import ComboBox
+
+_PRICE_ROLE: Final = Qt.ItemDataRole.UserRole + 1
+_PADDING: Final = 8
+_MIN_PRICE_WIDTH: Final = 130
+"""Room for a price that is still being calculated, since an open list cannot grow."""
+_MOVING_KEYS: Final = (
+    Qt.Key.Key_Up,
+    Qt.Key.Key_Down,
+    Qt.Key.Key_PageUp,
+    Qt.Key.Key_PageDown,
+    Qt.Key.Key_Home,
+    Qt.Key.Key_End,
+)
+
+
+class PricedEntry(NamedTuple):
+    """A choice with its price as text."""
+
+    value: str | None
+    title: str
+    price: str = ""
+    is_enabled: bool = True
+    hint: str = ""
+
+
+class _PricePainter(QStyledItemDelegate):
+    @guard_exceptions
+    def paint(
+        self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> None:
+        super().paint(painter, option, index)
+        style_option: Any = option  # the type stubs lack its attributes
+        painter.save()
+        painter.setPen(theme.colour("quiet"))
+        area = style_option.rect.adjusted(0, 0, -_PADDING, 0)
+        painter.drawText(area, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, index.data(_PRICE_ROLE))
+        painter.restore()
+
+    def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
+        style_option: Any = option
+        width = style_option.fontMetrics.horizontalAdvance(index.data(_PRICE_ROLE) or "")
+        return super().sizeHint(option, index) + QSize(max(width + _PADDING, _MIN_PRICE_WIDTH), 0)
+
+
+class PricedList(ComboBox):
+    """Keys open the list instead of changing the choice, so that nobody chooses without seeing the price."""
+
+    chosen = Signal(object)
+
+    def __init__(self, name: str) -> None:
+        super().__init__()
+        self.setObjectName(name)
+        self.entries: Sequence[PricedEntry] = ()
+        self._value: str | None = None
+        self.setItemDelegate(_PricePainter(self))
+        self.activated.connect(self._on_activated)
+
+    def show_entries(self, entries: Sequence[PricedEntry], value: str | None) -> None:
+        """Show the entries with one as the choice. An open list keeps its highlighted row."""
+        has_other_values = [entry.value for entry in entries] != [entry.value for entry in self.entries]
+        self.entries = entries
+        self._value = value
+        if has_other_values:
+            self.clear()
+            self.addItems([entry.title for entry in entries])
+        model = self.model()
+        assert isinstance(model, QStandardItemModel)
+        for row, entry in enumerate(entries):
+            item = model.item(row)
+            item.setText(entry.title)
+            item.setEnabled(entry.is_enabled)
+            item.setData(entry.price, _PRICE_ROLE)
+            item.setToolTip(escape_tooltip(entry.hint))
+            item.setAccessibleText(", ".join(filter(None, (entry.title, entry.price))))
+        if has_other_values or not self.view().isVisible():
+            self._show_choice()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Open the list for a key that would otherwise choose another entry."""
+        is_letter = event.text().isalnum() and not event.modifiers() & Qt.KeyboardModifier.ControlModifier
+        if event.key() in _MOVING_KEYS or is_letter:
+            self.showPopup()
+        else:
+            super().keyPressEvent(event)
+
+    def _show_choice(self) -> None:
+        rows = (row for row, entry in enumerate(self.entries) if entry.value == self._value)
+        self.setCurrentIndex(next(rows, -1))
+
+    def _on_activated(self, row: int) -> None:
+        value = self.entries[row].value
+        # The owner may still cancel, so the choice only shows once the project has it.
+        self._show_choice()
+        if value != self._value:
+            self.chosen.emit(value)
