@@ -130,7 +130,7 @@ def test_a_priced_server_keeps_its_model_and_a_cheaper_one_is_offered(before, af
     assert nodes(deal).line.is_whole_server
     assert not deal.design.blockers
     redesign = deal.redesign()
-    assert str(redesign.details).endswith("under Prices would no longer apply.")
+    assert str(redesign.details).endswith("This gives up your prices for the nodes as a whole.")
     assert deal.apply(redesign.project).total == redesign.total_net == deal_of(after).total
     assert any("no longer applies" in str(remark.text) for remark in deal.offer.remarks)
     assert not any("no longer applies" in str(remark.text) for remark in deal.type_server_price(9_000).offer.remarks)

@@ -93,7 +93,9 @@ def test_a_row_says_if_it_drops_a_typed_server_price():
     rows = rows_of(deal)
     dropping = {key for key, row in rows.items() if describe_unused_price(deal.project.offer, row.change.design.bill)}
     assert dropping
-    assert {key for key, row in rows.items() if "no longer apply" in str(describe_other_changes(key, row))} == dropping
+    assert {
+        key for key, row in rows.items() if "gives up your prices" in str(describe_other_changes(key, row))
+    } == dropping
 
 
 def test_a_row_that_a_pinned_topology_rules_out_points_to_design():
