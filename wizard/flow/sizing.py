@@ -19,7 +19,7 @@ from wizard.engine.part_search.pin_validation import PART_PINS, pinnable_parts, 
 from wizard.engine.pipeline.inputs import change_context
 from wizard.engine.requirements.context import Context
 from wizard.flow.offer.currency import entered_currency, in_catalogue_currency
-from wizard.flow.offers import offered_total
+from wizard.flow.offer.design_total import offered_total, services_total
 from wizard.flow.project.quoted_nodes import offer_quoted_nodes
 from wizard.flow.project.stored_hardware import relaxed_rules
 from wizard.model.inputs.answers import with_answers
@@ -102,6 +102,7 @@ class Sizer:
                 hardware=_hardware_for(project),
                 fit_budget=fit_budget,
                 admitted=admitted,
+                services=partial(services_total, project, on),
             )
             if design_only:
                 return sizing.assess("design")

@@ -159,6 +159,11 @@ def _migration_days(groups: list[GuestGroup], rules: Rulebook) -> Fraction:
     return rules("services.migration_days") + sum(group.count * days_per_vm(group) for group in groups)
 
 
+def has_proposed_services(project: Project) -> bool:
+    """Return whether the offer has any of the services that Rackwright proposes."""
+    return any(position.proposed for position in project.offer.positions)
+
+
 def proposed_day_rate(project: Project) -> Decimal | None:
     """Return the day rate at which the project's services were proposed, if any were."""
     return next((position.proposed.unit_net for position in project.offer.positions if position.proposed), None)
@@ -233,12 +238,18 @@ def propose_services(project: Project, days: dict[str, Decimal], rate: Decimal, 
             positions[position.id] = position
         elif position is None or position.proposed is None:
             continue
-        elif not _is_edited(position):
+        elif not is_edited(position):
             del positions[position.id]
             continue
-        if _is_edited(position):
+        if is_edited(position):
             kept_edits.append(position.text)
     return ProposedServices(replace_offer_lists(project, positions=tuple(positions.values())), tuple(kept_edits))
+
+
+def without_proposed_services(project: Project) -> Project:
+    """Return the project without the services that were proposed; other custom items stay."""
+    others = tuple(position for position in project.offer.positions if position.proposed is None)
+    return project if others == project.offer.positions else replace_offer_lists(project, positions=others)
 
 
 def with_current_services(project: Project, hardware: Configuration) -> Project:
@@ -257,7 +268,7 @@ def with_current_services(project: Project, hardware: Configuration) -> Project:
             positions.append(position)
         elif key in days:
             positions.append(_with_proposal(position, validated_copy(position.proposed, quantity=days[key])))
-        elif _is_edited(position):
+        elif is_edited(position):
             positions.append(position)
     if tuple(positions) == project.offer.positions:
         return project
@@ -295,7 +306,8 @@ def _with_proposal(position: OwnPosition, proposal: ServiceProposal) -> OwnPosit
     return validated_copy(position, proposed=proposal, **unedited)
 
 
-def _is_edited(position: OwnPosition) -> bool:
+def is_edited(position: OwnPosition) -> bool:
+    """Return whether the user has changed the days or the rate of a proposed service."""
     if position.proposed is None:
         return False
     return any(getattr(position, name) != getattr(position.proposed, name) for name in _PROPOSED_FIELDS)
