@@ -320,6 +320,9 @@ def _storage_types(condition: RequirementCondition, situation: Situation) -> Ite
 def _subscriptions(condition: RequirementCondition, situation: Situation) -> Iterator[AnswerChanges]:
     levels = [level for level in SUBSCRIPTION_LEVELS if level in condition.kinds]
     level: dict[str, object] = {"preferences.subscription": levels[-1]} if levels else {}
+    if levels and situation.project.preferences.backup_subscription is not None:
+        # A bid proves only the lowest of its levels.
+        level["preferences.backup_subscription"] = levels[-1]
     years = {"budget.subscription_years": _whole_amount(condition, MONTHS_PER_YEAR)} if condition.amount else {}
     yield level | years
 

@@ -119,7 +119,7 @@ def _subscription_item(context: Context) -> BillItem:
     part = cheapest_subscription(context, "pbs")
     if part is not None:
         return BillItem(group="subscriptions", part=part, quantity=1, purpose=purpose, per="year")
-    level = context.answers.subscription
+    level = context.answers.subscription_of("pbs")
     unpriced = Part(id=f"pbs-{level}", vendor="Proxmox Server Solutions", name=f"pbs-{level}")
     name = Text("Proxmox Backup Server {level}, 1 year", level=level.capitalize())
     return BillItem(group="subscriptions", part=unpriced, quantity=1, purpose=purpose, per="year", text=name)

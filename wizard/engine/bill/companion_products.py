@@ -176,7 +176,10 @@ def _check_offline_mirror(configuration: Configuration, context: Context) -> Ite
             yield context.finding(Level.WARNING, "mirror.repository_storage", text)
     text = Text("Offline keys must be refreshed at least every {days:day|days}.", days=rules("mirror.refresh_days"))
     yield context.finding(Level.ADVICE, "mirror.refresh_days", text)
-    if answers.subscription not in OFFLINE_LEVELS:
+    levels = {answers.subscription}
+    if configuration.backup is not None:
+        levels.add(answers.subscription_of("pbs"))
+    if not levels.issubset(OFFLINE_LEVELS):
         text = Text(
             "Keys for machines without Internet access come with Standard and Premium: choose one of these levels, or "
             "ask Proxmox."

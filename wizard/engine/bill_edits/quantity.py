@@ -282,7 +282,7 @@ def with_subscription_level(
         clusters.append(cluster if is_unchanged else _at_level(cluster, level, context))
     backup = configuration.backup
     if backup is not None and BACKUP_PART not in unchanged:
-        backup = _at_level(backup, answers.subscription, context)
+        backup = _at_level(backup, answers.subscription_of("pbs"), context)
         if backup.offsite is not None:
             offsite = _at_level(backup.offsite, offsite_subscription(answers, context.rules), context)
             backup = backup.changed(offsite=offsite)

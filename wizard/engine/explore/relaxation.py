@@ -259,15 +259,17 @@ def _relax_retention(baseline: Baseline) -> Iterator[Scenario]:
 
 
 def _relax_support_level(baseline: Baseline) -> Iterator[Scenario]:
-    required = baseline.answers.subscription
-    for level in reversed(_SUPPORT_LEVELS[: _SUPPORT_LEVELS.index(required)]):
-        if baseline.answers.air_gapped and level not in OFFLINE_LEVELS:
+    answers = baseline.answers
+    levels = {"preferences.subscription": answers.subscription}
+    if baseline.project.preferences.backup_subscription is not None:
+        levels["preferences.backup_subscription"] = answers.subscription_of("pbs")
+    required = max(levels.values(), key=_SUPPORT_LEVELS.index)
+    for rank, level in reversed(list(enumerate(_SUPPORT_LEVELS[: _SUPPORT_LEVELS.index(required)]))):
+        if answers.air_gapped and level not in OFFLINE_LEVELS:
             return
-        yield _set_answer(
-            "preferences.subscription",
-            level,
-            Text("subscription level {level} instead of {asked}", level=level.title(), asked=required.title()),
-        )
+        lowered = {path: level for path, higher in levels.items() if _SUPPORT_LEVELS.index(higher) > rank}
+        title = Text("subscription level {level} instead of {asked}", level=level.title(), asked=required.title())
+        yield Scenario("preferences.subscription", title, lowered)
 
 
 def _relax_rpo(baseline: Baseline) -> Iterator[Scenario]:

@@ -181,6 +181,6 @@ def _with_subscriptions(hardware: Configuration, given: GivenParts, context: Con
     if level is not None:
         # The machines beside the main cluster share its level.
         context = replace(context, answers=replace(context.answers, subscription=level))
-        if given.state(BACKUP_PART) == "sent":
+        if given.state(BACKUP_PART) == "sent" and not context.answers.is_backup_subscription_stated:
             unchanged.add(BACKUP_PART)
     return with_subscription_level(hardware, context, unchanged)

@@ -20,4 +20,4 @@ def cheapest_covering_subscription(catalogue: Catalogue, product: str, level: st
 
 def cheapest_subscription(context: Context, product: str, sockets: int = 1) -> Subscription | None:
     """Return the cheapest subscription of the chosen level that covers the sockets of a machine."""
-    return cheapest_covering_subscription(context.catalogue, product, context.answers.subscription, sockets)
+    return cheapest_covering_subscription(context.catalogue, product, context.answers.subscription_of(product), sockets)
