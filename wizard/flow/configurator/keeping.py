@@ -2,26 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import Any
 
+from wizard.flow.configurator.part_summary import parts_of_line
 from wizard.flow.configurator.pin_scope import PinScope, with_pins
 from wizard.flow.project.concessions import holds_concessions, with_fitted_concessions
-from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, with_kept_hardware
+from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import validated_copy
-from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts
+from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, cluster_parts, parts_of, with_its_servers
 from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.inputs.project import Project
-from wizard.model.inputs.revisions import is_unchanged_since_sent, revision_with_kept_hardware
+from wizard.model.inputs.revisions import is_unchanged_since_sent, revision_to_start_from, revision_with_kept_hardware
 from wizard.model.inputs.standard import LoweredRules
 from wizard.model.labels.pin_table import PINS, hardware_values, main_nodes
 from wizard.model.parts.configuration import Configuration
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import ChangePricer, SizeFunction
 from wizard.model.results.design import Design
+from wizard.model.sales.lost_prices import has_entered_prices, main_kind, priced_lines
 from wizard.model.sales.priced_servers import find_builds
 from wizard.model.sales.selling_price import markup_ratio
 from wizard.model.sales.server_shares import has_shares, without_shares
@@ -64,6 +66,61 @@ def after_commercial_edit(edited: Project, assessed: Project, assessment: Assess
     if kept.kept_for is None:
         return edited
     return validated_copy(edited, configuration=kept.configuration, automatic=kept.automatic, kept_for=kept.kept_for)
+
+
+def may_have_hardware_to_keep(project: Project) -> bool:
+    """Return whether :func:`keeping_priced_and_sent` can change anything, which spares most projects a sizing."""
+    return has_entered_prices(project.offer) or revision_to_start_from(project) is not None
+
+
+def keeping_priced_and_sent(edited: Project, assessed: Project, assessment: Assessment) -> Project:
+    """Return an edited project in which a new budget cannot replace the shown parts that are priced or were sent.
+
+    ``assessed`` is the project that is shown. Its other automatic parts still follow the budget.
+    """
+    design = assessment.chosen
+    if design is None or revision_with_kept_hardware(edited) is not None:
+        return edited
+    hardware = offered_hardware(design)
+    automatic = {part for part in parts_of(hardware) if assessment.part_states.get(part.name) == "automatic"}
+    staying = automatic & {*_priced_parts(assessed, design), *_parts_as_sent(assessed, hardware)}
+    if not staying:
+        return edited
+    others = (part for part in automatic if with_its_servers(part) not in staying)
+    kept = release_parts(keeping_design(assessed, assessment), others)
+    return validated_copy(edited, configuration=kept.configuration, automatic=kept.automatic, kept_for=kept.kept_for)
+
+
+def keeping_after_sizing(edited: Project, before: Project, size: SizeFunction, on: date) -> Project:
+    """Do the same as :func:`keeping_priced_and_sent` for a project that has not been sized yet."""
+    if not may_have_hardware_to_keep(before):
+        return edited
+    try:
+        return keeping_priced_and_sent(edited, before, size(before, on, design_only=True))
+    except InputFault:  # Without a design, there is nothing to keep.
+        return edited
+
+
+def _priced_parts(project: Project, design: Design) -> Iterator[DesignPart]:
+    parts = design.configuration.parts()
+    for line in priced_lines(project.offer, design.bill):
+        if main_kind(parts.get(line.part)) is not None:
+            # Automatic switches stay only together with their servers.
+            yield from map(with_its_servers, parts_of_line(line, design.configuration))
+
+
+def _parts_as_sent(project: Project, hardware: Configuration) -> Iterator[DesignPart]:
+    """Yield the servers that a new search has chosen exactly as they were sent."""
+    revision = revision_to_start_from(project)
+    sent = None if revision is None else revision.unedited_configuration or revision.configuration
+    if sent is None:
+        return
+    if hardware.backup is not None and hardware.backup == sent.backup:
+        yield BACKUP_PART
+    sent_nodes = {cluster.key: cluster.groups for cluster in sent.clusters}
+    for cluster in hardware.clusters:
+        if cluster.groups == sent_nodes.get(cluster.key):
+            yield DesignPart("servers", cluster.key)
 
 
 def pricer_of(project: Project, assessment: Assessment, size: SizeFunction, on: date) -> ChangePricer:

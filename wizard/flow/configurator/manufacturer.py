@@ -13,7 +13,7 @@ from wizard.flow.project.manufacturer import with_manufacturer
 from wizard.flow.project.planning_rules import project_rules
 from wizard.flow.project.stored_hardware import offered_hardware, relaxed_rules, release_parts, with_kept_hardware
 from wizard.model.inputs.answers import with_answer
-from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, parts_of
+from wizard.model.inputs.design_parts import BACKUP_PART, DesignPart, parts_of, with_its_servers
 from wizard.model.inputs.project import Project
 from wizard.model.parts.catalogue import Catalogue
 from wizard.model.parts.new_servers import NewServers, new_servers
@@ -42,13 +42,8 @@ def _choose(maker: str | None, assessment: Assessment | None, catalogue: Catalog
         return chosen
     kept = with_kept_hardware(chosen, hardware, relaxed_rules(design))
     fixed = project.fixed_parts
-    others = (part for part in parts_of(hardware) if _with_its_servers(part) not in staying)
+    others = (part for part in parts_of(hardware) if with_its_servers(part) not in staying)
     return release_parts(kept, (part for part in others if part.at(project.main_cluster) not in fixed))
-
-
-def _with_its_servers(part: DesignPart) -> DesignPart:
-    """Return the part whose servers decide whether this one stays."""
-    return part._replace(kind="servers") if part.kind == "switches" else part
 
 
 def _staying_parts(project: Project, maker: str | None, assessment: Assessment) -> set[DesignPart]:

@@ -57,6 +57,11 @@ def cluster_parts(cluster: str | None) -> tuple[DesignPart, DesignPart]:
     return DesignPart("servers", cluster), DesignPart("switches", cluster)
 
 
+def with_its_servers(part: DesignPart) -> DesignPart:
+    """Return the servers of a cluster in place of its switches, which stay only while those do."""
+    return part._replace(kind="servers") if part.kind == "switches" else part
+
+
 def parts_of(configuration: Configuration) -> tuple[DesignPart, ...]:
     """Return the parts of some hardware. Having no backup or no switches is a decision too, so they always count."""
     return (*(part for cluster in configuration.clusters for part in cluster_parts(cluster.key)), BACKUP_PART)

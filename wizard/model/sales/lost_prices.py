@@ -41,8 +41,8 @@ def describe_lost_prices(terms: OfferTerms, before: Design, after: Design) -> Te
     """Say which of the prices that are entered for one design do not apply to another; None if all do."""
     if not has_entered_prices(terms):
         return None
-    still_priced = {(line.group, line.part) for line in _priced_lines(terms, after.bill)}
-    lost = [line for line in _priced_lines(terms, before.bill) if (line.group, line.part) not in still_priced]
+    still_priced = {(line.group, line.part) for line in priced_lines(terms, after.bill)}
+    lost = [line for line in priced_lines(terms, before.bill) if (line.group, line.part) not in still_priced]
     names = list(_names_of(lost, terms, before))
     if not names:
         return None
@@ -63,7 +63,13 @@ def whole_server_models(terms: OfferTerms) -> set[tuple[str, str]]:
     return {(price.group, price.model) for price in terms.server_prices if price.rows}
 
 
-def _priced_lines(terms: OfferTerms, bill: Sequence[BillLine]) -> Iterator[BillLine]:
+def main_kind(part: Part | None) -> type[Part] | None:
+    """Return the kind of a part whose price is worth a remark; None for a cable, a subscription or a small part."""
+    kinds: list[type[Part]] = [*_PART_NAMES, Switch]
+    return next((kind for kind in kinds if isinstance(part, kind)), None)
+
+
+def priced_lines(terms: OfferTerms, bill: Sequence[BillLine]) -> Iterator[BillLine]:
     """Yield the lines with an entered price or cost. A chassis stands for a server that is priced as a whole."""
     edits = line_edits(bill, terms)
     whole = whole_server_models(terms)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+from wizard.flow.configurator.keeping import keeping_after_sizing, keeping_priced_and_sent, may_have_hardware_to_keep
+from wizard.flow.offer.services import has_proposed_services
 from wizard.flow.project.budget import budget_answers, currency_of_budget
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
@@ -17,9 +19,17 @@ def budget_currency(session: Session) -> str:
 
 
 def budget_accessor(session: Session) -> ValueAccessor:
-    """Return the accessor that stores an amount together with its currency."""
+    """Return the accessor that stores an amount with its currency. It counts proposed services, and keeps prices."""
 
     def with_budget(project: Project, amount: Decimal | None) -> Project:
-        return with_answers(project, budget_answers(project, amount, session.services.currency()))
+        answers = dict(budget_answers(project, amount, session.services.currency()))
+        if amount is not None and has_proposed_services(project):
+            answers["budget.counts_services"] = True
+        edited = with_answers(project, answers)
+        if not may_have_hardware_to_keep(project) or edited.budget.has_amount_of(project.budget):
+            return edited
+        if session.assessment is not None and session.assessed_project is not None:
+            return keeping_priced_and_sent(edited, session.assessed_project, session.assessment)
+        return keeping_after_sizing(edited, project, session.services.size, session.services.today())
 
     return ValueAccessor(lambda project: project.budget.net, with_budget)
