@@ -19,7 +19,7 @@ def disk_notices(count, **preferences):
     assessment = deal.pricer.assessment
     *_, prices = further_prices(deal.pricer, lambda: deal.sizer)
     findings = open_warnings_and_blockers(deal.project, assessment)
-    notices = design_notices(assessment, deal.project.offer, findings, prices, None)
+    notices = design_notices(assessment, None, findings, prices, None)
     return [notice for notice in notices if "hard disks" in str(notice.text).lower()]
 
 

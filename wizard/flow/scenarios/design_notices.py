@@ -7,11 +7,9 @@ from typing import NamedTuple
 
 from wizard.flow.results.outcome import budget_shortfall
 from wizard.flow.scenarios.design_prices import FurtherPrices
-from wizard.model.inputs.offer_terms import OfferTerms
 from wizard.model.results.assessment import Assessment
 from wizard.model.results.change_pricing import PricedChange
 from wizard.model.results.findings import Finding
-from wizard.model.sales.server_price_changes import describe_changed_price
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -27,7 +25,7 @@ class DesignNotice(NamedTuple):
 
 def design_notices(
     assessment: Assessment,
-    terms: OfferTerms,
+    changed_price: Text | None,
     findings: Sequence[Finding],
     prices: FurtherPrices,
     redesign: PricedChange | None,
@@ -55,7 +53,6 @@ def design_notices(
         yield DesignNotice(finding.level, finding.text, fixes, finding)
     if design is None:
         return
-    changed_price = describe_changed_price(terms, design.bill)
     if changed_price is not None:
         yield DesignNotice(Level.ADVICE, changed_price)
     other_design = redesign or prices.suggestion

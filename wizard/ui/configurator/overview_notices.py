@@ -20,6 +20,7 @@ from wizard.ui.text.i18n import localise, tr
 from wizard.ui.widgets.base import create_button
 from wizard.ui.widgets.price_gap_notice import PriceGapNotice
 from wizard.ui.widgets.redesign_notice import redesign_pricer
+from wizard.ui.widgets.results.price_changes import describe_price_changes
 
 _GAP = 8
 
@@ -71,8 +72,9 @@ class OverviewNotices(QWidget):
         if self._fault:
             yield DesignNotice(Level.BLOCKER, Text("{text}", text=self._fault))
         if self._assessment is not None:
-            terms = self._session.project.offer
-            yield from design_notices(self._assessment, terms, self._findings, self._prices, self.redesign.prices)
+            design = self._assessment.chosen
+            changed = None if design is None else describe_price_changes(self._session, design)
+            yield from design_notices(self._assessment, changed, self._findings, self._prices, self.redesign.prices)
 
     def _show_rows(self) -> None:
         notices = list(self._notices())
