@@ -24,6 +24,7 @@ from wizard.flow.results.comparison import (
 from wizard.flow.results.option_answers import has_other_sites
 from wizard.flow.results.options import keep_option, select_design, select_unnamed, unused_option_name
 from wizard.flow.results.outcome import main_site_design, offered_headline, topology_verdict
+from wizard.flow.scenarios.budget_range import price_without_trade_offs
 from wizard.flow.scenarios.topology_prices import server_alternatives, topology_prices
 from wizard.flow.sizing import Sizer
 from wizard.model.inputs.answers import get_answer, validated_copy, with_answer, with_answers
@@ -42,7 +43,7 @@ from wizard.model.values.judgement import Verdict
 from wizard.model.values.money import ZERO
 from wizard.model.values.text import Language, Text
 
-Origin = Literal["offered", "option", "standard", "earlier", "topology", "servers"]
+Origin = Literal["offered", "option", "standard", "recommended", "earlier", "topology", "servers"]
 
 _DESIGN_FIELDS: Final = (
     "configuration",
@@ -163,6 +164,9 @@ def find_alternatives(
     start = with_printed(_leaving_offered(pricer), printed)
     designs = [offered]
     sized = []
+    if (recommended := price_without_trade_offs(pricer)) is not None:
+        sized.append(_with_stored_designs(start, _with_offer("recommended", recommended, pricer), pricer))
+        designs += (design for design in sized if _is_new(design, designs))
     for named in _named_designs(pricer, start, offered, printed, language):
         sized.append(named)
         # Without its column, an option could not be removed, nor a design be taken out of the offer.
@@ -347,10 +351,11 @@ def _with_distinct_name(design: Alternative, others: Sequence[Alternative]) -> A
 def _leading_designs(
     designs: Sequence[Alternative], before: Alternative | None, printed: Sequence[ComparedDesign]
 ) -> list[Alternative]:
-    """Return the offered design, the one before the edits, the printed ones, the options and Economy."""
+    """Return the offered design, the previous and the recommended one, the printed ones, the options and Economy."""
     leading = [designs[0]]
     if before is not None and before.offer is not None:
         leading.append(next((design for design in designs if is_same_offer(before.offer, design.offer)), before))
+    leading += (design for design in designs if design.origin == "recommended")
     leading += (design for design in designs if design.compared in printed)
     leading += (design for design in designs if design.option is not None or design.key == "economy")
     return list({design.key: design for design in leading}.values())

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 from math import ceil
 from typing import Final, NamedTuple
 
 from wizard.flow.configurator.keeping import searched_again, size_again
-from wizard.flow.results.outcome import lowest_total, main_site_design
+from wizard.flow.offer.services import has_proposed_services
+from wizard.flow.project.concessions import with_shown_concessions
+from wizard.flow.results.outcome import lowest_total, main_site_design, offered_concessions
 from wizard.flow.scenarios.redesign import meets_budget, needs_new_search
 from wizard.model.inputs.answers import with_answers
-from wizard.model.inputs.project import Project
+from wizard.model.inputs.project import Budget, Project
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.values.faults import InputFault
@@ -70,16 +73,73 @@ def cheapest_design(pricer: ChangePricer) -> PricedChange | None:
     return None if totals is None else price_with_budget(pricer, "cheapest", CHEAPEST, totals.cheapest_net)
 
 
+def price_recommended(pricer: ChangePricer, totals: BudgetRange | None) -> PricedChange | None:
+    """Return the way back to the recommended design. The budget stays if it suffices, as after a discount."""
+    if totals is None:
+        return _price_full_standard(pricer)
+    budget = pricer.assessment.budget_net
+    title = recommended_title(totals.recommended)
+    if budget is not None and budget < totals.recommended_net:
+        raised = price_with_budget(pricer, "recommended", title, totals.recommended_net)
+        if raised is not None and raised.total_net is not None and raised.total_net <= budget:
+            return with_other_amount(raised, pricer.project.budget, pricer)
+        return raised
+    search = partial(searched_again, size=pricer.size, on=pricer.on)
+    change = pricer.price(Change("recommended", title, search))
+    change = with_searched_subscription(change, totals.recommended_net, pricer)
+    return change if meets_budget(change) else None
+
+
+def _price_full_standard(pricer: ChangePricer) -> PricedChange | None:
+    """Return the way back from the trade-offs of a design that has no range of prices, such as an extension."""
+    assessment = pricer.assessment
+    if assessment.budget_net is None or not offered_concessions(assessment):
+        return None
+    unlimited = with_answers(pricer.project, {"budget.net": None})
+    total = size_again(unlimited, pricer.size, pricer.on).offer_total_net
+    if total is None or total <= assessment.budget_net or total == assessment.offer_total_net:
+        return None
+    return price_with_budget(pricer, "recommended", RECOMMENDED, total)
+
+
+def price_without_trade_offs(pricer: ChangePricer) -> PricedChange | None:
+    """Return the recommended design at its card's price, but with the customer's budget; None if it is offered."""
+    if pricer.project.budget.net is None or not offered_concessions(pricer.assessment):
+        return None
+    change = price_recommended(pricer, find_range(pricer))
+    return None if change is None else with_other_amount(change, pricer.project.budget, pricer)
+
+
 def price_with_budget(pricer: ChangePricer, key: str, title: Text, total: Decimal) -> PricedChange | None:
     """Set the budget to a design's total. Where discounts or kept parts hide that design, fit the whole total too."""
     answers = {"budget.net": ceil(total), "budget.currency": pricer.assessment.currency, "budget.concessions": None}
+    if has_proposed_services(pricer.project):
+        answers["budget.counts_services"] = True
     change = Change.of_answers(key, title, answers)
     priced = pricer.price(change)
     if priced.total_net != total and priced.assessment is not None and needs_new_search(priced.assessment):
         budgeted = priced.project
         priced = pricer.price(replace(change, apply=lambda _: searched_again(budgeted, pricer.size, pricer.on)))
         priced = with_searched_subscription(priced, total, pricer)
-    return priced if meets_budget(priced) else None
+    if not meets_budget(priced) or priced.total_net is None:
+        return None
+    # The click may keep something that the range has not counted, such as a sent subscription level.
+    matching = Budget(net=Decimal(ceil(priced.total_net)), currency=pricer.assessment.currency)
+    return with_other_amount(priced, matching, pricer)
+
+
+def with_other_amount(priced: PricedChange, budget: Budget, pricer: ChangePricer) -> PricedChange:
+    """Return a change with the same design and total, and with the amount of another budget."""
+    if priced.project.budget.has_amount_of(budget) or priced.assessment is None:
+        return priced
+    project = with_shown_concessions(priced.project, priced.assessment)
+    concessions = project.budget.concessions
+    if concessions is not None:
+        concessions = concessions.model_copy(update={"net": budget.net, "currency": budget.currency})
+    answers = {"budget.net": budget.net, "budget.currency": budget.currency}
+    project = with_answers(project, answers).with_concessions(concessions)
+    moved = pricer.price(Change.to(project, priced.key, priced.title))
+    return moved if moved.total_net == priced.total_net else priced
 
 
 def with_searched_subscription(priced: PricedChange, total: Decimal, pricer: ChangePricer) -> PricedChange:
