@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from wizard.engine.requirements.defaults import resolve_answers
-from wizard.engine.requirements.design_standard import subscription_level
 from wizard.model.inputs.answers import AnswerChanges
 from wizard.model.inputs.project import Availability, Backup, Keep, Project
 from wizard.model.inputs.workload import GuestGroup, Measured, Workload
-from wizard.model.results.design import Design
 from wizard.model.values.equality_cache import EqualityCache
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.units import GIB
@@ -54,13 +52,6 @@ def add_assumed_retention(project: Project, rules: Rulebook, changes: AnswerChan
     defaults = default_answers(project, rules)
     assumed = {path: int(count) for path, count in defaults.items() if path.startswith(RETENTION_PREFIX)}
     return {path: count for path, count in assumed.items() if count} | dict(changes)
-
-
-def default_subscription(project: Project, design: Design | None) -> str | None:
-    """Return the subscription level that a project's design got without an answer."""
-    if design is None or project.preferences.subscription is not None:
-        return None
-    return subscription_level(design.configuration)
 
 
 def _collect_assumptions(project: Project, rules: Rulebook) -> Mapping[str, str]:

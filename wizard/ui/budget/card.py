@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
 from typing import Final
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QMargins, Qt
 from PySide6.QtWidgets import QGridLayout, QHBoxLayout
 
 from wizard.flow.scenarios.budget_answer import BudgetCard
 from wizard.model.values.text import Text
+from wizard.ui.budget.bar import BudgetBar
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, create_separator, set_style_property
+from wizard.ui.widgets.base import Card, clear_layout, create_button, create_label, set_style_property, show_text
 from wizard.ui.widgets.results.price import format_amount
 
 _UNFOLDED_LOSSES: Final = 2
@@ -27,7 +29,11 @@ class BudgetCardView(Card):
         self.title = create_label("", "heading", wrap=True)
         self.headline = create_label("", "caption", wrap=True)
         self.price = create_label("", "price")
-        self.fits = create_label(tr("Fits"), "pill")
+        self.node = create_label("", "caption", wrap=True)
+        self.gap = create_label("", "caption")
+        self.bar = BudgetBar()
+        self.lost_prices = create_label("", "small", wrap=True)
+        self.lost_prices.setProperty("level", "warning")
         self._failure_title = create_label(tr("If a server fails"), "caption")
         self.failure = create_label("", wrap=True)
         self._losses_title = create_label(tr("Trade-offs"), "caption")
@@ -43,26 +49,47 @@ class BudgetCardView(Card):
 
     def _arrange(self) -> None:
         price_row = QHBoxLayout()
-        price_row.setContentsMargins(0, 2, 0, 4)
+        price_row.setContentsMargins(0, 2, 0, 0)
         price_row.addWidget(self.price, 1)
-        price_row.addWidget(self.fits, 0, Qt.AlignmentFlag.AlignVCenter)
+        price_row.addWidget(self.gap, 0, Qt.AlignmentFlag.AlignVCenter)
+        losses_row = QHBoxLayout()
+        losses_row.addWidget(self._losses_title, 1)
+        losses_row.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignBottom)
         self._losses.setColumnStretch(1, 1)
         self._losses.setHorizontalSpacing(6)
-        for title in (self._failure_title, self._losses_title):
-            title.setContentsMargins(0, 6, 0, 0)
+        for label in (self._failure_title, self._losses_title, self.lost_prices):
+            label.setContentsMargins(0, 5, 0, 0)
         self.offered.setContentsMargins(0, 7, 0, 7)
-        self.body.setSpacing(2)
-        self.add(self.title)
-        self.add(self.headline)
+        self.body.setSpacing(1)
+        self.body.setContentsMargins(self.body.contentsMargins() - QMargins(0, 4, 0, 4))
+        for label in (self.title, self.headline, self.node):
+            self.add(label)
         self.body.addLayout(price_row)
-        for widget in (create_separator(), self._failure_title, self.failure, self._losses_title):
+        for widget in (self.bar, self._failure_title, self.failure):
             self.add(widget)
+        self.body.addLayout(losses_row)
         self.body.addLayout(self._losses)
-        self.body.addWidget(self.more_button, 0, Qt.AlignmentFlag.AlignLeft)
         self.body.addStretch(1)
-        self.body.addSpacing(6)
+        self.add(self.lost_prices)
+        self.body.addSpacing(5)
         self.body.addWidget(self.button, 0, Qt.AlignmentFlag.AlignLeft)
         self.add(self.offered)
+
+    def show_budget(self, budget: Decimal | None, scale: Decimal) -> None:
+        """Compare the card's price with the budget; ``scale`` is the amount that fills its bar."""
+        self.bar.setVisible(budget is not None)
+        self.gap.setVisible(budget is not None)
+        total = None if self.card is None else self.card.change.total_net
+        if budget is None or total is None:
+            return
+        self.bar.show_total(total, budget, scale)
+        is_over = total > budget
+        if is_over:
+            self.gap.setText(tr("{n:number} over", n=max(1, round(total - budget))))
+        else:
+            self.gap.setText(tr("{n:number} left", n=round(budget - total)))
+        set_style_property(self.gap, "role", "small" if is_over else "caption")
+        set_style_property(self.gap, "level", "warning" if is_over else "")
 
     def show_card(self, card: BudgetCard) -> None:
         """Show a design, with its lowered rules folded."""
@@ -76,7 +103,8 @@ class BudgetCardView(Card):
         self.setAccessibleName(self.title.text())
         self.headline.setText(localise(card.headline))
         self.price.setText(format_amount(change.total_net, change.assessment))
-        self.fits.setVisible(card.closes_gap)
+        show_text(self.node, localise(card.node))
+        show_text(self.lost_prices, localise(card.lost_prices))
         self._failure_title.setVisible(card.failure is not None)
         self.failure.setText(localise(card.failure))
         set_style_property(self.failure, "role", "label" if card.is_failure_worse else "")
@@ -87,7 +115,9 @@ class BudgetCardView(Card):
         self.button.setText(localise(card.action))
         self.button.setObjectName(f"way-{change.key}")
         self.button.setAccessibleName(f"{self.button.text()}: {self.title.text()}, {self.price.text()}")
-        facts = filter(None, (card.headline, card.failure, *card.changes, *card.concessions))
+        facts = filter(
+            None, (card.headline, card.node, card.failure, *card.changes, *card.concessions, card.lost_prices)
+        )
         self.button.setAccessibleDescription(". ".join(map(_as_item, facts)))
         self.more_button.setChecked(False)
         self._show_losses()

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
 
-from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QSize, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QPainter, QStandardItemModel
-from PySide6.QtWidgets import QStyledItemDelegate, QStyleOptionViewItem
+from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRect, QSize, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QStandardItemModel
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionComboBox, QStyleOptionViewItem
 
 from wizard.ui import theme
 from wizard.ui.runtime.exception_guard import guard_exceptions
@@ -15,6 +15,7 @@ from wizard.ui.text.i18n import escape_tooltip
 from wizard.ui.widgets.base import ComboBox
 
 _PRICE_ROLE: Final = Qt.ItemDataRole.UserRole + 1
+_RIGHT: Final = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 _PADDING: Final = 8
 _MIN_PRICE_WIDTH: Final = 130
 """Room for a price that is still being calculated, since an open list cannot grow."""
@@ -48,7 +49,7 @@ class _PricePainter(QStyledItemDelegate):
         painter.save()
         painter.setPen(theme.colour("quiet"))
         area = style_option.rect.adjusted(0, 0, -_PADDING, 0)
-        painter.drawText(area, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, index.data(_PRICE_ROLE))
+        painter.drawText(area, _RIGHT, index.data(_PRICE_ROLE))
         painter.restore()
 
     def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
@@ -67,6 +68,7 @@ class PricedList(ComboBox):
         self.setObjectName(name)
         self.entries: Sequence[PricedEntry] = ()
         self._value: str | None = None
+        self.amount = ""
         self.setItemDelegate(_PricePainter(self))
         self.activated.connect(self._on_activated)
 
@@ -89,6 +91,35 @@ class PricedList(ComboBox):
             item.setAccessibleText(", ".join(filter(None, (entry.title, entry.price))))
         if has_other_values or not self.view().isVisible():
             self._show_choice()
+
+    def show_amount(self, amount: str) -> None:
+        """Show what the choice costs while the list is closed."""
+        self.amount = amount
+        self.setToolTip(escape_tooltip(f"{self.currentText()}: {amount}") if amount else "")
+        self.update()
+
+    def initStyleOption(self, option: QStyleOptionComboBox) -> None:
+        """Leave room for the amount."""
+        super().initStyleOption(option)
+        if self.amount:
+            metrics = self.fontMetrics()
+            width = self._field(option).width() - metrics.horizontalAdvance(self.amount) - _PADDING
+            style_option: Any = option
+            style_option.currentText = metrics.elidedText(self.displayed_text(), Qt.TextElideMode.ElideRight, width)
+
+    def _field(self, option: QStyleOptionComboBox) -> QRect:
+        control = QStyle.ComplexControl.CC_ComboBox
+        return self.style().subControlRect(control, option, QStyle.SubControl.SC_ComboBoxEditField, self)
+
+    @guard_exceptions
+    def paintEvent(self, event: QPaintEvent) -> None:
+        """Draw the closed list with its amount."""
+        super().paintEvent(event)
+        option = QStyleOptionComboBox()
+        self.initStyleOption(option)
+        with QPainter(self) as painter:
+            painter.setPen(theme.colour("quiet"))
+            painter.drawText(self._field(option), _RIGHT, self.amount)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Open the list for a key that would otherwise choose another entry."""

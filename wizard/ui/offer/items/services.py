@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from decimal import Decimal
 
 from wizard.flow.offer.services import (
     DAY_RATE_CURRENCY_SETTING,
     DAY_RATE_SETTING,
+    ProposedServices,
+    default_day_rate,
     estimate_service_days,
     propose_services,
     proposed_day_rate,
@@ -19,6 +22,7 @@ from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO
 from wizard.model.values.rulebook import Rulebook
 from wizard.model.values.text import Text
+from wizard.persistence.rulebook import bundled_rulebook
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
 
@@ -58,20 +62,36 @@ class ServiceProposals:
             services.preferences.set(DAY_RATE_CURRENCY_SETTING, services.currency())
         return project
 
+    @property
+    def example_rate(self) -> Decimal | None:
+        """Our example for the day rate, in the currency of the offer."""
+        return None if self.offer is None else default_day_rate(self.offer, None, bundled_rulebook())
+
+    def _days(self) -> dict[str, Decimal]:
+        if self.offer is None:
+            return {}
+        return estimate_service_days(self._session.project, self.offer.design.configuration, self._rules())
+
+    def proposed(self) -> ProposedServices:
+        """Return the project with the services that the design needs."""
+        project = self._session.project
+        rate = self._default_rate() if self.day_rate is None else self.day_rate
+        language = self._session.services.language(project.customer.language)
+        result = propose_services(project, self._days(), rate, language)
+        if self.day_rate is None and self._has_saved_rate():
+            return replace(result, project=with_day_rate(result.project, rate, is_own=True))
+        return result
+
     def propose(self) -> str:
         """Add the services that the design needs, or update their days. Return what the new rows do not show."""
         session = self._session
         project = session.project
         if self.offer is None:
             return ""
-        days = estimate_service_days(project, self.offer.design.configuration, self._rules())
-        rate = self._default_rate() if self.day_rate is None else self.day_rate
-        result = propose_services(project, days, rate, session.services.language(project.customer.language))
+        result = self.proposed()
         proposed = result.project
-        if self.day_rate is None and self._has_saved_rate():
-            proposed = with_day_rate(proposed, rate, is_own=True)
         messages = []
-        if not days:
+        if not self._days():
             messages.append(tr("There is nothing to install."))
         elif not proposed_day_rate(proposed):
             messages.append(tr("Enter your day rate in {currency}.", currency=self.offer.currency))
