@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping
+from copy import deepcopy
 from dataclasses import replace
 from datetime import UTC, datetime, time
 
@@ -102,7 +103,8 @@ def create_workbook(
         source_edition,
         chapters=DEFAULT_CHAPTERS["complete"] - left_out,
     )
-    file = Workbook(target, dict(_WORKBOOK_OPTIONS))
+    # XlsxWriter changes the default format that it is given, so a process's first workbook would differ from the rest.
+    file = Workbook(target, deepcopy(_WORKBOOK_OPTIONS))
     file.set_properties(
         {
             "title": format_document_name(source),
