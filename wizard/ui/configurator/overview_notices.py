@@ -40,6 +40,7 @@ class OverviewNotices(QWidget):
         self.rows = self._list.rows
         self.redesign = redesign_pricer(session, self)
         self.redesign.priced.connect(self._show_rows)
+        session.costs_toggled.connect(self._show_rows)
         self.gap_notice = PriceGapNotice(session)
         self.gap_notice.checked.connect(self._show_rows)
         self.more_button = create_button("", "link", name="more-warnings")

@@ -62,13 +62,14 @@ class PricedList(ComboBox):
     """Keys open the list instead of changing the choice, so that nobody chooses without seeing the price."""
 
     chosen = Signal(object)
+    amount = ""
+    """Shown on the right while the list is closed."""
 
     def __init__(self, name: str) -> None:
         super().__init__()
         self.setObjectName(name)
         self.entries: Sequence[PricedEntry] = ()
         self._value: str | None = None
-        self.amount = ""
         self.setItemDelegate(_PricePainter(self))
         self.activated.connect(self._on_activated)
 

@@ -20,6 +20,7 @@ def describe_price_changes(session: Session, design: Design) -> Text | None:
     if has_entered_prices(terms):
         with suppress(*session.services.faults):  # The next sizing reports a catalogue that cannot be read.
             parts = session.services.sizer().catalogue.parts
-            replaced = describe_replaced_parts(terms, design, parts, shows_costs=session.shows_costs)
+            shows_costs = session.shows_costs and not session.plain
+            replaced = describe_replaced_parts(terms, design, parts, shows_costs=shows_costs)
     sentences = list(filter(None, (replaced, describe_changed_price(terms, design.bill))))
     return join_texts(sentences, " ") if sentences else None
