@@ -62,7 +62,7 @@ class ServiceChoice:
         elif not rate:
             text = Text("{days:day|days}, still without a day rate")
         elif rate == example_rate:
-            text = Text("{days:day|days} at the example rate of {rate:number} {currency}")
+            text = Text("{days:day|days} at {rate:number} {currency} (example rate)")
         else:
             text = Text("{days:day|days} at {rate:number} {currency}")
         work = text.filled(days=days, rate=rate or ZERO, currency=currency)

@@ -19,7 +19,7 @@ class SellerText(InputModel):
     """The seller's words."""
     language: Annotated[str, Field(max_length=20)]
     """The offer's language when the text was written or confirmed."""
-    written_for: Annotated[dict[_Fact, _Fact], Field(max_length=50)] = {}
+    written_for: Annotated[dict[_Fact, _Fact], Field(max_length=50)] = Field(default_factory=dict)
     """The facts that held then, by key. The program writes them."""
 
     def is_current(self, language: str, basis: Mapping[str, str]) -> bool:
