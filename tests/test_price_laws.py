@@ -30,13 +30,14 @@ DEALS = {
     "tight budget": {"budget.net": 74_000},
 }
 CORE = ("cost", "price", "request by part", "confirm servers", "all included", "add VMs")
+BESIDE_BUDGET = ("services", "node subscription", "backup subscription")
 WALKS = [
-    ("first offer", 2, tuple(ACTIONS)),
+    ("first offer", 2, tuple(name for name in ACTIONS if name not in BESIDE_BUDGET)),
     ("first offer", 3, (*CORE, "row margin", "add drive")),
     ("usual margin", 3, (*CORE, "margin", "save prices")),
     ("two sites", 3, ("price", "row discount", "keep estimate", "all included")),
     ("two sites", 3, ("request by server", "add VMs", "send")),
-    ("tight budget", 2, (*CORE, "margin", "add drive")),
+    ("tight budget", 2, (*CORE, *BESIDE_BUDGET, "margin", "add drive")),
 ]
 if os.environ.get("RACKWRIGHT_FULL_WALK"):
     WALKS = [(deal, 3, tuple(ACTIONS)) for deal in DEALS]

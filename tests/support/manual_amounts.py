@@ -25,6 +25,7 @@ from wizard.flow.scenarios.budget_answer import answer_budget
 from wizard.flow.scenarios.failure_levels import price_level
 from wizard.flow.scenarios.price_gaps import find_price_gap
 from wizard.flow.scenarios.site_choices import row_change
+from wizard.flow.scenarios.subscription_choices import price_subscription
 from wizard.flow.scenarios.vm_choice_price import price_vm_choice
 from wizard.flow.self_assessment.result import assess_choices
 from wizard.flow.today.choices import with_basis
@@ -101,7 +102,7 @@ def budget():
     memory = max(row.net for row in money_rows(recommended.offer, Formatter(ENGLISH, "EUR")))
     fitted = _deal().answer({"budget.net": 260_000})
     amounts = [260_000, recommended.total, memory, fitted.total, recommended.total - fitted.total]
-    amounts.append(fitted.answer({"preferences.subscription": "premium"}).total)
+    amounts.append(fitted.apply(price_subscription("pve", "premium", fitted.pricer).project).total)
     amounts.append(fitted.fit().total)
     *_, too_low = answer_budget(_deal().answer({"budget.net": 200_000}).pricer)
     amounts.append(too_low.totals.cheapest_net - 200_000)

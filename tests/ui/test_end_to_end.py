@@ -63,7 +63,7 @@ def complete_wizard(person: Person) -> None:
     person.fill("backup.keep.weekly", "8")
     person.click(person.window.view.next_button)
     person.fill("budget.net", "400,000")
-    person.choose("preferences.subscription", "Standard subscription")
+    person.choose("preferences.subscription", "Standard")
     person.click(person.window.view.next_button)
     person.wait()
 

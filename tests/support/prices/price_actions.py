@@ -20,15 +20,19 @@ from wizard.flow.export.revisions import freeze_revision
 from wizard.flow.offer.confirmation import confirm_prices, price_question
 from wizard.flow.offer.grid import enter_in_row, server_builds
 from wizard.flow.offer.server_prices import confirm_server_prices
+from wizard.flow.offer.service_choice import service_choice
+from wizard.flow.offer.services import estimate_service_days, propose_services
 from wizard.flow.offer.subscription_prices import LIST_VALID_DAYS, list_amount, listed_subscriptions
 from wizard.flow.prices.part_edits import renew_subscription_prices
 from wizard.flow.prices.returned_request import read_answer, with_returned_prices
 from wizard.flow.prices.supplier_quote import propose_roles, with_offer_margin, with_quote
 from wizard.flow.prices.typed_prices import has_prices_to_keep, typed_fields, typed_server_prices, with_typed_fields
+from wizard.flow.scenarios.subscription_choices import price_subscription
 from wizard.importers.server_quote import open_quote
 from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.catalogue import Drive
 from wizard.model.values.text import ENGLISH
+from wizard.persistence.rulebook import bundled_rulebook
 
 TYPED = {"cost": 17_400, "price": 24_000, "drive cost": 1_100, "margin": 18, "row margin": 25, "row discount": 5}
 _ADDED_BY_SUPPLIER = (("Warranty", 4, 600), ("Freight", 1, 240))
@@ -182,6 +186,23 @@ def choose_manufacturer(state, folder):
     return Outcome(state.edited(priced.project), Promise(change_of_total=priced.difference_net))
 
 
+def toggled_services(project, design):
+    """Return the tick beside the budget, at a day rate of 1,200."""
+    days = estimate_service_days(project, design.configuration, bundled_rulebook())
+    return service_choice(project, propose_services(project, days, Decimal(1200), ENGLISH).project, design, DAY)
+
+
+def tick_services(state, folder):
+    choice = toggled_services(state.project, state.assessment.chosen)
+    change = -choice.net if choice.is_included else choice.net
+    return Outcome(state.edited(choice.toggled), Promise(change_of_total=change))
+
+
+def choose_subscription(product, state, folder):
+    priced = price_subscription(product, "premium", pricer_of(state.project, state.assessment, state.sizer.size, DAY))
+    return Outcome(state.edited(priced.project), Promise(change_of_total=priced.difference_net))
+
+
 def send(state, folder):
     """Send the offer in spite of open blockers, as ``Deal.send`` does."""
     if not state.offer.draft:
@@ -208,5 +229,8 @@ ACTIONS = {
     "add drive": add_drive,
     "add VMs": add_vms,
     "manufacturer": choose_manufacturer,
+    "services": tick_services,
+    "node subscription": partial(choose_subscription, "pve"),
+    "backup subscription": partial(choose_subscription, "pbs"),
     "send": send,
 }

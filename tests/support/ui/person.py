@@ -30,6 +30,7 @@ from wizard.ui.widgets.collapsible import LinkedSection, closed_sections_around
 from wizard.ui.widgets.fields.form import FormField
 from wizard.ui.widgets.fields.project_fields import FoldedSection
 from wizard.ui.widgets.fields.segments import SegmentField
+from wizard.ui.widgets.priced_list import PricedList
 from wizard.ui.widgets.results.figure_button import FigureButton
 from wizard.ui.widgets.tables.table import RowsTable
 
@@ -135,6 +136,12 @@ class Person:
         assert combo is not None
         combo.setFocus()
         rows = [combo.itemText(row) for row in range(combo.count())]
+        if isinstance(combo, PricedList):
+            QTest.keyClick(combo, Qt.Key.Key_Down)
+            combo.view().setCurrentIndex(combo.model().index(rows.index(words), 0))
+            QTest.keyClick(combo.view(), Qt.Key.Key_Return)
+            self.wait()
+            return
         offset = rows.index(words) - combo.currentIndex()
         for _ in range(abs(offset)):
             if combo.currentText() != words:  # a list may skip entries that are not possible

@@ -83,6 +83,30 @@ def test_a_way_to_the_budget_is_applied_at_its_total(open_window):
     assert page.answer.verdict.text().startswith("The budget is sufficient")
 
 
+@pytest.mark.slow
+def test_the_tick_and_both_subscriptions_cost_what_they_show(open_window):
+    person, page = open_project(open_window, StepId.BUDGET, budget={"net": "500000"})
+    session = person.session
+    before = session.offer_total()
+    assert page.answer.verdict.text() == "The budget is sufficient, without installation and migration"
+    assert "(example rate)" in page.services.details.text()
+    shown = page.services.price.text()
+    person.click(page.services.tick)
+    person.wait()
+    assert shown.split() == [f"+{session.offer_total() - before:,.0f}", "EUR"]
+    assert page.answer.verdict.text() == "The budget is sufficient"
+    nodes, backup = (person.field(f"preferences.{name}") for name in ("subscription", "backup_subscription"))
+    before = session.offer_total()
+    backup_amount = backup.list.amount
+    nodes.list.showPopup()
+    wait_for(person, nodes.pricer)
+    shown = nodes.list.entries[-1].price
+    nodes.list.hidePopup()
+    person.choose("preferences.subscription", "Premium")
+    assert shown == f"+{session.offer_total() - before:,.0f}"
+    assert (backup.list.currentText(), backup.list.amount) == ("Basic (automatic)", backup_amount)
+
+
 def test_a_branch_that_gets_ha_starts_with_a_visible_rpo_whatever_the_main_site_requires():
     sites = [{"name": "HQ"}, {"name": "Shop", "role": "branch", "ha": False}]
     with_ha = with_site_ha(project(sites=sites), 1, ha=True)

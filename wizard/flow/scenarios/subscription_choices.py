@@ -66,18 +66,18 @@ def level_answers(project: Project, product: Product, level: str | None) -> dict
     return {SUBSCRIPTION_PATHS["pve"]: level, SUBSCRIPTION_PATHS["pbs"]: backup}
 
 
-def price_level(product: Product, level: str | None, pricer: ChangePricer) -> PricedChange:
+def price_subscription(product: Product, level: str | None, pricer: ChangePricer) -> PricedChange:
     """Return the priced choice of a level, or with None of the automatic one."""
     path = SUBSCRIPTION_PATHS[product]
     return pricer.price(Change(f"{path}-{level}", FIELDS[path].label, partial(_with_level, product, level, pricer)))
 
 
-def price_levels(product: Product, pricer: ChangePricer) -> Iterator[dict[str | None, PricedChange]]:
+def price_subscriptions(product: Product, pricer: ChangePricer) -> Iterator[dict[str | None, PricedChange]]:
     """Yield ever more prices of the levels that are not chosen."""
     prices: dict[str | None, PricedChange] = {}
     for level in (None, *SUBSCRIPTION_LEVELS):
         if level != stated_level(pricer.project, product):
-            prices = {**prices, level: price_level(product, level, pricer)}
+            prices = {**prices, level: price_subscription(product, level, pricer)}
             yield prices
 
 

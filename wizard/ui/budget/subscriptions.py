@@ -12,8 +12,8 @@ from wizard.flow.scenarios.subscription_choices import (
     Product,
     level_answers,
     offered_level,
-    price_level,
-    price_levels,
+    price_subscription,
+    price_subscriptions,
     stated_level,
     subscription_total,
 )
@@ -41,7 +41,7 @@ class SubscriptionField(FormField):
         self.list.chosen.connect(self._on_chosen)
         self.build_layout(self.list)
         no_prices: Mapping[str | None, PricedChange] = {}
-        self.pricer = BackgroundPricer(session, partial(price_levels, product), no_prices, self.list.view())
+        self.pricer = BackgroundPricer(session, partial(price_subscriptions, product), no_prices, self.list.view())
         self.pricer.priced.connect(self.refresh)
 
     @property
@@ -92,4 +92,4 @@ class SubscriptionField(FormField):
             answers = level_answers(session.project, self._product, level)
             session.apply_change(with_answers(session.project, answers), self.name)
         else:
-            session.choose(partial(price_level, self._product, level), self.pricer.prices.get(level))
+            session.choose(partial(price_subscription, self._product, level), self.pricer.prices.get(level))
