@@ -11,10 +11,11 @@ from wizard.flow.configurator.keeping import keeping_priced_and_sent
 from wizard.flow.offer.grid import enter_in_row, grid_rows
 from wizard.flow.offer.position_edits import change_position
 from wizard.flow.offer.replaced_parts import describe_replaced_parts
+from wizard.flow.project.subscriptions import offered_level
 from wizard.flow.scenarios.alternative_rows import describe_origin
 from wizard.flow.scenarios.alternatives import find_alternatives
 from wizard.flow.scenarios.budget_answer import answer_budget
-from wizard.flow.scenarios.subscription_choices import offered_level, price_subscription, subscription_total
+from wizard.flow.scenarios.subscription_choices import price_subscription, subscription_total
 from wizard.model.inputs.answers import with_answers
 from wizard.model.parts.catalogue import Cpu
 from wizard.model.values.text import ENGLISH

@@ -29,6 +29,9 @@ def _may_depend_on_order(pair):
     # The margin's cell shows what is left after the row's discount, and a quote brings other servers.
     if pair <= {"row margin", "row discount", "quote"}:
         return True
+    # A supplier prices the subscription level of that moment.
+    if pair & {"node subscription", "backup subscription"} and pair & {"request by part", "request by server"}:
+        return True
     # An amount, and what it includes, is stated for the hardware of that moment.
     return bool(pair & _HARDWARE and pair & {"price", "confirm servers", "save prices", *_COSTS, *_ANSWERS})
 

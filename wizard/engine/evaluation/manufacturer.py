@@ -14,6 +14,7 @@ from wizard.model.labels.names import abbreviate_names, join_texts, join_with_an
 from wizard.model.parts.catalogue import ConfiguredPlatform
 from wizard.model.parts.new_servers import NewServers, new_servers
 from wizard.model.results.design import Design
+from wizard.model.results.findings import Finding
 from wizard.model.values.judgement import Level
 from wizard.model.values.text import Text
 
@@ -30,11 +31,20 @@ def with_manufacturer_checked(design: Design, context: Context) -> Design:
         chosen = _chosen_manufacturer(servers, answers)
         if chosen is not None and not servers.model.is_made_by(chosen):
             others.setdefault((chosen, "/".join(servers.model.makers)), []).append(servers)
-    if not others:
-        return design
-    sentences = (_describe_others(servers, chosen, maker) for (chosen, maker), servers in others.items())
-    warning = context.finding(Level.WARNING, OTHER_MANUFACTURER_KEY, join_texts(sentences, " "))
-    return replace(design, findings=sort_by_severity((warning, *design.findings)))
+    findings = list(_check_quorum_host(design, context))
+    if others:
+        sentences = (_describe_others(servers, chosen, maker) for (chosen, maker), servers in others.items())
+        findings.append(context.finding(Level.WARNING, OTHER_MANUFACTURER_KEY, join_texts(sentences, " ")))
+    return replace(design, findings=sort_by_severity((*findings, *design.findings))) if findings else design
+
+
+def _check_quorum_host(design: Design, context: Context) -> Iterator[Finding]:
+    """Say that the QDevice's machine is no server of the manufacturer, since the bill calls it a witness server."""
+    host = design.configuration.quorum_host
+    maker = context.answers.pins.vendor
+    if maker is not None and host is not None and not host.owned and host.part.generic:
+        text = Text("The witness server only provides a vote. It is a small generic machine, not one from {maker}.")
+        yield context.advice("limit", f"{PIN_RULE}/witness", text.filled(maker=maker))
 
 
 def _chosen_manufacturer(servers: NewServers, answers: Answers) -> str | None:

@@ -16,7 +16,7 @@ from math import ceil
 from wizard.engine.bill.companion_products import OFFLINE_LEVELS
 from wizard.engine.explore.baseline import Baseline, summarise_design
 from wizard.model.inputs.project import Project, Site
-from wizard.model.labels.names import join_labels
+from wizard.model.labels.names import join_labels, join_with_and
 from wizard.model.results.assessment import is_closest_match
 from wizard.model.results.design import Design
 from wizard.model.results.exploration import Relaxation
@@ -268,7 +268,8 @@ def _relax_support_level(baseline: Baseline) -> Iterator[Scenario]:
         if answers.air_gapped and level not in OFFLINE_LEVELS:
             return
         lowered = {path: level for path, higher in levels.items() if _SUPPORT_LEVELS.index(higher) > rank}
-        title = Text("subscription level {level} instead of {asked}", level=level.title(), asked=required.title())
+        asked = [Text("{name}", name=name.title()) for name in dict.fromkeys(levels[path] for path in lowered)]
+        title = Text("subscription level {level} instead of {asked}", level=level.title(), asked=join_with_and(asked))
         yield Scenario("preferences.subscription", title, lowered)
 
 

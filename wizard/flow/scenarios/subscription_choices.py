@@ -5,47 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from decimal import Decimal
 from functools import partial
-from typing import Final, Literal
 
-from wizard.engine.requirements.design_standard import subscription_level
 from wizard.flow.configurator.keeping import keeping_design
+from wizard.flow.project.subscriptions import SUBSCRIPTION_PATHS, Product, offered_level, stated_level
 from wizard.model.inputs.answers import with_answers
 from wizard.model.inputs.project import Project
 from wizard.model.inputs.standard import SUBSCRIPTION_LEVELS
 from wizard.model.labels.field_table import FIELDS
-from wizard.model.parts.catalogue import Subscription
-from wizard.model.parts.configuration import components_of
 from wizard.model.results.change_pricing import Change, ChangePricer, PricedChange
 from wizard.model.results.design import Design
 from wizard.model.sales.offer import Offer
 from wizard.model.values.money import ZERO
-
-Product = Literal["pve", "pbs"]
-SUBSCRIPTION_PATHS: Final[dict[Product, str]] = {
-    "pve": "preferences.subscription",
-    "pbs": "preferences.backup_subscription",
-}
-
-
-def stated_level(project: Project, product: Product) -> str | None:
-    """Return the level that the user has chosen for a product; None if it is automatic."""
-    preferences = project.preferences
-    if product == "pve" or preferences.backup_subscription is None:
-        return preferences.subscription
-    return None if preferences.backup_subscription == "automatic" else preferences.backup_subscription
-
-
-def offered_level(design: Design | None, product: Product) -> str | None:
-    """Return the highest level that a design has for a product; None if it has no such subscription."""
-    if design is None:
-        return None
-    if product == "pve":
-        return subscription_level(design.configuration)
-    levels = [line.part.removeprefix("pbs-") for line in design.bill if line.part.startswith("pbs-")]
-    if design.configuration.backup is not None:
-        parts = (component.part for component in components_of(design.configuration.backup) if not component.owned)
-        levels = [part.level for part in parts if isinstance(part, Subscription)]
-    return next((level for level in reversed(SUBSCRIPTION_LEVELS) if level in levels), None)
 
 
 def subscription_total(offer: Offer, product: Product) -> Decimal:

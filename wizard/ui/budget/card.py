@@ -50,6 +50,7 @@ class BudgetCardView(Card):
     def _arrange(self) -> None:
         price_row = QHBoxLayout()
         price_row.setContentsMargins(0, 2, 0, 0)
+        price_row.setSpacing(8)
         price_row.addWidget(self.price, 1)
         price_row.addWidget(self.gap, 0, Qt.AlignmentFlag.AlignVCenter)
         losses_row = QHBoxLayout()
@@ -105,6 +106,9 @@ class BudgetCardView(Card):
         self.price.setText(format_amount(change.total_net, change.assessment))
         show_text(self.node, localise(card.node))
         show_text(self.lost_prices, localise(card.lost_prices))
+        has_clusters = change.design is not None and bool(change.design.per_site)
+        event = tr("If a node of the main cluster fails") if has_clusters else tr("If a server fails")
+        self._failure_title.setText(event)
         self._failure_title.setVisible(card.failure is not None)
         self.failure.setText(localise(card.failure))
         set_style_property(self.failure, "role", "label" if card.is_failure_worse else "")

@@ -7,14 +7,11 @@ from contextlib import suppress
 from functools import partial
 
 from wizard.engine.bill.companion_products import OFFLINE_LEVELS
+from wizard.flow.project.subscriptions import SUBSCRIPTION_PATHS, Product, offered_level, offered_levels, stated_level
 from wizard.flow.scenarios.subscription_choices import (
-    SUBSCRIPTION_PATHS,
-    Product,
     level_answers,
-    offered_level,
     price_subscription,
     price_subscriptions,
-    stated_level,
     subscription_total,
 )
 from wizard.model.inputs.answers import with_answers
@@ -84,7 +81,11 @@ class SubscriptionField(FormField):
         if priced is not None and priced.assessment is not None:
             design = priced.assessment.chosen
         level = offered_level(design, self._product)
-        return tr("automatic") if level is None else tr("{level} (automatic)", level=level.title())
+        if design is None or level is None:
+            return tr("automatic")
+        if len(offered_levels(design, self._product)) > 1:  # A branch or an off-site copy has a lower one.
+            return tr("Up to {level} (automatic)", level=level.title())
+        return tr("{level} (automatic)", level=level.title())
 
     def _on_chosen(self, level: str | None) -> None:
         session = self.session
