@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from wizard.documents.offer.site_names import describe_any_cluster
+from wizard.documents.offer.site_names import at_any_cluster
 from wizard.model.labels.names import join_texts, lost_time
 from wizard.model.results.backup_coverage import describe_vms_without_backup
 from wizard.model.results.design import Design
@@ -27,8 +27,8 @@ def describe_local_loss(design: Design) -> Text | None:
     if not sites:
         return None
     minutes = max(site.design.recovery.rpo_minutes or 0 for site in sites)
-    text = Text("Up to {time} of changes may be lost, but only at {sites}.")
-    return text.filled(time=lost_time(minutes), sites=describe_any_cluster(sites))
+    text = Text("Up to {time} of changes may be lost, but only {where}.")
+    return text.filled(time=lost_time(minutes), where=at_any_cluster(sites))
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from wizard.documents.formatting import MAX_NAME_LENGTH, truncate_line
+from wizard.model.labels.site_phrases import at_site, is_default_site_name
 from wizard.model.results.design import SiteDesign
 from wizard.model.results.design_names import cluster_label
 from wizard.model.values.text import Text
@@ -21,18 +22,20 @@ def short_cluster_name(site: SiteDesign) -> str:
     return truncate_cluster_label(replace(site, count=1), MAX_NAME_LENGTH // 2)
 
 
-def describe_any_cluster(sites: Sequence[SiteDesign]) -> Text:
-    """Return the words after “at” for any of some clusters. Beyond two, the others are counted with every branch."""
+def at_any_cluster(sites: Sequence[SiteDesign]) -> Text:
+    """Return “at” with any of some clusters. Beyond two, the others are counted with every branch."""
     first, *others = sites
-    name = short_cluster_name(first)
+    place = at_site(short_cluster_name(first))
     if not others:
-        return Text("{name}", name=name)
+        return place
     if len(others) == 1:
-        return Text("{others} or {last}", others=name, last=short_cluster_name(others[0]))
+        name = short_cluster_name(others[0])
+        has_own_names = not any(map(is_default_site_name, (short_cluster_name(first), name)))
+        return Text("{others} or {last}", others=place, last=name if has_own_names else at_site(name))
     count = sum(site.count for site in others)
     if any(site.cluster or site.design.rooms for site in others):
-        return Text("{site} or in one of {n:other cluster|other clusters}", site=name, n=count)
-    return Text("{site} or one of {n:other site|other sites}", site=name, n=count)
+        return Text("{site} or in one of {n:other cluster|other clusters}", site=place, n=count)
+    return Text("{site} or one of {n:other site|other sites}", site=place, n=count)
 
 
 def truncate_cluster_label(site: SiteDesign, length: int) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from fractions import Fraction
 from itertools import combinations, count
 from typing import Final, Literal
@@ -26,6 +26,7 @@ LinkKind = Literal["rooms", "witness", "standby"]
 LinkField = Literal["rtt_ms", "gbps"]
 
 _HEAD_OFFICE: Final = Text("Headquarters")
+_FIRST_SITE: Final = Text("Site 1")
 _STANDBY_SITE: Final = Text("Standby site")
 SITE_LOSS_PATH: Final = "availability.survive_site_loss"
 SITE_RPO_PATH: Final = "availability.site_rpo_minutes"
@@ -89,7 +90,8 @@ def with_site_layout(
     result = with_branch_defaults(project, with_hardware_at_named_site(result))
     if layout == "single" or (layout == "standby" and not wanted):
         result = with_answers(result, dict.fromkeys(SITE_TARGET_PATHS))
-    if result.sites in ((Site(name=unused_site_name((), language)),), (Site(name=_HEAD_OFFICE.render(language)),)):
+    default_names = (unused_site_name((), language), _HEAD_OFFICE.render(language), _FIRST_SITE.render(language))
+    if any(result.sites == (Site(name=name),) for name in default_names):
         result = remove_sites(result, {0})
     if layout == "branches":
         return with_answer(result, SITE_LOSS_PATH, bool(get_answer(project, SITE_LOSS_PATH)))
@@ -187,10 +189,7 @@ def _plan_roles(
 ) -> dict[str, str]:
     """Return the role of each site after a layout is added or removed, in the order of the sites."""
     roles: dict[str, str] = {site.name: site.role for site in project.sites}
-    is_first_branch = layout == "branches" and not roles
-    main = main_site_name(project) or (
-        _HEAD_OFFICE.render(language) if is_first_branch else unused_site_name(roles, language)
-    )
+    main = main_site_name(project) or _name_of_first_site(roles, layout, language)
     if layout == "single":
         return {main: "data"}
     if roles.get(main) != "branch" or layout != "branches" or not wanted:
@@ -208,6 +207,12 @@ def _plan_roles(
         name = (Text("Branch") if role == "branch" else _STANDBY_SITE).render(language)
         roles[unused_site_name(roles, language) if name in roles else name] = role
     return roles
+
+
+def _name_of_first_site(used: Collection[str], layout: SiteLayout, language: Language) -> str:
+    if used or layout == "rooms":  # Two rooms of one cluster are equals.
+        return unused_site_name(used, language)
+    return (_HEAD_OFFICE if layout == "branches" else _FIRST_SITE).render(language)
 
 
 def _with_room_roles(

@@ -6,6 +6,7 @@ from collections.abc import Container, Iterable, Iterator
 from typing import Literal
 
 from wizard.model.labels.names import TOPOLOGY_LABELS, join_with_and
+from wizard.model.labels.site_phrases import at_site
 from wizard.model.parts.node_group import NodeGroup, is_quoted
 from wizard.model.parts.topology import ClusterRole, Topology
 from wizard.model.results.design import ClusterDesign, Design
@@ -57,14 +58,14 @@ def _describe_topologies(pairs: Iterable[tuple[ClusterDesign, ClusterDesign]], *
     for (topology, is_recabled), changed in sites.items():
         site = changed[0].name if names_site and len(changed) == 1 else ""
         if is_recabled and site:
-            yield Text("changes Ceph at {site} from direct cables to switches", site=site)
+            yield Text("changes Ceph {where} from direct cables to switches", where=at_site(site))
         elif is_recabled:
             yield Text("changes Ceph from direct cables to switches")
         elif site and changed[0].role == "further":
             text = Text("changes the cluster {name} to “{topology}”")
             yield text.filled(name=site, topology=TOPOLOGY_LABELS[topology])
         elif site:
-            yield Text("changes to “{topology}” at {site}", topology=TOPOLOGY_LABELS[topology], site=site)
+            yield Text("changes to “{topology}” {where}", topology=TOPOLOGY_LABELS[topology], where=at_site(site))
         else:
             yield Text("changes to “{topology}”", topology=TOPOLOGY_LABELS[topology])
     for hardware, clusters in branches.items():
@@ -74,7 +75,7 @@ def _describe_topologies(pairs: Iterable[tuple[ClusterDesign, ClusterDesign]], *
 def _describe_branches(hardware: Text, clusters: list[ClusterDesign]) -> Text:
     count = sum(cluster.count for cluster in clusters)
     if count == 1:
-        return Text("uses {hardware} at {site}", hardware=hardware, site=clusters[0].name)
+        return Text("uses {hardware} {where}", hardware=hardware, where=at_site(clusters[0].name or ""))
     return Text("uses {hardware} at each of {n:branch|branches}", hardware=hardware, n=count)
 
 
