@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from wizard.engine.cluster.resolved import ResolvedCluster
 from wizard.engine.compute.anti_affinity import anti_affinity_groups
@@ -111,12 +112,12 @@ def _check_usage_sizing(context: Context) -> Iterator[Finding]:
         )
         yield context.finding(Level.WARNING, "default.reserve_percent/memory", text)
     if not usage.covers_peaks(context.rules):
-        text = Text(
-            "VMs are sized by usage, {period}. This may miss peak days: measure for {least:day|days} before ordering.",
-            period=usage.period,
-            least=context.rules("measured.days"),
-        )
+        text = Text("VMs are sized by usage, {period}. This may miss peak days.", period=usage.period)
         yield context.finding(Level.WARNING, "measured.days", text)
+        # A binding offer cannot ask its reader to measure for longer than it is valid.
+        days = context.rules("measured.days")
+        text = Text("To see the peaks, measure the VMs for {least:day|days} before the customer orders.", least=days)
+        yield replace(context.finding(Level.ADVICE, "measured.days/longer", text), seller_only=True)
 
 
 def _check_high_load(context: Context) -> Iterator[Finding]:
