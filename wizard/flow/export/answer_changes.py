@@ -9,6 +9,7 @@ from wizard.flow.project.answer_values import format_answer
 from wizard.flow.project.site_layout import SITE_TARGET_PATHS
 from wizard.model.inputs.answers import get_answer, with_answers
 from wizard.model.inputs.project import Availability, Project, Site
+from wizard.model.inputs.site_settings import with_site_settings_in_groups
 from wizard.model.labels.field_table import FIELDS
 from wizard.model.labels.names import abbreviate_names, join_texts
 from wizard.model.values.text import Text
@@ -113,10 +114,25 @@ def _answer_changes(before: Project, after: Project, part_names: Mapping[str, Te
         elif name in _COMPARED_PER_FIELD:
             unanswered = type(old or new)()
             for field, now in new or unanswered:
-                if (was := getattr(old or unanswered, field)) != now:
-                    yield f"{name}.{field}", _describe_change(f"{name}.{field}", was, now, part_names)
+                was = getattr(old or unanswered, field)
+                path = f"{name}.{field}"
+                if was != now:
+                    counts = _describe_vm_counts(before, after) if path == "workload.groups" else None
+                    yield path, counts or _describe_change(path, was, now, part_names)
         else:
             yield name, _describe_change(name, old, new, part_names)
+
+
+def _describe_vm_counts(before: Project, after: Project) -> Text | None:
+    """Return the numbers of running VMs, which page 1 counts too; None if they are equal."""
+    was = _count_running_vms(before)
+    now = _count_running_vms(after)
+    return None if was == now else Text("{now:VM|VMs} instead of {was}", now=now, was=was)
+
+
+def _count_running_vms(project: Project) -> int:
+    groups = with_site_settings_in_groups(project).workload.groups
+    return sum(group.count for group in groups if not group.disks_only)
 
 
 def _site_changes(before: tuple[Site, ...], after: tuple[Site, ...], part_names: Mapping[str, Text]) -> Iterator[Text]:
@@ -143,11 +159,6 @@ def _site_fields(site: Site) -> dict[str, Any]:
 
 
 def _describe_change(path: str, old: Any, new: Any, part_names: Mapping[str, Text]) -> Text:
-    if path == "workload.groups":
-        before = sum(group.count for group in old)
-        after = sum(group.count for group in new)
-        if before != after:
-            return Text("VMs changed: {now} instead of {was} in the list", now=after, was=before)
     spec = FIELDS.get(path) or FIELDS[path.replace("sites.", "preferences.")]
     was = format_answer(spec, old, part_names)
     now = format_answer(spec, new, part_names)

@@ -10,9 +10,12 @@ from typing import Final, NamedTuple
 
 from wizard.documents.package_price import PACKAGE_TITLE
 from wizard.flow.export.answer_changes import describe_customer_changes
+from wizard.flow.export.change_summary import ItemChange, summarise_changes
 from wizard.flow.export.server_changes import server_changes
 from wizard.flow.export.site_changes import OfferedSites, site_changes
 from wizard.flow.offer.item_titles import title_on_bill
+from wizard.flow.project.subscriptions import SUBSCRIPTION_PATHS, offered_level, stated_level
+from wizard.model.inputs.answers import get_answer, with_answers
 from wizard.model.inputs.offer_terms import KEPT_HEADING, OfferTerms, SentPosition
 from wizard.model.inputs.project import Project, Revision
 from wizard.model.inputs.revisions import without_revisions
@@ -101,20 +104,63 @@ def with_changes_since_revision(offer: Offer, project: Project) -> Offer:
         changes += server_changes(sent.configuration, offer.sized.configuration, sent.asked, project)
     changes += _backup_interval_changes(sent_design(sent), offer.design)
     changes += _quantity_changes(before, after, has_site_rows=bool(of_sites))
-    changes += _term_changes(sent, offer)
+    term_changes = list(_term_changes(sent, offer))
+    changes += term_changes
     if project.offer.package_price or sent.asked.offer.package_price:
         # The amount of a single change would reveal the price of its item.
         changes = [replace(change, net=ZERO) for change in changes]
         if offer.total_net != sent.total_net:
             changes.append(OfferChange(PACKAGE_TITLE, Text("new price"), offer.total_net - sent.total_net))
+        summary = tuple(change for change in changes if change.net)
     else:
-        changes += _price_changes(before, after)
-        changes += _discount_changes(sent, before.values(), offer)
+        discount_changes = list(_discount_changes(sent, before.values(), offer))
+        changes += (*_price_changes(before, after), *discount_changes)
+        items = list(_item_changes(before, after, (sent.asked.offer, project.offer)))
+        others = (*term_changes, *discount_changes)
+        summary = summarise_changes(items, others, sent.configuration, offer.sized.configuration)
     if not changes and sent.has_expired(offer.date) and asked == sent.asked:
         changes.append(OfferChange(Text("Validity"), Text("renewed"), ZERO))
     part_names = {key.name: item.text for key, item in (before | after).items() if item.text}
-    answers = describe_customer_changes(sent.asked, asked, part_names, has_site_rows=bool(of_sites))
-    return replace(offer, changes_since=sent.label, changes=tuple(changes), changed_answers=answers)
+    old, new = _with_offered_levels(sent, asked, offer)
+    answers = describe_customer_changes(old, new, part_names, has_site_rows=bool(of_sites))
+    return replace(
+        offer, changes_since=sent.label, changes=tuple(changes), change_summary=summary, changed_answers=answers
+    )
+
+
+def _with_offered_levels(sent: Revision, asked: Project, offer: Offer) -> tuple[Project, Project]:
+    """Return both projects with the subscription levels that they got, where the seller has changed that choice."""
+    old = sent.asked
+    new = asked
+    for product, path in SUBSCRIPTION_PATHS.items():
+        if get_answer(old, path) == get_answer(new, path):
+            continue
+        was = offered_level(sent_design(sent), product)
+        now = offered_level(offer.design, product)
+        if was is not None and now is not None:
+            old = with_answers(old, {path: was})
+            new = with_answers(new, {path: now})
+        elif stated_level(old, product) == stated_level(new, product):
+            new = with_answers(new, {path: get_answer(old, path)})
+    return old, new
+
+
+def _item_changes(
+    before: dict[_ItemKey, _Item], after: dict[_ItemKey, _Item], both_terms: Iterable[OfferTerms]
+) -> Iterator[ItemChange]:
+    """Yield each item whose quantity or amount differs, with the heading that it stands under."""
+    custom_headings = {position.text: position.group for terms in both_terms for position in terms.positions}
+    for key, item in (before | after).items():
+        old = before.get(key, _Item())
+        new = after.get(key, _Item())
+        if key.kind or (old.quantity, old.net) == (new.quantity, new.net):
+            continue
+        is_repriced_only = old.quantity == new.quantity
+        effect = _describe_new_price(old, new) if is_repriced_only else _describe_quantity_change(key, old, new, after)
+        change = OfferChange(item.title or Text("{text}", text=key.name), effect, new.net - old.net)
+        is_in_server_price = key.heading in _SERVER_HEADINGS and old.is_included and new.is_included
+        heading = key.heading or custom_headings.get(key.name, "")
+        yield ItemChange(heading, key.name, change, is_repriced_only, is_in_server_price)
 
 
 def _sum_items(positions: Iterable[SentPosition | OfferLine], terms: OfferTerms, years: int) -> dict[_ItemKey, _Item]:
@@ -198,17 +244,19 @@ def _quantity_changes(
         is_server_part = key.heading in _SERVER_HEADINGS and not key.is_spare
         if has_site_rows and is_server_part and old.is_included and new.is_included:
             continue  # The parts that a site's servers include would only repeat the bill.
-        if not old.quantity:
-            effect = Text("{quantity} added", quantity=new.describe_quantity())
-        elif not new.quantity and _is_estimate_of_remaining_servers(key, after):
-            effect = _describe_new_price(old, new)
-        elif not new.quantity:
-            effect = Text("{quantity} removed", quantity=old.describe_quantity())
-        else:
-            effect = Text("{now} instead of {was}", now=new.describe_quantity(), was=old.describe_quantity())
-            if _is_repriced(old, new):
-                effect = join_texts((effect, _describe_new_price(old, new)))
+        effect = _describe_quantity_change(key, old, new, after)
         yield OfferChange(_item_title(key, items[key]), effect, new.net - old.net)
+
+
+def _describe_quantity_change(key: _ItemKey, old: _Item, new: _Item, after: Iterable[_ItemKey]) -> Text:
+    if not old.quantity:
+        return Text("{quantity} added", quantity=new.describe_quantity())
+    if not new.quantity and _is_estimate_of_remaining_servers(key, after):
+        return _describe_new_price(old, new)
+    if not new.quantity:
+        return Text("{quantity} removed", quantity=old.describe_quantity())
+    effect = Text("{now} instead of {was}", now=new.describe_quantity(), was=old.describe_quantity())
+    return join_texts((effect, _describe_new_price(old, new))) if _is_repriced(old, new) else effect
 
 
 def _is_estimate_of_remaining_servers(key: _ItemKey, after: Iterable[_ItemKey]) -> bool:

@@ -126,7 +126,8 @@ def _is_stored(offer: Offer, project: Project) -> bool:
 
 def with_additions_of(offer: Offer, completed: Offer) -> Offer:
     """Return an offer with the changes, next expansion, remedies and options of the same offer in another view."""
-    names = ("changes", "changes_since", "changed_answers", "comparison", "costs", "expansion", "remedies", "schedule")
+    changes = ("changes", "change_summary", "changes_since", "changed_answers")
+    names = (*changes, "comparison", "costs", "expansion", "remedies", "schedule")
     return replace(offer, **{name: getattr(completed, name) for name in names})
 
 

@@ -25,7 +25,7 @@ def server_changes(
     main_name = after.main_cluster if len(offered.clusters) > 1 else None
     earlier = _new_servers(sent, before, main_name)
     for title, servers in _new_servers(offered, after, main_name).items():
-        if title in earlier and (differences := list(_differences(earlier[title], servers))):
+        if title in earlier and (differences := list(server_differences(earlier[title], servers))):
             yield OfferChange(title, join_texts(differences, "; "), ZERO)
 
 
@@ -43,14 +43,26 @@ def _new_servers(hardware: Configuration, project: Project, main_name: str | Non
     return {title: group for title, group in servers.items() if not group.owned}
 
 
-def _differences(old: NodeGroup, new: NodeGroup) -> Iterator[Text]:
+def server_differences(old: NodeGroup, new: NodeGroup) -> Iterator[Text]:
+    """Yield how the cores, the memory and the drives of two servers differ."""
     if new.cores != old.cores:
         yield Text("{now} instead of {was:core|cores}", now=new.cores, was=old.cores)
-    if new.memory_bytes != old.memory_bytes:
-        text = Text("{now:number} instead of {was:number} GiB of memory")
-        yield text.filled(now=new.memory_bytes // GIB, was=old.memory_bytes // GIB)
-    if old.pools and new.pools and _drives(new) != _drives(old):
-        yield Text("{now} instead of {was}", now=_drives(new), was=_drives(old))
+    yield from filter(None, (describe_memory_change(old, new), describe_drive_change(old, new)))
+
+
+def describe_memory_change(old: NodeGroup, new: NodeGroup) -> Text | None:
+    """Return the new and the old amount of memory, if they differ."""
+    if new.memory_bytes == old.memory_bytes:
+        return None
+    text = Text("{now:number} instead of {was:number} GiB of memory")
+    return text.filled(now=new.memory_bytes // GIB, was=old.memory_bytes // GIB)
+
+
+def describe_drive_change(old: NodeGroup, new: NodeGroup) -> Text | None:
+    """Return the new and the old data drives, if they differ."""
+    if not old.pools or not new.pools or _drives(new) == _drives(old):
+        return None
+    return Text("{now} instead of {was}", now=_drives(new), was=_drives(old))
 
 
 def _drives(servers: NodeGroup) -> Text:
