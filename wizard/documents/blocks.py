@@ -70,6 +70,8 @@ class KeyFigures:
     """Key figures side by side."""
 
     figures: tuple[KeyFigure, ...]
+    are_statements: bool = False
+    """Whether the values are words, whose notes are body text."""
 
 
 @dataclass(frozen=True, slots=True)

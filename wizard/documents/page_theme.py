@@ -102,6 +102,7 @@ _STYLES: Mapping[str, _TextStyle] = {
     "key-label": _TextStyle(SMALL_SIZE, 10.5, role="quiet"),
     "key-value": _TextStyle(FIGURE_SIZE, 18, "tabular-semibold", "accent"),
     "key-value-small": _TextStyle(HEADING_SIZE, 18, "tabular-semibold", "accent"),
+    "statement": _TextStyle(HEADING_SIZE, 15, "semibold"),
     "note-right": _TextStyle(SMALL_SIZE, 10.5, role="accent", align_right=True),
     "key-note": _TextStyle(SMALL_SIZE, 10.5, role="quiet"),
     "caption": _TextStyle(SMALL_SIZE, 10.5, role="quiet", space_before=4, space_after=10),

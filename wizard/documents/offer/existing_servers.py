@@ -33,10 +33,11 @@ RUNWAY_HEADINGS = (
 
 def describe_existing_verdict(source: DocumentSource) -> Iterator[str]:
     """Yield what becomes of the existing servers, if the project lists or keeps any."""
-    return map(source.format_sentence, _describe_decision(source.offer))
+    return map(source.format_sentence, describe_decision(source.offer))
 
 
-def _describe_decision(offer: Offer) -> Iterator[Text]:
+def describe_decision(offer: Offer) -> Iterator[Text]:
+    """Yield whether the existing servers are reused or replaced, and why."""
     verdict = offer.assessment.existing
     if offer.design.has_items_only:
         return

@@ -40,6 +40,7 @@ _PDF_STYLE_NAMES: Mapping[str, str] = {
     "Amount Strong": "figure-strong",
     "Amount Head": "head-right",
     "Key Figure": "key-value-small",
+    "Statement": "statement",
     "toc 1": "strong",
     "toc 2": "contents-2",
 }
