@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
+from typing import Final
 
 from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QVBoxLayout, QWidget
 
 from wizard.documents.formatting import Formatter
 from wizard.flow.offer.open_points import PointSubject, advice_notes
@@ -14,7 +16,7 @@ from wizard.flow.today.plan import with_open_proposals_accepted
 from wizard.model.imported.vm_proposals import open_proposal_count
 from wizard.model.inputs.licence_moves import open_licence_questions
 from wizard.model.results.licence_notes import separate_licence_note
-from wizard.model.sales.offer import Offer
+from wizard.model.sales.offer import Offer, RemarkKind
 from wizard.model.values.text import Text
 from wizard.ui.inventory.regroup import apply_regrouping
 from wizard.ui.offer.documents.answers import AnswerButtons, QuickAnswer, project_answer
@@ -23,7 +25,9 @@ from wizard.ui.offer.documents.warnings import WarningsList, listed_warnings
 from wizard.ui.state.session import Session
 from wizard.ui.text import i18n
 from wizard.ui.text.i18n import localise, tr
-from wizard.ui.widgets.base import create_button, create_label
+from wizard.ui.widgets.base import clear_layout, create_button, create_label, create_separator
+
+_WITH_ANSWERS: Final[tuple[RemarkKind, ...]] = ("licence-question", "open-proposal")
 
 
 class ElsewhereRow(SubjectRow):
@@ -39,15 +43,40 @@ class ElsewhereRow(SubjectRow):
         self.setVisible(bool(self.points))
 
 
+class _NoteRows(QWidget):
+    """Notes as plain rows, followed by the buttons that answer them."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._texts: list[str] = []
+        self._rows = QVBoxLayout()
+        self._rows.setSpacing(5)
+        self.answers = AnswerButtons()
+        column = QVBoxLayout(self)
+        column.setContentsMargins(0, 0, 0, 0)
+        column.setSpacing(0)
+        column.addLayout(self._rows)
+        column.addWidget(self.answers)
+
+    def show_notes(self, texts: list[str]) -> None:
+        self.setVisible(bool(texts))
+        if texts == self._texts:
+            return
+        self._texts = texts
+        clear_layout(self._rows)
+        for text in texts:
+            self._rows.addWidget(create_separator())
+            self._rows.addWidget(create_label(text, wrap=True))
+
+
 class AdviceRow(SubjectRow):
     """Notes with their optional answers, and warnings with the upgrades that mend them. Both are folded."""
 
     def __init__(self, session: Session) -> None:
         super().__init__(session, tr("Advice"), "upgrades")
-        self._notes = create_label("", "small", wrap=True)
-        self._answers = AnswerButtons()
+        self._notes = {kind: _NoteRows() for kind in (*_WITH_ANSWERS, None)}
         self.warnings = WarningsList(session)
-        self.notes_fold = self.add_fold("offer-notes", self._notes, self._answers, has_arrow=True)
+        self.notes_fold = self.add_fold("offer-notes", *self._notes.values(), has_arrow=True)
         self.warnings_fold = self.add_fold("offer-warnings", self.warnings, has_arrow=True)
         self.head.addStretch(1)
 
@@ -57,8 +86,10 @@ class AdviceRow(SubjectRow):
         if state.offer is None or state.internal is None:
             return
         notes = list(self._list_notes(state.offer))
-        self._notes.setText("\n".join(f"• {localise(note)}" for note in notes))
-        self._answers.show_answers(self._optional_answers() if state.offer.draft else ())
+        kinds = {remark.text: remark.kind for remark in state.offer.remarks if remark.kind in _WITH_ANSWERS}
+        for kind, rows in self._notes.items():
+            rows.show_notes([localise(note) for note in notes if kinds.get(note) == kind])
+            rows.answers.show_answers(self._optional_answers(kind) if state.offer.draft else ())
         self.notes_fold.set_title(tr("{n:note|notes}", n=len(notes)))
         self.notes_fold.button.setVisible(bool(notes))
         self.notes_fold.setVisible(bool(notes))
@@ -74,13 +105,14 @@ class AdviceRow(SubjectRow):
         formatter = Formatter(i18n.current_language(), offer.currency)
         yield from filter(None, [separate_licence_note(offer.sized, formatter.money)])
 
-    def _optional_answers(self) -> Iterator[QuickAnswer]:
+    def _optional_answers(self, kind: RemarkKind | None) -> Iterator[QuickAnswer]:
         session = self.session
-        if count := open_proposal_count(session.project):
+        count = open_proposal_count(session.project)
+        if kind == "open-proposal" and count:
             text = Text("Accept {n:proposal|proposals}", n=count)
             accept = partial(apply_regrouping, session, with_open_proposals_accepted, text)
             yield QuickAnswer("accept-open-proposals", text, accept)
-        if open_licence_questions(session.project):
+        if kind == "licence-question" and open_licence_questions(session.project):
             move = partial(with_licence_answer, moves=True)
             buy = partial(with_licence_answer, moves=False)
             yield project_answer(session, "licences-move", Text("Transfer Microsoft licences"), move)
