@@ -29,6 +29,7 @@ from wizard.flow.offer.option_prices import OptionCalculator
 from wizard.flow.offer.order_checks import check_seller_terms
 from wizard.flow.offer.remedy_options import check_remedy_options
 from wizard.flow.offer.revision_labels import revision_letter
+from wizard.flow.offer.seller_texts import with_seller_texts
 from wizard.flow.offer.send_checks import (
     check_costs,
     check_customer_prices,
@@ -187,6 +188,7 @@ def checked_offer(
     validity = offer_validity(offer, lines, _requested_valid_until(terms, offer.date))
     valid_until = valid_until or validity.until
     offer = replace(offer, valid_until=valid_until)
+    offer, text_remarks = with_seller_texts(offer)
     costing = calculate_costing(lines, offer.total_net, offer.years, terms)
 
     internal_remarks = (
@@ -202,6 +204,7 @@ def checked_offer(
         *(Remark("blocker", finding.text, subject="design") for finding in offer.sized.blockers),
         *_about("terms", check_vendor_and_terms(terms, lines, request.words)),
         *check_seller_terms(offer),
+        *text_remarks,
         *_about("prices", check_customer_prices(offer, lines, validity)),
         *_about("prices", check_doubtful_prices(offer)),
         *check_edits_against_sizing(terms, offer.sized.bill, lines),

@@ -52,6 +52,8 @@ _VENDOR_POLICY_FIELDS: dict[str, object] = {
     "margin_reason": "",
     "validity_reason": "",
     "declined_parts": (),
+    "introduction": None,
+    "revision_reason": None,
 }
 VENDOR_FIELDS = frozenset((*_VENDOR_PRICE_FIELDS, *_VENDOR_POLICY_FIELDS, "show_discounts", "show_budget"))
 """Fields never shown to the customer: how a price is derived, and why."""

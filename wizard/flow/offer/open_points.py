@@ -12,13 +12,25 @@ from wizard.model.sales.offer import Offer, Remark, RemarkKind, RemarkSubject
 from wizard.model.values.text import Text
 
 PointSubject = Literal[
-    "customer", "seller", "terms", "warranty", "prices", "tax", "design", "inputs", "tender", "upgrades", "files"
+    "customer",
+    "texts",
+    "seller",
+    "terms",
+    "warranty",
+    "prices",
+    "tax",
+    "design",
+    "inputs",
+    "tender",
+    "upgrades",
+    "files",
 ]
 """In the order of the rows."""
 CHECK_PRICES: Final = Text("Check the prices")
 _ACTIONS: Final[dict[RemarkSubject, tuple[PointSubject, Text]]] = {
     "design": ("design", Text("Fix the design")),
     "seller": ("seller", Text("Enter your company")),
+    "texts": ("texts", Text("Check your introduction")),
     "terms": ("terms", Text("Check the terms")),
     "warranty": ("warranty", Text("Enter the warranty")),
     "prices": ("prices", Text("Complete the items")),

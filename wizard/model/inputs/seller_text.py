@@ -7,8 +7,11 @@ from typing import Annotated
 
 from pydantic import Field
 
+from wizard.model.values.faults import InputFault
 from wizard.model.values.input_model import InputModel
+from wizard.model.values.text import Text
 
+_MAX_FIRST_PAGE_LENGTH = 700
 _Fact = Annotated[str, Field(max_length=10_000)]
 
 
@@ -25,3 +28,10 @@ class SellerText(InputModel):
     def is_current(self, language: str, basis: Mapping[str, str]) -> bool:
         """Return whether the text was written for this language and these facts."""
         return self.language == language and self.written_for == dict(basis)
+
+
+def fitting_on_first_page(own: SellerText | None) -> SellerText | None:
+    """Reject a text that would push the total off the first page."""
+    if own is not None and len(own.text) > _MAX_FIRST_PAGE_LENGTH:
+        raise InputFault(Text("the first page has room for {n:character|characters} here", n=_MAX_FIRST_PAGE_LENGTH))
+    return own

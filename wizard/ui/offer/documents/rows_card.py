@@ -14,6 +14,7 @@ from wizard.ui.offer.documents.parties import CustomerRow, SellerRow, TypeRow
 from wizard.ui.offer.documents.prices import PricesRow, TaxRow
 from wizard.ui.offer.documents.row import RowState, SubjectRow
 from wizard.ui.offer.documents.terms import TermsRow, WarrantyRow
+from wizard.ui.offer.documents.texts import TextsRow
 from wizard.ui.runtime.scheduler import WorkSteps
 from wizard.ui.state.session import Session
 from wizard.ui.text.i18n import tr
@@ -51,6 +52,8 @@ class RowsCard(Card):
         yield TypeRow(session)
         self.customer = CustomerRow(session)
         yield self.customer
+        self.texts = TextsRow(session)
+        yield self.texts
         yield SellerRow(session)
         self.warranty = WarrantyRow(session)
         yield TermsRow(session, self.warranty)
