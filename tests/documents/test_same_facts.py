@@ -96,9 +96,11 @@ def test_a_crowded_offer_moves_its_lists_before_its_picture():
 @pytest.mark.parametrize("edition", ["bill", "offer"])
 def test_the_fullest_first_page_keeps_the_storage_and_moves_the_whole_picture(edition):
     crowded = blocks_of(offer_of(), edition, fits=lambda page: False)
-    assert re.search(
-        r"Ceph provides [\d.]+.{1,4}TiB of usable storage \([\d.]+.{1,4}TiB raw\)", repr(first_page(crowded))
-    )
+    storage = {
+        "bill": r"Ceph provides [\d.]+.{1,4}TiB of usable storage \([\d.]+.{1,4}TiB raw\)",
+        "offer": r"'Capacity', value='[\d.]+.{1,4}TiB usable'",
+    }
+    assert re.search(storage[edition], repr(first_page(crowded)))
     (picture,) = (block for block in blocks_of(offer_of(), edition) if isinstance(block, Figure))
     assert picture in crowded[len(first_page(crowded)) :]
 

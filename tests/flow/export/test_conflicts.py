@@ -33,7 +33,7 @@ def test_differences_are_listed_from_the_other_version_to_the_local_one(tmp_path
         "Other version: 40 VMs, no price yet",
         "Your version: 255 VMs, 5 EUR",
         "Title of the other version: Other",
-        "Changed in your version: VMs changed: 255 instead of 40 in the list",
+        "Changed in your version: 255 VMs instead of 40",
         "Changed in your version: Planning period from 5 years to 3 years",
     ]
     assert conflict_details(tmp_path / "gone", LOCAL_PROJECT.model_copy()) == [

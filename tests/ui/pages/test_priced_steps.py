@@ -74,7 +74,7 @@ def test_a_way_to_the_budget_is_applied_at_its_total(open_window):
     gap = f"{cheapest.total_net - 30_000:,.0f} EUR"
     assert page.answer.verdict.text() == f"Your requirements exceed the budget by at least {gap}"
     assert person.step(StepId.BUDGET).note == f"{gap} too low"
-    person.click(person.found(QAbstractButton, f"way-{way.key}"))
+    person.found(QAbstractButton, f"way-{way.key}").click()  # without waiting, so that no result has arrived yet
     dimmer = page.answer.findChild(Dimmer)
     dimmer.show()  # as after a slow sizing
     person.wait()

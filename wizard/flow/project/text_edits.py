@@ -20,7 +20,8 @@ def is_text_edit(before: Project, after: Project) -> bool:
     """
     if parse_warranty(before.offer.warranty) != parse_warranty(after.offer.warranty):  # it selects the billed one
         return False
-    offer = _with_texts_of(before.offer, after.offer).model_copy(update={"contact": before.offer.contact})
+    own_words = {name: getattr(before.offer, name) for name in ("contact", "introduction", "revision_reason")}
+    offer = _with_texts_of(before.offer, after.offer).model_copy(update=own_words)
     texts = {"title": before.title, "customer": _with_texts_of(before.customer, after.customer), "offer": offer}
     return after.model_copy(update=texts) == before and not any(map(is_unchanged_since_sent, (before, after)))
 

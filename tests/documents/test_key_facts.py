@@ -1,0 +1,118 @@
+"""An offer's first page: the proposal, its key facts, the seller's introduction and a revision's amounts."""
+
+from decimal import Decimal
+
+import pytest
+
+from tests.support.days import DAY
+from tests.support.deals import deal_of
+from tests.support.documents.example_documents import document_texts
+from wizard.documents.offer.document import offer_document
+from wizard.documents.offer.key_facts import key_facts
+from wizard.flow.export.bill_changes import with_changes_since_revision
+from wizard.flow.export.copies import copy_for_new_customer
+from wizard.flow.offer.seller_texts import introduction_for, reason_for
+from wizard.flow.offers import make_offer
+from wizard.flow.project.site_layout import with_site_layout
+from wizard.flow.scenarios.subscription_choices import price_subscription
+from wizard.model.inputs.answers import with_answer
+from wizard.model.labels.site_phrases import at_site
+from wizard.model.values.text import ENGLISH
+from wizard.persistence.languages import language
+
+OWN_WORDS = "As discussed, we move your 8 VMs <b>before</b> the renewal."
+
+
+def customer_offer(deal):
+    return with_changes_since_revision(make_offer(deal.project, deal.assessment, on=DAY), deal.project)
+
+
+def printed(deal):
+    document = offer_document(customer_offer(deal), ENGLISH, edition="offer")
+    return " ".join(" ".join(document_texts(document)).split())
+
+
+def write_introduction(deal, text=OWN_WORDS):
+    return deal.terms(introduction=introduction_for(deal.offer, text))
+
+
+def text_blockers(deal):
+    return [str(remark.text) for remark in deal.offer.remarks if (remark.subject, remark.level) == ("texts", "blocker")]
+
+
+@pytest.mark.parametrize(
+    ("answers", "kinds"),
+    [
+        ({}, ["count", "plain", "restart", "no-copy"]),
+        ({"availability__ha": False, "backup__wanted": False}, ["count", "plain", "repair", "no-backup"]),
+        (
+            {"workload__growth_percent_per_year": 10, "backup__offsite": "one-way"},
+            ["count", "qualified", "restart", "offsite"],
+        ),
+    ],
+)
+def test_an_ordinary_deal_has_four_facts(answers, kinds):
+    assert [fact.kind for fact in key_facts(deal_of(8, **answers).offer)] == kinds
+
+
+def test_an_edited_introduction_is_printed_until_its_facts_change():
+    deal = write_introduction(deal_of(8))
+    assert OWN_WORDS in printed(deal)
+    assert "We propose" not in printed(deal)
+    deal.answer({"workload.groups.0.count": 9})
+    assert OWN_WORDS not in printed(deal)
+    assert "We propose" in printed(deal)
+    assert "it now has 9 VMs instead of 8" in text_blockers(deal)[0]
+    assert not deal.offer.sendable
+    assert not text_blockers(write_introduction(deal))
+
+
+def test_only_a_text_with_a_digit_depends_on_the_total():
+    for text, is_outdated in (("It costs 40,000 EUR.", True), ("As discussed.", False)):
+        deal = write_introduction(deal_of(8), text).terms(discount_percent=3)
+        assert bool(text_blockers(deal)) == is_outdated
+    assert "another language" in text_blockers(deal.answer({"customer.language": "de"}))[0]
+
+
+def test_the_introduction_stays_with_its_customer_and_fits_the_page():
+    deal = write_introduction(deal_of(8))
+    assert copy_for_new_customer(deal.project, ENGLISH).offer.introduction is None
+    assert customer_offer(deal).project.offer.introduction is None
+    with pytest.raises(ValueError, match="room for 700"):
+        with_answer(deal.project, "offer.introduction", introduction_for(deal.offer, "x" * 701))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("guests", [9, 14, 45])
+def test_a_revisions_rows_add_up_to_the_cent(guests):
+    deal = deal_of(8).propose_services().terms(discount_percent=Decimal("3.3")).send()
+    sent = deal.total
+    deal.answer({"workload.groups.0.count": guests, "budget.subscription_years": 4, "preferences.ups": True})
+    deal.apply(price_subscription("pve", "premium", deal.pricer).project)
+    offer = customer_offer(deal)
+    assert len(offer.change_summary) <= 6
+    assert sum(row.net for row in offer.change_summary) == deal.total - sent
+    answers = [str(answer) for answer in offer.changed_answers]
+    assert answers[0] == f"{guests} VMs instead of 8"
+    assert [answer for answer in answers if "Subscription for" in answer] == [
+        "Subscription for the nodes from Basic subscription to Premium subscription"
+    ]
+    assert "removed in this revision" not in printed(deal)
+
+
+@pytest.mark.slow
+def test_a_reason_lapses_with_its_revision():
+    deal = deal_of(8).send().answer({"workload.groups.0.count": 9})
+    deal.terms(revision_reason=reason_for(deal.offer, "As you requested, we have added the warehouse."))
+    assert "added the warehouse" in printed(deal)
+    assert "added the warehouse" in printed(deal.send())
+    assert "added the warehouse" not in printed(deal.answer({"workload.groups.0.count": 10}))
+
+
+def test_german_names_default_sites_by_their_role():
+    german = language("de")
+    project = deal_of(8).project
+    first_names = [with_site_layout(project, layout, german).sites[0].name for layout in ("standby", "rooms")]
+    assert first_names == ["Hauptstandort", "Standort 1"]
+    phrases = [at_site(name).render(german) for name in ("Hauptstandort", "Standort 1", "Filiale", "Kassel")]
+    assert phrases == ["am Hauptstandort", "an Standort 1", "in einer Filiale", "am Standort Kassel"]
